@@ -40,6 +40,11 @@ const RESTRICTIONS = {
   'share-in-channel': {},
   /** Having a design or a puzzle count as the member's own work. An assistant's is judged and kept, but marked. */
   compete: {},
+  /** A story goes to a model only when its author tells it in a round. */
+  'use-saved-stories': {
+    message:
+      'Your saved stories are private, even from your assistant. Open My stories in the web app, Discord or Slack.',
+  },
   /** An assistant writes its own answers and translations. */
   'use-language-model': {},
 } satisfies Record<string, Restriction>;

@@ -24,6 +24,7 @@ const COMMANDS: readonly { pattern: RegExp; name: string; path?: string; needsSe
     path: '/interviews?round=behavioral',
     needsServer: true,
   },
+  { pattern: /^\/mock stories$/, name: 'My stories', path: '/stories', needsServer: true },
   { pattern: /^\/mock start$/, name: 'a mock interview', path: '/interviews', needsServer: true },
   { pattern: /^\/quiz ([\w-]+)$/, name: 'the topic’s quiz', path: '/quiz?topic=$1', needsServer: true },
 ];

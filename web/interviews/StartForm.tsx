@@ -1,6 +1,6 @@
 import { Lock, Play, Users } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
-import { Redirect, useSearchParams } from 'wouter';
+import { Link, Redirect, useSearchParams } from 'wouter';
 import type { InterviewSummary, ProblemSummary } from '../../src/features/interview/api.ts';
 import {
   findRoundKind,
@@ -165,8 +165,8 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
       </div>
       {isBehavioral && (
         <p className="hint">
-          Prepare on paper or in your own notes: list your projects, incidents, failures and disagreements,
-          with their numbers. Then start, and tell one story at a time.
+          Prepare in <Link href="/stories">My stories</Link>: list your projects, incidents, failures and
+          disagreements, with their numbers. Then start, and tell one story at a time.
         </p>
       )}
       {isOwnQuestion && !isBehavioral && (

@@ -14,7 +14,7 @@ export const useDraft = (name: string) => useStoredText(getDraftKey(useUserId(),
 
 /**
  * Like `useDraft`, for a JSON value. A value that is damaged, or that an earlier version saved in another shape, counts
- * as missing. Otherwise, it would break its view after every reload.
+ * as missing. Otherwise, it would break its view after every reload. Setting `undefined` deletes it.
  *
  * @param isValid Checks the parsed value, and may throw to reject it. Define it outside of the component.
  */
@@ -28,5 +28,5 @@ export function useJsonDraft<Value>(name: string, isValid: (value: Value) => boo
       return undefined;
     }
   }, [json, isValid]);
-  return [value, (next: Value) => setJson(JSON.stringify(next))] as const;
+  return [value, (next: Value | undefined) => setJson(JSON.stringify(next))] as const;
 }

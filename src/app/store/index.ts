@@ -29,6 +29,7 @@ import { createAttendanceRepository } from '../../features/interview/store/atten
 import { createBehavioralRoundRepository } from '../../features/interview/store/behavioral-rounds.ts';
 import { createInterviewRepository } from '../../features/interview/store/interviews.ts';
 import { createLobbyRepository } from '../../features/interview/store/lobbies.ts';
+import { createSavedStoryRepository } from '../../features/interview/store/saved-stories.ts';
 import { createSketchRepository } from '../../features/interview/store/sketches.ts';
 import { createLeaderboardRepository } from '../../features/leaderboard/store/leaderboards.ts';
 import { createAnswerRepository } from '../../features/practice/store/answers.ts';
@@ -94,6 +95,7 @@ export function createStore(opened: Database) {
     interviews: createInterviewRepository(database),
     attendance: createAttendanceRepository(database),
     lobbies: createLobbyRepository(database),
+    savedStories: createSavedStoryRepository(database),
     sketches: createSketchRepository(database),
     behavioralRounds: createBehavioralRoundRepository(database),
     webChat,

@@ -16,6 +16,7 @@ import { attendanceTables } from '../../features/interview/store/attendance.ts';
 import { behavioralTables } from '../../features/interview/store/behavioral-rounds.ts';
 import { interviewTables } from '../../features/interview/store/interviews.ts';
 import { lobbyTables } from '../../features/interview/store/lobbies.ts';
+import { savedStoryTables } from '../../features/interview/store/saved-stories.ts';
 import { sketchTables } from '../../features/interview/store/sketches.ts';
 import { reviewTables } from '../../features/leaderboard/store/review-tables.ts';
 import { activityTables } from '../../features/practice/store/activity.ts';
@@ -53,6 +54,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   behavioralTables,
   lobbyTables,
   sketchTables,
+  savedStoryTables,
   exerciseAttemptTables,
   bugHuntSolutionTables,
   deliveryTables,

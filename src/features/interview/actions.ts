@@ -9,6 +9,7 @@ import {
 import { crossFeatureActions } from '../../bot/links.ts';
 import { behavioralActionSchemas } from './behavioral/actions.ts';
 import { lobbyActions } from './lobby/actions.ts';
+import { storyActionSchemas } from './stories/actions.ts';
 
 const interviewArgs = z.object({ interviewId: integerArg });
 export type InterviewIdArgs = z.output<typeof interviewArgs>;
@@ -141,6 +142,7 @@ const ownActions = defineActions('mock', {
   sketched: z.object({ problemId: z.string(), tag: uniquenessTagArg }),
 
   ...behavioralActionSchemas,
+  ...storyActionSchemas,
 });
 
 export const mockInterviewActions = { ...crossFeatureActions.mock, ...ownActions, ...lobbyActions };

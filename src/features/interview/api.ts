@@ -321,3 +321,56 @@ export type InterviewApi = {
     output: { readonly message: string };
   };
 };
+
+export interface StoryContent {
+  readonly title: string;
+  /** Plain text. */
+  readonly text: string;
+  /** The names of the Leadership Principles that it shows. */
+  readonly principles: readonly string[];
+}
+
+export interface SavedStory extends StoryContent {
+  readonly id: number;
+  /** It changes with every edit, so that an editor that was left open can't overwrite a newer text. */
+  readonly revision: string;
+}
+
+/** Names a story that was told in a round. `page` is its index among the round's written stories. */
+export interface TellingRef {
+  readonly roundId: number;
+  readonly page: number;
+}
+
+/** What a story lacked when it was last assessed, in plain text. The summary says whose opinion that is. */
+export interface StoryAssessment {
+  readonly summary: string;
+  readonly gaps: readonly string[];
+}
+
+export interface StorySummary extends Omit<StoryContent, 'text'> {
+  readonly assessment?: StoryAssessment;
+}
+
+export interface StoryInventory {
+  readonly saved: readonly (StorySummary & { readonly id: number })[];
+  readonly unsaved: readonly (StorySummary & TellingRef)[];
+  /** Every principle, those that have a story and those that have none, each in Amazon's order. */
+  readonly principles: readonly string[];
+  readonly covered: readonly string[];
+  readonly missing: readonly string[];
+}
+
+export type StoryApi = {
+  'mock/stories': { input: NoInput; output: StoryInventory };
+  'mock/story': { input: { readonly id: number }; output: SavedStory };
+  'mock/write-story': { input: StoryContent; output: SavedStory };
+  /** It is refused unless `revision` is the latest. */
+  'mock/edit-story': { input: SavedStory; output: SavedStory };
+  'mock/delete-story': { input: { readonly id: number }; output: Record<string, never> };
+  /** `id` is absent until the telling has been saved. */
+  'mock/find-saved-story': { input: TellingRef; output: { readonly id?: number } };
+  'mock/save-told-story': { input: TellingRef; output: SavedStory };
+  /** Starts a private round, whose page is `/interviews/<roomId>`. */
+  'mock/practice-story': { input: { readonly id: number }; output: { readonly roomId: string } };
+};

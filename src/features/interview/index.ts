@@ -13,12 +13,12 @@
  * 5. `feedback/` collects the interviewers' verdicts for the private `debrief/`.
  *
  * `behavioral/` is the Leadership Principles round, which has its own state machine, and `amazon/` joins one to a design.
+ * `stories/` keeps the stories that a member prepares for those rounds.
  * `commands/` is the chat interface, and its `endpoints/` serve MCP and the web app, as `api.ts` declares. `access.ts`
  * says who may do what, and `store/` has the tables.
  */
 
 export { EXPECTED_SCOPE } from './behavioral/follow-ups.ts';
-export { listFullStories } from './behavioral/full-stories.ts';
 export {
   AMAZON_ROUND,
   type BehavioralRoundState,
@@ -35,3 +35,5 @@ export { DEFAULT_LEVEL, getTargetLevel } from './preparation/level.ts';
 export { getElapsedMs, wasAbandoned } from './running/clock.ts';
 export { type InterviewState, isTeamInterview } from './running/interview.ts';
 export type { InterviewServices, InterviewUnitSource } from './services.ts';
+export { MY_STORIES_BUTTON } from './stories/actions.ts';
+export { buildStoryInventory } from './stories/inventory.ts';

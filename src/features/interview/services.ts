@@ -24,6 +24,7 @@ import type { Attendance, AttendanceRepository } from './store/attendance.ts';
 import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
 import type { InterviewRepository } from './store/interviews.ts';
 import type { LobbyRepository } from './store/lobbies.ts';
+import type { SavedStoryRepository } from './store/saved-stories.ts';
 import type { SketchRepository } from './store/sketches.ts';
 
 /** The repositories that this feature uses. */
@@ -35,6 +36,7 @@ interface InterviewStore
   readonly deliveries: DeliveryRepository;
   readonly interviews: InterviewRepository;
   readonly behavioralRounds: BehavioralRoundRepository;
+  readonly savedStories: SavedStoryRepository;
   readonly attendance: AttendanceRepository;
   readonly lobbies: LobbyRepository;
   readonly sketches: SketchRepository;

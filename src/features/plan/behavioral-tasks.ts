@@ -24,32 +24,32 @@ const STAGES = {
   inventory: {
     label: 'story inventory',
     minutes: 70,
-    note: 'Before you start, on paper or in your own notes, list 10 to 12 projects, incidents, failures and disagreements, with their numbers, and note which principles each one shows. Then outline these three, and start the round to tell them. Make one of them a failure of your own, with what you changed afterward.',
+    note: 'Before you start, add 10 to 12 projects, incidents, failures and disagreements to My stories, with their numbers, and choose which principles each one shows. Then outline these three, and start the round to tell them. Make one of them a failure of your own, with what you changed afterward.',
   },
   draft: {
     label: 'new stories',
     minutes: 50,
-    note: 'Before you start, outline a STAR story with a measurable result for each principle.',
+    note: 'Before you start, make sure that My stories has a STAR story with a measurable result for each principle.',
   },
   mixed: {
     label: 'new and retold stories',
     minutes: 45,
-    note: 'Outline a STAR story for each principle that has none, and tell the others more tightly than last time.',
+    note: 'Add a STAR story to My stories for each principle that has none, and tell the others more tightly than last time.',
   },
   retelling: {
     label: 'retelling',
     minutes: 35,
-    note: 'Close the gaps that you found last time, and tell each story aloud in about three minutes.',
+    note: 'In My stories, close the gaps that you found last time, and tell each story aloud in about three minutes.',
   },
   variation: {
     label: 'second stories',
     minutes: 45,
-    note: 'Interviewers compare notes, so use another story from your inventory, such as a failure, or retell your weakest. Have a partner interrupt with questions if you can.',
+    note: 'Interviewers compare notes, so use another one from My stories, such as a failure, or retell your weakest. Have a partner interrupt with questions if you can.',
   },
   last: {
     label: 'last retelling',
     minutes: 30,
-    note: 'Tell these aloud once, read through your other outlines, and add nothing new.',
+    note: 'Tell these aloud once, read through the rest of My stories, and add nothing new.',
   },
 };
 
@@ -85,20 +85,27 @@ const SENIOR_SUBJECTS: Partial<Record<string, Subject>> = {
 const FOCUS_NOTE = 'Do that first, and draw on it in the round, which asks its usual questions.';
 /** With fewer days left, no later round would draw on an inventory of stories. */
 const MIN_INVENTORY_DAYS = 3;
+const FULL_INVENTORY_SIZE = 10;
 const EXTRA_MINUTES = { subject: 5, focus: 15 };
 
 export const trackBehavioralRounds = ({ storyRounds }: StudyHistory): StudyTask[] =>
   storyRounds.map(({ at }) => ({ ...BEHAVIORAL_ROUND, completedAt: at }));
 
 /** Returns a function that gives the round to take some days before the interview, given the same for the rounds before it. */
-export function createBehavioralRounds(level: InterviewLevel, pastRounds: readonly BehavioralRoundState[]) {
-  const hasStories = pastRounds.flatMap(listToldStories).length > 0;
+export function createBehavioralRounds(
+  level: InterviewLevel,
+  pastRounds: readonly BehavioralRoundState[],
+  savedStoryCount: number,
+) {
+  const wholeRounds = pastRounds.filter(({ savedStoryId }) => savedStoryId === undefined);
+  const needsInventory =
+    savedStoryCount < FULL_INVENTORY_SIZE && wholeRounds.flatMap(listToldStories).length === 0;
   return (daysUntilInterview: number, roundsAhead: readonly number[]): StudyTask => {
     const isInterviewTomorrow = daysUntilInterview === 1;
     const chosen = choosePrinciples({ level, pastRounds, daysUntilInterview }, roundsAhead);
     const fewestTellings = Math.min(...chosen.map(({ count }) => count));
     const chooseStage = () => {
-      if (!hasStories && roundsAhead.length === 0 && daysUntilInterview >= MIN_INVENTORY_DAYS)
+      if (needsInventory && roundsAhead.length === 0 && daysUntilInterview >= MIN_INVENTORY_DAYS)
         return STAGES.inventory;
       if (fewestTellings === 0) return chosen.some(({ count }) => count > 0) ? STAGES.mixed : STAGES.draft;
       if (isInterviewTomorrow) return STAGES.last;
@@ -121,6 +128,7 @@ export function createBehavioralRounds(level: InterviewLevel, pastRounds: readon
     const advice = subjects.flatMap((subject) => subject?.note ?? []);
     return {
       ...BEHAVIORAL_ROUND,
+      ...(stage === STAGES.inventory && { path: '/stories' }),
       title: `${BEHAVIORAL_ROUND.title}, ${(focus ?? stage).label}: ${names.join(' · ')}`,
       durationMinutes:
         stage.minutes + EXTRA_MINUTES.subject * advice.length + (focus ? EXTRA_MINUTES.focus : 0),

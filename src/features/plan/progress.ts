@@ -1,9 +1,9 @@
 /** The one measure of progress, which `/progress`, its MCP tool and the web app all show. */
 import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
-import { sortBy, uniq } from 'es-toolkit/array';
+import { sortBy } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { listFullStories } from '../interview/index.ts';
+import { buildStoryInventory } from '../interview/index.ts';
 import type { LearnerProgress } from '../practice/index.ts';
 import type { ProgressOverview, UnitProgress } from './api.ts';
 import { profileBugs } from './bugs.ts';
@@ -89,9 +89,7 @@ function listDetails(
   const bugs = profileBugs(history)
     .filter((bug) => bug.writtenCount > 0 || bug.spottedCount < bug.playedCount)
     .slice(0, MAX_WEAKNESSES);
-  const principles = uniq(
-    listFullStories(history.behavioralRounds.map(({ state }) => state)).map(({ principle }) => principle),
-  );
+  const principles = buildStoryInventory(history.savedStories, history.behavioralRounds).covered;
   const recalledCount = Math.round(sumBy(topics, (one) => one.recalledCount));
   return [
     seenCount > 0 && {
@@ -112,7 +110,7 @@ function listDetails(
     principles.length > 0 && {
       title: 'Stories',
       text: `You have one for ${formatCountWithNoun(principles.length, 'Leadership Principle')}: ${principles.join(' · ')}.`,
-      path: '/interviews?round=behavioral',
+      path: '/stories',
     },
   ].filter((detail) => detail !== false);
 }

@@ -101,11 +101,12 @@ function chooseFitting(queue: readonly StudyTask[], minutes: number): StudyTask 
 
 function describeRounds(
   rounds: readonly { key: string; day: string }[],
-  { learner, level, behavioralRounds }: StudyHistory,
+  { learner, level, behavioralRounds, savedStories }: StudyHistory,
 ) {
   const createRound = createBehavioralRounds(
     level,
     behavioralRounds.map(({ state }) => state),
+    savedStories.length,
   );
   const countDaysLeft = ({ day }: { day: string }) => countDaysBetween(day, learner.interviewDate ?? day);
   return rounds.map(({ key, day }, index) => ({

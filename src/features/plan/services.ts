@@ -18,7 +18,10 @@ export interface PlanSources {
     LeaderboardStore &
     Omit<CourseServices['store'], 'exams'> &
     Pick<ExamServices['store'], 'exams'> &
-    Pick<InterviewServices['store'], 'attendance' | 'behavioralRounds' | 'lobbies' | 'sketches'> & {
+    Pick<
+      InterviewServices['store'],
+      'attendance' | 'behavioralRounds' | 'lobbies' | 'savedStories' | 'sketches'
+    > & {
       readonly designSubmissions: DesignSubmissionRepository;
       readonly questionReports: QuestionReportRepository;
       readonly puzzlePlays: PuzzlePlayRepository;

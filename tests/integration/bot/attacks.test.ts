@@ -49,6 +49,7 @@ const interview = { interviewId: 1 };
 const quizItem = { sessionId: 1, position: 0 };
 const examItem = { attemptId: 1, questionNumber: 1 };
 const problem = { problem: 'payments', followUp: 0 };
+const story = { title: 'Forged', text: 'Forged.', principles: ['Ownership'] };
 const ownProblem = { id: '<ownProblem>' };
 const draft = { name: getInterviewDraftName(1) };
 const solution = { exercise: 'bulkhead', language: 'typescript', source: 'export {};' };
@@ -74,6 +75,12 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'exercise/replay-attempt': { attemptId: '<attempt>' },
     // Only a code opens an account, and the victim has shared none.
     'settings/link': { code: '00000000' },
+    'mock/story': { id: 1 },
+    'mock/edit-story': { ...story, id: 1, revision: '<storyRevision>' },
+    'mock/delete-story': { id: 1 },
+    'mock/practice-story': { id: 1 },
+    'mock/find-saved-story': { roundId: 1, page: 0 },
+    'mock/save-told-story': { roundId: 1, page: 0 },
     'mock/cue': { ...interview, cueId: 'clarify.question' },
     'mock/guide': interview,
     'mock/sheet': interview,
@@ -159,6 +166,8 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/sketches': {},
     'mock/problem': { problem: 'ticket-sales' },
     'mock/problems': NO_INPUT,
+    'mock/stories': NO_INPUT,
+    'mock/write-story': story,
     'mock/speech': NO_INPUT,
     'mock/translate': { problem: 'payments', design: RIGHT_DESIGN },
     'mock/transcribe': { audio: 'AAAAAAAA' },
@@ -241,6 +250,8 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'star-answer star-more star-guide star-refresh star-feedback star-summary star-assess', '1'],
     ['mock', 'star-end star-private star-leave', '1'],
     ['mock', 'star-move star-steer', '1:0:end'],
+    ['mock', 'story-open story-edit story-delete story-deleted story-save story-practice story-tell', '1'],
+    ['mock', 'story-open story-save', '=1'],
     ['quiz', 'answer fix strong skip order hint show correct undo again next more back', '1:0'],
     ['quiz', 'say write written added think mark marked report reported', '1:0'],
     ['quiz', 'add', '1:0:x:0'],
@@ -287,6 +298,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['learn', 'unit', 'rate-limits'],
     ['learn', 'open topic read run answer related about', 'raft'],
     ['mock', 'book again lobby solo behavioral amazon', ''],
+    ['mock', 'story-list story-write', ''],
     ['mock', 'run', 'lock'],
     ['mock', 'answers', ''],
     ['mock', 'section sketch notes noted sketch-points sketched test-sketch', 'payments'],
@@ -400,6 +412,8 @@ async function createVictim(): Promise<Record<string, string>> {
   await startInterview(ana, 'behavioral');
   await fay.press('Join as partner');
   await ana.fill('Answer', words);
+  await ana.run('/mock stories');
+  await ana.choose('Save a story that you told', /./);
   await startInterview(ana, 'ticket-sales', ben);
   await play(fay, 'More', 'Join as observer');
   await ana.press('More');
@@ -439,6 +453,7 @@ async function createVictim(): Promise<Record<string, string>> {
     details: findArgument('reply:details'),
     ownProblem: ownProblemId,
     run: findArgument('simulate:explore'),
+    storyRevision: (await store.savedStories.get(1))!.revision,
     share: findArgument('reply:share'),
   };
 }
@@ -493,6 +508,7 @@ const FORM_FIELDS_BY_ACTION: Record<string, object> = {
   'assess:verify': { code: '<otherCertificate>' },
   'design:compose': { problem: 'Forged.' },
   'mock:lobby-propose': { day: '2027-01-05', time: '18:00' },
+  'mock:story-write': story,
   'plan:save': { interview: '2027-03-01', level: '4', hours: '5' },
   'quiz:flagged': { reason: 'wrong' },
   'settings:linked': { code: '<otherLinkCode>' },
@@ -543,6 +559,7 @@ const PROBES = [
   'design:submission:=1',
   'design/submission',
   'mock/room',
+  'mock/story',
   'exercise:step:<attempt>:end',
   'exercise:trace:<attempt>',
   'exercise/replay-attempt',

@@ -122,6 +122,9 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await ana.press('Assess my stories');
     await ana.choose('Choose all that your story shows', /./);
     await ana.run('/mock history');
+    await ana.press('My stories');
+    await ana.choose('Save a story that you told', /./);
+    await play(ana, 'Practice this story', 'Delete', 'Keep it');
   },
   async 'a booked interview'(group, ana, ben) {
     await ana.run('/mock start payments');

@@ -21,6 +21,7 @@ import {
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
+import type { SavedStory } from '../api.ts';
 import { confirmJoin, createCardThread } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
@@ -51,7 +52,7 @@ import {
   storyFeedbackPolicy,
 } from './access.ts';
 import { behavioralActions } from './actions.ts';
-import { formatStoryCoverage, listPastRounds } from './history.ts';
+import { listPastRounds } from './history.ts';
 import { findModel, requestFeedback } from './model.ts';
 import { moveRoundToPrivate } from './private-place.ts';
 import { type Principle, searchPrinciples, toPrincipleSlug } from './question-bank.ts';
@@ -88,6 +89,7 @@ import {
 
 interface BehavioralStartOptions {
   readonly principle?: string | undefined;
+  readonly savedStory?: SavedStory;
   /** The learner id of the person who asks the questions. */
   readonly partner?: number | undefined;
   readonly level?: number | undefined;
@@ -97,11 +99,8 @@ interface BehavioralStartOptions {
   readonly otherInterviewers?: readonly number[];
 }
 
-/** Starts a round. An unfinished earlier round is ended, so an abandoned one is never in the way. */
-export async function startBehavioralRound(
-  options: BehavioralStartOptions,
-  context: InterviewContext,
-): Promise<Reply> {
+/** Stores a new round. An unfinished earlier one is ended, so that it is never in the way, and `notice` then says so. */
+export async function saveNewRound(options: BehavioralStartOptions, context: InterviewContext) {
   const { store, learner, channelRef, eventKey, random } = context;
   const principle = options.principle === undefined ? undefined : requirePrinciple(options.principle);
   await assertThreadIsFree(learner.id, context);
@@ -113,7 +112,7 @@ export async function startBehavioralRound(
   )
     throw new UserError('Your system design interview is still running here. Press *End interview* first.');
 
-  const { partner, problem, question, otherInterviewers } = options;
+  const { partner, problem, question, otherInterviewers, savedStory } = options;
   const listeningLimit = await findListeningLimit(context);
   const now = context.now();
   const past = await listPastRounds(context);
@@ -124,7 +123,7 @@ export async function startBehavioralRound(
     ? countDaysBetween(getLearnerStudyDate(learner, now), learner.interviewDate)
     : undefined;
   const state = createRound(
-    { level, principle, pastRounds, daysUntilInterview, modelNotice, problem, question, random },
+    { level, principle, savedStory, pastRounds, daysUntilInterview, modelNotice, problem, question, random },
     eventKey,
     now,
   );
@@ -152,12 +151,23 @@ export async function startBehavioralRound(
   if (previous?.state.cardPosts) await syncCard(createRoundCardSource(previous.id, context), context);
   const notice =
     previous && !isRoundOver(previous.state, now)
-      ? [text('The previous one has ended, and you can assess its stories in `/mock history`.')]
+      ? [text('Your previous round has ended, and you can assess its stories in `/mock history`.')]
       : [];
+  return { round, notice };
+}
+
+/** Starts a round where it was requested. */
+export async function startBehavioralRound(
+  options: BehavioralStartOptions,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { round, notice } = await saveNewRound(options, context);
+  const { state } = round;
+  const { cardPosts, listeningLimit } = state;
   const thread = {
     title: nameRound(state).title,
     subject: formatThreadSubject(round.id),
-    saveChannel: (opened: ChannelRef) => store.behavioralRounds.setChannel(round.id, opened),
+    saveChannel: (opened: ChannelRef) => context.store.behavioralRounds.setChannel(round.id, opened),
   };
   return {
     ...reply(text(`**${formatRequesterName(context)}** started ${nameRound(state).withArticle}.`), ...notice),
@@ -366,7 +376,6 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
       const { round } = updated;
       return privateReply(
         text(formatSelfAssessment(getElementOrThrow(listToldStories(round.state), page))),
-        text(formatStoryCoverage(await listPastRounds(context))),
         ...buildPageLinks(round, page),
       );
     },

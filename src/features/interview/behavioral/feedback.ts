@@ -36,7 +36,7 @@ export function createFeedback(
   );
 }
 
-const toSafeLine = (text: string) => escapeDisplayName(sanitizeTurnText(text).replace(/\s+/g, ' '));
+export const toSafeLine = (text: string) => escapeDisplayName(sanitizeTurnText(text).replace(/\s+/g, ' '));
 
 /** Returns Markdown that starts by saying whose opinion this is. */
 export function formatFeedback({ author, notes }: StoryFeedback): string {

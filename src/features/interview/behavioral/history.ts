@@ -1,4 +1,4 @@
-/** Lists a candidate's past rounds, and the Leadership Principles that they have a story for. */
+/** Lists a candidate's past rounds. */
 
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { buttons, formatTimeTag, type MessageBlock, text } from '../../../chat/index.ts';
@@ -6,37 +6,20 @@ import { describeOutcome } from '../credit/outcome.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { MY_STORIES_BUTTON } from '../stories/actions.ts';
 import { behavioralActions } from './actions.ts';
-import { findQuestion, getPrinciples } from './question-bank.ts';
-import { getStoryStatus, isRoundOver, listToldStories, nameRound, type StoryStatus } from './round.ts';
-import { formatList, MAX_OPTION_LABEL_LENGTH } from './views.ts';
+import { findQuestion } from './question-bank.ts';
+import { isRoundOver, listToldStories, nameRound } from './round.ts';
+import { MAX_OPTION_LABEL_LENGTH } from './views.ts';
 
 /** This many rounds are enough to answer every question four times. */
 const MAX_REMEMBERED_ROUNDS = 100;
 const MAX_HISTORY_ROUNDS = 25;
 const MAX_HISTORY_LINES = 10;
 
-const STATUS_LABELS: readonly (readonly [StoryStatus, string])[] = [
-  ['ready', 'Ready, by your own assessment'],
-  ['draft', 'Told, but not ready or not assessed'],
-  ['none', 'No story yet'],
-];
-
 /** Returns the learner's rounds that count toward what they have practiced, newest first. */
 export const listPastRounds = ({ store, learner }: InterviewContext): Promise<BehavioralRound[]> =>
   store.behavioralRounds.listByLearner(learner.id, MAX_REMEMBERED_ROUNDS);
-
-/** Groups the principles by the status of the candidate's best story for each, as Markdown. */
-export function formatStoryCoverage(rounds: readonly BehavioralRound[]): string {
-  const states = rounds.map(({ state }) => state);
-  const lines = STATUS_LABELS.flatMap(([status, label]) => {
-    const names = getPrinciples()
-      .filter((principle) => getStoryStatus(principle, states) === status)
-      .map(({ name }) => name);
-    return names.length > 0 ? `${label} (${names.length}): ${names.join(' · ')}` : [];
-  });
-  return `**Your stories by Leadership Principle**\n${formatList(lines)}`;
-}
 
 /** Once an Amazon round has reached its design, that interview stands for all of it. */
 export const isListedAlone = ({ state }: BehavioralRound): boolean => !state.amazon?.hasReachedDesign;
@@ -53,11 +36,12 @@ export function summarizeRound(round: BehavioralRound, records: readonly Attenda
       : state.hasUnreadText
         ? 'partly read'
         : formatCountWithNoun(stories.length, 'story', 'stories');
+  const outcome = state.savedStoryId === undefined ? describeOutcome(round, records) : 'for practice';
   return {
     id,
     at,
     title: [...new Set(principles)].join(' · ') || nameRound(state).title,
-    status: isRoundOver(state, now) ? `${result}, ${describeOutcome(round, records)}` : 'in progress',
+    status: isRoundOver(state, now) ? `${result}, ${outcome}` : 'in progress',
   };
 }
 
@@ -71,7 +55,7 @@ export async function buildBehavioralHistoryBlocks(
     .filter(isListedAlone)
     .slice(0, MAX_HISTORY_ROUNDS)
     .map((round) => summarizeRound(round, records, context.now()));
-  if (rounds.length === 0) return past.length > 0 ? [text(formatStoryCoverage(past))] : [];
+  if (rounds.length === 0) return past.length > 0 ? [buttons(MY_STORIES_BUTTON)] : [];
   const lines = rounds
     .slice(0, MAX_HISTORY_LINES)
     .map(({ at, title, status }) => `${formatTimeTag(at)} **${title}** ${status}`);
@@ -85,7 +69,7 @@ export async function buildBehavioralHistoryBlocks(
           label: 'Continue or end round',
         }),
       ),
-    text(formatStoryCoverage(past)),
+    buttons(MY_STORIES_BUTTON),
     {
       kind: 'select',
       action: behavioralActions['star-summary'].id(),

@@ -6,6 +6,7 @@ import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { UserError } from '../../../chat/user-error.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel, ProblemChoice } from '../../../content/problems/index.ts';
+import type { SavedStory } from '../api.ts';
 import type { CardPosts } from '../card/posts.ts';
 import type { StoryFeedback } from './feedback.ts';
 import { type FollowUpId, findFollowUpPrompt } from './follow-ups.ts';
@@ -79,6 +80,8 @@ export interface BehavioralRoundState {
   readonly activeAt: number;
   /** What the candidate was told at the start about where their stories go. Without it, no language model sees them. */
   readonly modelNotice?: string | undefined;
+  /** Present if the round practices one of the candidate's saved stories. */
+  readonly savedStoryId?: number | undefined;
   /** Present if these are the stories of an Amazon round. */
   readonly amazon?: AmazonPart;
   /** The learner ids of a panel's interviewers other than the partner. They are kept only while the round runs. */
@@ -164,21 +167,6 @@ export function listExchanges(
   }));
 }
 
-/** A story is `ready` only if the candidate has assessed it and found no gaps. Telling one makes it a `draft`. */
-export type StoryStatus = 'ready' | 'draft' | 'none';
-
-/** Returns the status of the candidate's best story for a principle. */
-export function getStoryStatus(
-  { questions }: Principle,
-  rounds: readonly BehavioralRoundState[],
-): StoryStatus {
-  const stories = rounds
-    .flatMap(listToldStories)
-    .filter(({ questionId }) => questions.some(({ id }) => id === questionId));
-  if (stories.some(({ gaps }) => gaps?.length === 0)) return 'ready';
-  return stories.length > 0 ? 'draft' : 'none';
-}
-
 /** @throws UserError if the question has been removed from the bank. */
 export function requireQuestion({ questionId }: BehavioralStory): BehavioralQuestion {
   const question = findQuestion(questionId);
@@ -203,6 +191,8 @@ interface BehavioralRoundOptions {
   readonly level: InterviewLevel;
   /** If set, every story is about this principle. */
   readonly principle?: Principle | undefined;
+  /** If set, the round has one question, about any of this story's principles. */
+  readonly savedStory?: Pick<SavedStory, 'id' | 'principles'> | undefined;
   readonly pastRounds: readonly BehavioralRoundState[];
   readonly daysUntilInterview?: number | undefined;
   readonly modelNotice?: string | undefined;
@@ -238,7 +228,8 @@ export function choosePrinciples(
         score: scoreFrequency(principle.frequency, level),
         count:
           stories.filter(isAbout).length +
-          (getStoryStatus(principle, pastRounds) === 'ready' ? stories.length : 0),
+          // A story is ready once the candidate has assessed it and found no gaps.
+          (stories.some((story) => isAbout(story) && story.gaps?.length === 0) ? stories.length : 0),
         lastPosition: stories.findLastIndex(isAbout),
       };
     })
@@ -267,6 +258,7 @@ export function createRound(
   {
     level,
     principle,
+    savedStory,
     pastRounds,
     daysUntilInterview,
     modelNotice,
@@ -281,17 +273,24 @@ export function createRound(
   const principles = principle
     ? Array.from({ length: STORIES_PER_ROUND }, () => principle)
     : choosePrinciples({ level, pastRounds, daysUntilInterview }).map((chosen) => chosen.principle);
-  const plan = principles
-    .slice(0, problem ? AMAZON_ROUND.storyCount : STORIES_PER_ROUND)
-    .map(({ questions }) =>
-      questions
-        .map(({ id }) => ({
-          id,
-          rank: answeredIds.filter((answeredId) => answeredId === id).length + random(),
-        }))
-        .sort((a, b) => a.rank - b.rank)
-        .map(({ id }) => id),
-    );
+  const questionsByStory = savedStory
+    ? [
+        getPrinciples().flatMap(({ name, questions }) =>
+          savedStory.principles.includes(name) ? questions : [],
+        ),
+      ]
+    : principles
+        .slice(0, problem ? AMAZON_ROUND.storyCount : STORIES_PER_ROUND)
+        .map(({ questions }) => questions);
+  const plan = questionsByStory.map((questions) =>
+    questions
+      .map(({ id }) => ({
+        id,
+        rank: answeredIds.filter((answeredId) => answeredId === id).length + random(),
+      }))
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ id }) => id),
+  );
   return {
     level,
     plan,
@@ -300,6 +299,7 @@ export function createRound(
     handledEvents: [{ key: eventKey, replyText: '' }],
     activeAt: now,
     modelNotice,
+    savedStoryId: savedStory?.id,
     ...(problem && {
       amazon: { problem, question, storiesEndAt: now + AMAZON_ROUND.storyMinutes * MINUTE_MS },
     }),

@@ -17,6 +17,7 @@ import {
 import { UserError } from '../../../chat/user-error.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { createSaveStoryButton } from '../stories/actions.ts';
 import { behavioralActions } from './actions.ts';
 import { formatFeedback } from './feedback.ts';
 import { EXPECTED_SCOPE } from './follow-ups.ts';
@@ -106,7 +107,7 @@ export function buildPageLinks({ id, state }: BehavioralRound, page: number, ...
       action: behavioralActions['star-summary'].id({ roundId: id, page: other }),
       label: other < page ? 'Previous story' : 'Next story',
     }));
-  return first.length + links.length > 0 ? [buttons(...first, ...links)] : [];
+  return listToldStories(state)[page] ? [buttons(...first, createSaveStoryButton(id, page), ...links)] : [];
 }
 
 function buildStoryBlocks(round: BehavioralRound, story: BehavioralStory, page: number): MessageBlock[] {
@@ -162,11 +163,18 @@ function buildStoryBlocks(round: BehavioralRound, story: BehavioralStory, page: 
   ];
 }
 
-/** Says what the candidate concluded about a story that they have assessed. */
-export function formatSelfAssessment({ questionId, gaps = [] }: BehavioralStory): string {
+/** Returns the wording of the criteria that the candidate left unchecked. */
+export function listUnmetCriteria({ questionId, gaps = [] }: BehavioralStory): string[] {
   const principle = findQuestion(questionId)?.principle;
-  const missing = (principle ? listCriteria(principle) : []).filter(({ id }) => gaps.includes(id));
+  return (principle ? listCriteria(principle) : []).flatMap(({ id, text }) =>
+    gaps.includes(id) ? text : [],
+  );
+}
+
+/** Says what the candidate concluded about a story that they have assessed. */
+export function formatSelfAssessment(story: BehavioralStory): string {
+  const missing = listUnmetCriteria(story);
   return missing.length === 0
     ? '**By your own assessment, this story is ready.**'
-    : `**By your own assessment, this story still needs:**\n${formatList(missing.map(({ text }) => text))}`;
+    : `**By your own assessment, this story still needs:**\n${formatList(missing)}`;
 }

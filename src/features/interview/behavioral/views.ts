@@ -1,7 +1,7 @@
 /** Builds the messages and forms of a round in progress, and the partner's guide. */
 
 import { formatCountWithNoun, MINUTE_MS, truncateAtWord } from '@quorum/util';
-import { compact } from 'es-toolkit';
+import { compact, difference } from 'es-toolkit';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
@@ -21,6 +21,8 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { formatHowToAnswer } from '../card/thread.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { storyActions } from '../stories/actions.ts';
+import { PRIVATE_READERS_NOTICE } from '../stories/wording.ts';
 import { buildEndQuestion } from '../views/end-confirmation.ts';
 import { highlightFirst } from '../views/highlight.ts';
 import type { BehavioralRoundRole } from './access.ts';
@@ -54,11 +56,12 @@ const formatPrincipleAdvice = ({ name, listenFor, pitfalls }: Principle): string
 export const ASSISTANT_READERS_NOTICE =
   '**Your assistant and its model’s provider can read your stories,** and Quorum stores them. Leave out names and confidential details. To keep them from your assistant, take the round in Quorum’s web app.';
 
+export const PRIVATE_READERS_TEXT = `**${PRIVATE_READERS_NOTICE.summary}** ${PRIVATE_READERS_NOTICE.details}`;
+
 /** Says who can read the stories, and in a channel adds the `offer` of a more private place. */
 export function describeReaders({ platform, isDirect }: ChannelRef, offer: string): string {
   if (PLATFORM_TRAITS[platform].isReadByModel) return ASSISTANT_READERS_NOTICE;
-  if (isDirect)
-    return '**No other member can read your stories here.** They are stored, so whoever runs this Quorum server can. Leave out names and confidential details.';
+  if (isDirect) return PRIVATE_READERS_TEXT;
   return `**Anyone in this channel can read your stories,** and so can whoever runs this Quorum server. Leave out names and confidential details. ${offer}`;
 }
 
@@ -68,19 +71,23 @@ export function buildOpeningBlocks(
   limit: ListeningLimit | undefined,
   hasPartner = false,
 ): MessageBlock[] {
-  const { modelNotice, amazon, plan, level } = round.state;
+  const { modelNotice, amazon, plan, level, savedStoryId } = round.state;
   const schedule = amazon
     ? `This round takes ${AMAZON_ROUND.minutes} minutes: ${AMAZON_ROUND.storyMinutes} for Leadership Principles, and then ${AMAZON_ROUND.designMinutes} for a system design. `
     : '';
   const offer = hasPartner
     ? 'For privacy, tell them on a call, or press *More* and *Continue alone in private* to go on in a direct message.'
     : 'Press *Continue in private* to tell them in a direct message.';
+  const request =
+    savedStoryId === undefined
+      ? `I’ll ask for ${plan.length} true stories from your work. For each, describe`
+      : 'Tell your story from memory, or press *Tell it as written*. If the question doesn’t fit, press *Another question*. Describe';
   const introduction = [
     markChatOnly(heading(nameRound(round.state).title)),
     text(describeReaders(round.channelRef, offer)),
     ...(modelNotice && !hasPartner ? [text(modelNotice)] : []),
     text(
-      `${schedule}I’ll ask for ${plan.length} true stories from your work. For each, describe the **situation**, your **task**, the **actions** you took and the **result** (STAR). ${EXPECTED_SCOPE[level]}`,
+      `${schedule}${request} the **situation**, your **task**, the **actions** you took and the **result** (STAR). ${EXPECTED_SCOPE[level]}`,
     ),
   ];
   if (hasPartner) return [...introduction, footnote(`Talk here or on a call. ${limit?.reason ?? ''}`.trim())];
@@ -189,8 +196,14 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   const [rephrase, skip] = [control('rephrase', 'Rephrase'), control('skip', 'Skip')];
   const another = control('another', 'Another question');
   const done: Button = { ...control('done', 'Done'), role: 'send' };
+  const tell = { action: storyActions['story-tell'].id({ roundId: id }), label: 'Tell it as written' };
+  const offersSavedStory = state.savedStoryId !== undefined && story.messages.length === 0;
   // In the room, Done sends the answer, so it has to be there before one is.
-  const unanswered = channelRef.platform === 'page' ? [done, answer, skip] : [answer, skip];
+  const unanswered = [
+    ...(channelRef.platform === 'page' ? [done] : []),
+    answer,
+    ...(offersSavedStory ? [tell, another] : [skip]),
+  ];
   const asking = isAwaitingAnswer(story) ? unanswered : [done, answer];
   const main = story.phase === 'finished' ? [next, answer] : asking;
   const rest = {
@@ -209,7 +222,7 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
     ...highlightFirst(...main),
     ...(isShared && story.phase === 'asked' ? [createPrivateButton(id)] : []),
     ...(isShared && !showsAll && canPartnerJoin(state) ? [createJoinButton(id)] : []),
-    ...(showsAll ? [...rest, control('end', 'End round')] : [more]),
+    ...(showsAll ? [...difference(rest, main), control('end', 'End round')] : [more]),
   );
   return [...buildDesignReminder(state), { ...row, role: 'interview-controls' }];
 }

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
+import { privateReply } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { settleAll } from '../../../lib/settle.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
@@ -61,6 +62,7 @@ import {
 } from './drawing.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
+import { storyEndpoints } from './endpoints/stories.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
 import {
   applyAdvisedSizes,
@@ -97,6 +99,7 @@ import { continueAlone, handleJoinInterview, leaveInterview } from './participan
 import { showInterviewSheet, showLobbySheet } from './sheet.ts';
 import { buildNotesForm, saveNotes, showSketchPoints, showSketchTask, tickSketchPoints } from './sketch.ts';
 import { showInterviewHistory, showInterviewStatus } from './status.ts';
+import { presentInventory, storyHandlers } from './stories.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
 const defineProblemOption = (description: string) =>
@@ -116,7 +119,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   isGroupActivity: true,
   summary: 'Take a mock system design or behavioral interview and get detailed feedback.',
   defaultSubcommand: 'start',
-  pickerSubcommands: ['start', 'problems', 'history'],
+  pickerSubcommands: ['start', 'problems', 'history', 'stories'],
   examples: [
     '/mock start problem=ticket-sales',
     '/mock start level=4',
@@ -195,9 +198,17 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       input: z.object({}),
       run: (_input, context) => showInterviewHistory(context),
     }),
+    stories: defineSubcommand({
+      summary: 'Write, edit and practice your own stories for the Leadership Principles',
+      private: true,
+      policy: allowAll,
+      input: z.object({}),
+      run: async (_input, context) => privateReply(...(await presentInventory(context))),
+    }),
   },
   endpoints: {
     ...interviewEndpoints,
+    ...storyEndpoints,
     'mock/interviewer': assistantInterviewerEndpoint,
     'mock/translate': translateEndpoint,
   },
@@ -231,6 +242,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     ...lobbyHandlers,
     ...problemChoiceHandlers,
     ...behavioralHandlers,
+    ...storyHandlers,
     /** `answer` opens the form, and `said` handles its submission. */
     answer: {
       policy: interviewAnswerPolicy,

@@ -17,6 +17,8 @@ import { hasWholeStory, isDesignCompleted, isTeamRoundCompleted } from './rules.
 export async function concludeIfOver(part: RoundPart, services: InterviewServices): Promise<void> {
   const round = await loadWholeRound(part, services);
   if (!round.isOver) return;
+  // Rehearsing a saved story takes minutes, so it fills neither a unit's mark nor one of the plan's rounds.
+  if (round.stories?.state.savedStoryId !== undefined) return;
   await credit(round, services);
   if (round.design) await recordDeepDiveResults(round.design, services);
 }

@@ -1,8 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { listUnits, type Unit } from '../../../../src/content/syllabus.ts';
-import { getPrinciples } from '../../../../src/features/interview/behavioral/question-bank.ts';
-import { type BehavioralRoundState, listFullStories } from '../../../../src/features/interview/index.ts';
 import type { PlanTask, ProgressOverview, UnitCard, WholePlan } from '../../../../src/features/plan/api.ts';
 import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
 import { markUnits } from '../../../../src/features/plan/marks.ts';
@@ -184,29 +182,6 @@ describe('progress', () => {
     await ana.run('/plan');
     await group.advance({ days: 1 });
     expect((await ana.loadProgress()).streak.length).toBe(1);
-  });
-
-  it('counts neither filler nor one story for every principle', () => {
-    const tellForEveryPrinciple = (text: string, followUpAnswer = text) =>
-      listFullStories([
-        {
-          level: 3,
-          stories: getPrinciples().map(({ questions }) => ({
-            questionId: questions[0]!.id,
-            askedFollowUps: ['situation', 'action'],
-            messages: [
-              { text },
-              { text: followUpAnswer, followUp: 'situation' },
-              { text: followUpAnswer, followUp: 'action' },
-            ],
-            gaps: [],
-          })),
-        } as unknown as BehavioralRoundState,
-      ]).length;
-    const story = Object.values(getPrinciples()[0]!.example).join(' ');
-    expect(tellForEveryPrinciple('I did blah blah. '.repeat(100))).toBe(0);
-    expect(tellForEveryPrinciple(story, 'yes')).toBe(0);
-    expect(tellForEveryPrinciple(story)).toBe(1);
   });
 });
 

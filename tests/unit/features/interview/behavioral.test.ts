@@ -11,7 +11,6 @@ import {
   type BehavioralRoundState,
   createRound,
   getCurrentStory,
-  getStoryStatus,
   requireQuestion,
 } from '../../../../src/features/interview/behavioral/round.ts';
 import { recordSelfAssessment } from '../../../../src/features/interview/behavioral/self-assessment.ts';
@@ -100,12 +99,7 @@ describe('a round', () => {
     const { principle } = requireQuestion(getCurrentStory(told));
     const partly = recordSelfAssessment(told, 0, ['situation', 'forged']);
     const ready = recordSelfAssessment(partly, 0, ['situation', ...getCurrentStory(partly).gaps!]);
-    expect([start(), told, partly, ready].map((state) => getStoryStatus(principle, [state]))).toEqual([
-      'none',
-      'draft',
-      'draft',
-      'ready',
-    ]);
+    expect([told, partly, ready].map((state) => getCurrentStory(state).gaps?.length)).toEqual([undefined, 7, 0]);
     expect(() => recordSelfAssessment(told, 1, [])).toThrow('not part of this round');
 
     const drafts = getPrinciples()

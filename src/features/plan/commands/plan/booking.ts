@@ -15,7 +15,7 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { AMAZON_ROUND, getTargetLevel } from '../../../interview/index.ts';
+import { AMAZON_ROUND, getTargetLevel, MY_STORIES_BUTTON } from '../../../interview/index.ts';
 import type { StudyPlan } from '../../plan.ts';
 import { MOCK_MINUTES } from '../../problem-tasks.ts';
 import type { PlanContext } from '../../services.ts';
@@ -33,6 +33,7 @@ export const buildBehavioralIntro = ({ learner, channelRef }: PlanContext): Mess
       'Start now',
       channelRef,
     ),
+    MY_STORIES_BUTTON,
   ),
 ];
 

@@ -1,0 +1,107 @@
+import './stories.css';
+import { BookmarkPlus, Pencil, Play, Plus } from 'lucide-react';
+import { Link, useLocation } from 'wouter';
+import type { StoryInventory } from '../../src/features/interview/api.ts';
+import { FIRST_STORY_ADVICE } from '../../src/features/interview/browser.ts';
+import { Page, PendingPage } from '../components/Page.tsx';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { storyApi } from './api.ts';
+import { ActionButton, Assessment, PrivacyNotice } from './StoryParts.tsx';
+
+type ListedStory = StoryInventory['saved' | 'unsaved'][number];
+
+/** Lists the user's stories under each principle that they show, and the principles that have none. */
+export default function StoryListPage() {
+  const query = storyApi.useQuery('mock/stories', {}, ALWAYS_RELOAD);
+  if (!query.data) return <PendingPage query={query} />;
+  const { saved, unsaved, covered, missing } = query.data;
+  const actions = (
+    <>
+      <Link className="button primary" href="/stories/new">
+        <Plus /> Write a story
+      </Link>
+      <Link className="button" href="/interviews?round=behavioral">
+        Take a behavioral round
+      </Link>
+    </>
+  );
+  return (
+    <Page title="My stories" description={FIRST_STORY_ADVICE} actions={actions}>
+      <div className="stack">
+        <MissingPrinciples names={missing} />
+
+        {covered.map((name) => (
+          <section key={name} className="card" aria-label={name}>
+            <h2>{name}</h2>
+            <ul>
+              {[...saved, ...unsaved]
+                .filter(({ principles }) => principles.includes(name))
+                .map((story) => (
+                  <StoryRow
+                    key={'id' in story ? story.id : `${story.roundId}.${story.page}`}
+                    story={story}
+                    onSaved={query.mutate}
+                  />
+                ))}
+            </ul>
+          </section>
+        ))}
+      </div>
+      <PrivacyNotice />
+    </Page>
+  );
+}
+
+function MissingPrinciples({ names }: { readonly names: readonly string[] }) {
+  if (names.length === 0) return <p className="callout success">Every Leadership Principle has a story.</p>;
+  return (
+    <section className="card stack" aria-label="No story yet">
+      <h2>No story yet ({names.length})</h2>
+      <ul className="toolbar missing-principles">
+        {names.map((principle) => (
+          <li key={principle}>
+            <Link className="badge info" href={`/stories/new?${new URLSearchParams({ principle })}`}>
+              <Plus /> {principle}
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function StoryRow({ story, onSaved }: { readonly story: ListedStory; onSaved(): Promise<unknown> }) {
+  const [, navigate] = useLocation();
+  async function practice(id: number) {
+    navigate(`/interviews/${(await storyApi.call('mock/practice-story', { id })).roomId}`);
+  }
+  async function save(roundId: number, page: number) {
+    await storyApi.call('mock/save-told-story', { roundId, page });
+    await onSaved();
+  }
+  return (
+    <li className="story-row">
+      <div>
+        <h3>{story.title}</h3>
+        {story.assessment ? <Assessment {...story.assessment} /> : <p className="hint">Not assessed yet.</p>}
+      </div>
+      {'id' in story ? (
+        <div className="toolbar">
+          <Link className="button" href={`/stories/${story.id}`}>
+            <Pencil /> Edit
+          </Link>
+          <ActionButton onPress={() => practice(story.id)}>
+            <Play /> Practice this story
+          </ActionButton>
+        </div>
+      ) : (
+        <div className="toolbar">
+          <span className="badge">Told in a round</span>
+          <ActionButton onPress={() => save(story.roundId, story.page)}>
+            <BookmarkPlus /> Save to My stories
+          </ActionButton>
+        </div>
+      )}
+    </li>
+  );
+}
