@@ -106,13 +106,14 @@ describe('after the upgrade', () => {
     expect(await readAll(candidate)).not.toMatch(/NaN|undefined/);
   });
 
-  it('continues the behavioral round', async () => {
+  it('continues the behavioral round, and saves its story', async () => {
     await pressAndWait(signIn('storyteller'), 'mock:star-answer:', {
       words: 'Deployments had failed 4 times a week.',
     });
     expect(
       selectColumn("select json_array_length(state, '$.stories[0].messages') from behavioral_rounds"),
     ).toEqual([2]);
+    expect(await signIn('storyteller').call('mock/save-told-story', { roundId: 1, page: 0 })).toMatchObject({ text: expect.stringMatching(/.\n.*failed 4 times/s) });
   });
 
   it('continues the exam and keeps its first answer', async () => {

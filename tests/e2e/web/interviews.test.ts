@@ -579,3 +579,39 @@ it('opens the debrief of a round that was ended by starting another', async () =
   await getDebrief(page).getByText('Checkout timed out.').waitFor();
   await page.context().close();
 }, 120_000);
+
+it('writes a story through a reload, practices it, and revises it beside what it lacks', async () => {
+  const page = await workspace.openPage('Ida', '/stories');
+  await page.getByRole('link', { name: 'Dive Deep' }).click();
+  await page.getByLabel('Title').fill('The firewall rule');
+  await page.getByLabel('Your story').fill('People in Brazil couldn’t pay, so I read the raw logs.');
+  await page.reload();
+  await page.getByLabel('Ownership').check();
+  await getButton(page, 'Save').click();
+  await waitForText(page, 'No story yet (14)');
+
+  await getButton(page, 'Practice this story').click();
+  await getButton(page, 'Tell it as written').waitFor(); await auditView(page, 'TEMP-room');
+  await getButton(page, 'Tell it as written').click();
+  await waitForText(page, 'People in Brazil');
+  await openMore(page);
+  await getButton(page, 'Finish').click();
+  for (const index of [0, 1, 2, 3, 4]) await getDebrief(page).getByRole('checkbox').nth(index).check();
+  await getButton(page, 'Save').click();
+  await waitForText(page, 'this story still needs');
+
+  await page.goto('/stories');
+  const section = page.getByRole('region', { name: 'Ownership' });
+  await section.getByText('The scope that your level calls for').waitFor();
+  expect(await auditView(page, 'stories')).toEqual([]);
+  await section.getByRole('link', { name: 'Edit' }).click();
+  await page.getByLabel('Title').fill('Payments in Brazil');
+  expect(await auditView(page, 'story-editor')).toEqual([]);
+  await getButton(page, 'Save').click();
+  await section.getByText('Payments in Brazil').waitFor();
+  await section.getByRole('link', { name: 'Edit' }).click();
+  await getButton(page, 'Delete').click();
+  await getButton(page, 'Delete story').click();
+  await waitForText(page, 'No story yet (16)');
+  await page.context().close();
+}, 120_000);

@@ -132,14 +132,14 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
     /timing out[\s\S]*no written answer[\s\S]*400 ms[\s\S]*example \(fictional\)[\s\S]*no score/,
   );
   expect(await ana.runCommand('/mock history')).toMatch(
-    /\*\*Bias for Action\*\* 1 story[\s\S]*not assessed \(1\): Bias for Action\n- No story yet \(15\)/,
+    /\*\*Bias for Action\*\* 1 story[\s\S]*\[My stories\]/,
   );
   expect(await ana.choose('Open a behavioral round', '1')).toBe(page);
 
   const assess = (...values: string[]) =>
     ana.sendEvent({ kind: 'choose', action: 'mock:star-assess:1:0', values });
   const met = ['situation', 'action', 'principle-0', 'principle-1', 'principle-2', 'result', 'scope'];
-  expect(await assess(...met)).toMatch(/still needs:\*\*\n- A specific thing[^\n]*\n+\*\*Your stories/);
+  expect(await assess(...met)).toMatch(/still needs:\*\*\n- A specific thing[^\n]*\n+\[Save to My stories/);
   expect(await exportData(ana)).toContain('"gaps":["reflection"]');
   expect(await assess(...met, 'reflection')).toContain('this story is ready');
   expect(await ana.runCommand('/mock history')).toContain('own assessment (1): Bias for Action');
@@ -561,7 +561,7 @@ it('never lets an abandoned round get in the way', async () => {
   expectRejection(ben.reply, 'in progress');
   await ben.runCommand('/mock start');
   expectRejection(ben.reply, 'in progress');
-  expect(await requestRound(ana)).toContain('The previous one has ended');
+  expect(await requestRound(ana)).toContain('Your previous round has ended');
   now += 2 * HOUR_MS;
   expect(await requestRound(ben)).toContain('Story 1');
   now += 25 * HOUR_MS;
