@@ -208,8 +208,8 @@ async function writeProblems(): Promise<string[]> {
     routes.add(`/problems/${id}/`);
     if (isPreview && !options.answer?.includes(id)) continue;
     await writeModelAnswer(id);
-    routes.add(`/problems/${id}/answer/`);
     await publish('mock/sketch', { problem: id });
+    for (const page of ['sketch', 'comparison', 'answer']) routes.add(`/problems/${id}/${page}/`);
     routes.add(`/answers/${id}/`);
   }
   return [...routes];

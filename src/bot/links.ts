@@ -27,6 +27,13 @@ export const judgedProblemArgs = z.object({
     .optional(),
 });
 
+export const answerPageArgs = z.object({
+  problemId: z.string(),
+  index: integerArg.optional(),
+  page: integerArg.optional(),
+  step: z.literal('confirmed').optional(),
+});
+
 export const crossFeatureActions = {
   /** Opens the form that sets up a channel's daily question. */
   daily: defineActions('daily', { start: noArgs }),
@@ -79,17 +86,12 @@ export const crossFeatureActions = {
      * A select supplies it as its value instead. `page` counts within the section.
      * Until it is `confirmed`, it asks first if the problem is reserved.
      */
-    section: z.object({
-      problemId: z.string(),
-      index: integerArg.optional(),
-      page: integerArg.optional(),
-      step: z.literal('confirmed').optional(),
-    }),
+    section: answerPageArgs,
     /** Lists the model answers. */
     answers: noArgs,
     /**
-     * Starts "sketch, then read", whose page in the web app is `/answers/<problem>`. `store.sketches` lists the finished
-     * ones. A select supplies the problem as its value instead.
+     * Starts "sketch, then read", whose page in the web app is `/problems/<problem>/sketch`. `store.sketches` lists the
+     * finished ones. A select supplies the problem as its value instead.
      */
     sketch: z.object({ problemId: z.string().optional(), tag: uniquenessTagArg }),
     /** Always opens a lobby, on which a time can be booked. The channel can read it. */
@@ -121,7 +123,7 @@ export const crossFeatureActions = {
     hour: noArgs,
     /** Creates a link that signs in and opens a page of the web app. A forged id can't name another site. */
     browser: z.object({
-      path: z.string().regex(/^[a-z]+(\/[\w-]+)?(\?follow-up(=\d)?|#[\w-]+)?$/),
+      path: z.string().regex(/^[a-z]+(\/[\w-]+){0,2}(\?follow-up(=\d)?|#[\w-]+)?$/),
     }),
     /** Opens the form for rest days, holidays and the review limit. */
     pace: noArgs,

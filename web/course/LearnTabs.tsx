@@ -1,6 +1,6 @@
 import { Link, useLocation } from 'wouter';
 
-const TABS = { '/learn': 'Lessons', '/answers': 'Model answers', '/simulate': 'Simulations' };
+const TABS = { '/learn': 'Lessons', '/simulate': 'Simulations' };
 
 export function LearnTabs() {
   const [path] = useLocation();

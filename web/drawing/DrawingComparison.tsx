@@ -2,7 +2,7 @@ import './comparison.css';
 import { Link } from 'wouter';
 import type { ProblemAnswer } from '../../src/features/interview/api.ts';
 import { listDesignFigures } from '../../src/features/interview/browser.ts';
-import { BOX_SIZE, type Drawing } from '../../src/lib/drawing.ts';
+import { type Drawing, isDrawingEmpty } from '../../src/lib/drawing.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
@@ -21,7 +21,7 @@ interface DrawingComparisonProps {
   readonly answer?: ProblemAnswer;
 }
 
-/** Shows a drawing beside the model answer's diagram. */
+/** Shows a drawing beside the model answer's diagram. Someone who drew on paper gets the diagram beside its steps. */
 export function DrawingComparison({ drawing, problemId, author, answer }: DrawingComparisonProps) {
   const catalog = interviewApi.useQuery('mock/problems', answer ? null : {});
   const list = designApi.useQuery('design/problems', {});
@@ -29,9 +29,7 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
   const hasAnswer = catalog.data?.problems.some(({ id }) => id === problemId) ?? false;
   const query = useModelAnswer(problemId, hasAnswer);
   const title = author ? `${author}’s drawing` : 'Your drawing';
-  // A wide drawing takes a row of its own rather than shrinking until its labels can't be read.
-  const xs = [...drawing.boxes, ...drawing.notes].map(({ x }) => x);
-  const readableWidth = Math.max(400, 0.85 * (Math.max(...xs) - Math.min(...xs) + BOX_SIZE.width));
+  const hasDrawing = !isDrawingEmpty(drawing);
 
   function renderDiagram() {
     if (query.error) return <ErrorMessage error={query.error} onRetry={() => query.mutate()} />;
@@ -40,11 +38,13 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
     const figures = listDesignFigures(pages);
     if (!shown) return <Loading />;
     return (
-      <div className="stack">
-        {figures.map((figure) => (
-          <AnswerFigure key={figure.path} problem={problemId} {...figure} />
-        ))}
-        <details>
+      <div className="answer-diagram">
+        <div className="stack">
+          {figures.map((figure) => (
+            <AnswerFigure key={figure.path} problem={problemId} {...figure} />
+          ))}
+        </div>
+        <details open={!hasDrawing}>
           <summary>What each step does</summary>
           {pages
             .filter(({ figure }) => figure && figures.includes(figure))
@@ -58,12 +58,14 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
 
   return (
     <div className="drawing-comparison">
-      <div className="side" style={{ flexBasis: readableWidth }}>
-        <strong>{title}</strong>
-        <div className="frame">
-          <DrawingBoard label={title} drawing={drawing} />
+      {hasDrawing && (
+        <div className="side own">
+          <strong>{title}</strong>
+          <div className="frame">
+            <DrawingBoard label={title} drawing={drawing} />
+          </div>
         </div>
-      </div>
+      )}
       {(answer || hasAnswer) && (
         <div className="side">
           <strong>The model answer</strong>

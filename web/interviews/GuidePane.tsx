@@ -10,21 +10,11 @@ import { showToast } from '../components/Toasts.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { interviewApi } from './api.ts';
 import { MoveButton } from './MoveButton.tsx';
+import { PrepSheet } from './PrepSheet.tsx';
 
 interface GuidePaneProps {
   readonly room: InterviewRoom;
   readonly pollIntervalMs: number;
-}
-
-function PrepSheet({ interviewId }: { readonly interviewId: number }) {
-  const { data, error } = interviewApi.useQuery('mock/sheet', { interviewId });
-  if (!data) return error ? <ErrorMessage error={error} /> : <Loading />;
-  return data.pages.map(({ title, paragraphs }) => (
-    <section key={title}>
-      <h3>{title}</h3>
-      <Markdown source={paragraphs.join('\n\n')} />
-    </section>
-  ));
 }
 
 /** The private guide to the current question or a chosen one, for interviewers and observers. */
@@ -34,7 +24,6 @@ export function GuidePane({
 }: GuidePaneProps) {
   const [chosenTopic, setChosenTopic] = useState<string>();
   const [isFull, setFull] = useState(false);
-  const [isSheetOpen, setSheetOpen] = useState(false);
   const {
     data: guide,
     error,
@@ -162,10 +151,7 @@ export function GuidePane({
                 </option>
               ))}
             </select>
-            <details open={isSheetOpen} onToggle={({ currentTarget }) => setSheetOpen(currentTarget.open)}>
-              <summary>Prep sheet</summary>
-              {isSheetOpen && <PrepSheet interviewId={interviewId} />}
-            </details>
+            <PrepSheet interviewId={interviewId} />
             {/* A member’s own question has neither facts nor a model answer. */}
             <a
               hidden={facts.length === 0}

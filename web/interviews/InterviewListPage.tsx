@@ -2,8 +2,8 @@ import './lobby.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { InterviewSummary } from '../../src/features/interview/api.ts';
-import { getConversationPath } from '../chat/store.ts';
-import { Page, PendingPage } from '../components/Page.tsx';
+import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
+import { PendingPage } from '../components/Page.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { ALWAYS_RELOAD, pollEvery } from '../lib/api.ts';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
@@ -22,61 +22,67 @@ export default function InterviewListPage() {
   const unfinished = ownInterviews.filter(({ status }) => status !== 'over');
   const finished = ownInterviews.filter(({ status }) => status === 'over');
   return (
-    <Page className="interview-lobby" title="Mock interviews">
+    <ListPage className="interview-lobby" title="Mock interviews">
       {unfinished.length > 0 && (
-        <Section title="In progress">
+        <ListSection title="In progress">
           {unfinished.map((interview, i) => (
-            <Row key={interview.roomId} interview={interview} detail={describeProgress(interview)}>
-              <span className={i === 0 ? 'button primary' : 'button'}>Resume</span>
-            </Row>
+            <Row
+              key={interview.roomId}
+              interview={interview}
+              detail={describeProgress(interview)}
+              action="Resume"
+              isPrimary={i === 0}
+            />
           ))}
-        </Section>
+        </ListSection>
       )}
       {invitations.length + lobbies.length > 0 && (
-        <Section title="Open invitations">
-          {lobbies.map(({ id, title, candidate, channel, thread, isDirect, startsAt }) => (
-            <li key={`lobby-${id}`}>
-              <Link href={getConversationPath({ channel, thread })}>
-                <div>
-                  <strong>{title}</strong>
-                  <p className="hint">
-                    {candidate} is the candidate ·{' '}
-                    {startsAt === undefined ? 'Waiting' : <LocalTime epochMs={startsAt} />} in{' '}
-                    {isDirect ? 'your private chat' : `#${channel}`}
-                  </p>
-                </div>
-                <span className="button">Open</span>
+        <ListSection title="Open invitations">
+          {lobbies.map(({ id, title, candidate, channel, isDirect, startsAt }) => (
+            <ListRow
+              key={`lobby-${id}`}
+              title={title}
+              path={`/invitations/${id}`}
+              detail={
+                <>
+                  {candidate} is the candidate ·{' '}
+                  {startsAt === undefined ? 'Waiting' : <LocalTime epochMs={startsAt} />} in{' '}
+                  {isDirect ? 'your private chat' : `#${channel}`}
+                </>
+              }
+            >
+              <Link className="button" href={`/invitations/${id}`}>
+                Open
               </Link>
-            </li>
+            </ListRow>
           ))}
           {invitations.map((invitation) => (
             <Row
               key={invitation.roomId}
               interview={invitation}
               detail={`${invitation.candidate} is the candidate · ${describeProgress(invitation)}`}
-            >
-              <span className="button">{invitation.hasJoined ? 'Return' : 'Watch'}</span>
-            </Row>
+              action={invitation.hasJoined ? 'Return' : 'Watch'}
+            />
           ))}
-        </Section>
+        </ListSection>
       )}
       <StartForm problems={problems.data.problems} ownInterviews={ownInterviews} />
       {finished.length > 0 && (
-        <Section title="Past interviews">
+        <ListSection title="Past interviews">
           {finished.map((interview) => (
             <Row
               key={interview.roomId}
               interview={interview}
               detail={<LocalTime epochMs={interview.startedAt} />}
+              action="Debrief"
             >
               <span className="result">{interview.progress}</span>
-              <span className="button">Debrief</span>
             </Row>
           ))}
-        </Section>
+        </ListSection>
       )}
       {attended.length > 0 && (
-        <Section title="Interviews that you joined">
+        <ListSection title="Interviews that you joined">
           {attended.map((interview) => (
             <Row
               key={interview.roomId}
@@ -86,13 +92,12 @@ export default function InterviewListPage() {
                   {interview.candidate} was the candidate · <LocalTime epochMs={interview.startedAt} />
                 </>
               }
-            >
-              <span className="button">Wrap-up</span>
-            </Row>
+              action="Wrap-up"
+            />
           ))}
-        </Section>
+        </ListSection>
       )}
-    </Page>
+    </ListPage>
   );
 }
 
@@ -100,33 +105,37 @@ function describeProgress({ status, progress }: InterviewSummary): string {
   return status === 'paused' ? `${progress}, paused` : progress;
 }
 
-function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <section className="stack">
-      <h2>{title}</h2>
-      <ul className="card rows">{children}</ul>
-    </section>
-  );
-}
-
 interface InterviewRowProps {
   readonly interview: Omit<InterviewSummary, 'progress'>;
   readonly detail: ReactNode;
-  readonly children: ReactNode;
+  /** The label of the link that opens the room. */
+  readonly action: string;
+  readonly isPrimary?: boolean;
+  readonly children?: ReactNode;
 }
 
-function Row({ interview: { roomId, title, format }, detail, children }: InterviewRowProps) {
+function Row({
+  interview: { roomId, title, format },
+  detail,
+  action,
+  isPrimary,
+  children,
+}: InterviewRowProps) {
+  const path = `/interviews/${roomId}`;
   return (
-    <li>
-      <Link href={`/interviews/${roomId}`}>
-        <div>
-          <strong>{title}</strong>
-          <p className="hint">
-            {FORMAT_NAMES[format]} · {detail}
-          </p>
-        </div>
-        {children}
+    <ListRow
+      title={title}
+      path={path}
+      detail={
+        <>
+          {FORMAT_NAMES[format]} · {detail}
+        </>
+      }
+    >
+      {children}
+      <Link className={isPrimary ? 'button primary' : 'button'} href={path}>
+        {action}
       </Link>
-    </li>
+    </ListRow>
   );
 }

@@ -1,7 +1,7 @@
 import { Lock, Play, Users } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
-import { Redirect, useSearchParams } from 'wouter';
-import type { InterviewSummary, ProblemSummary } from '../../src/features/interview/api.ts';
+import { Redirect, useLocation, useSearchParams } from 'wouter';
+import type { InterviewApi, InterviewSummary, ProblemSummary } from '../../src/features/interview/api.ts';
 import {
   findRoundKind,
   MAX_OWN_QUESTION_LENGTH,
@@ -9,7 +9,7 @@ import {
   ROUNDS,
 } from '../../src/features/interview/browser.ts';
 import { sendEvent } from '../chat/outbox.ts';
-import { getConversationPath, useChatStore } from '../chat/store.ts';
+import { useChatStore } from '../chat/store.ts';
 import { useMessages } from '../chat/useMessages.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { RichText } from '../components/RichText.tsx';
@@ -33,10 +33,38 @@ interface InterviewStartRequest {
   readonly channel: string;
 }
 
-/** Starts an interview by sending `/mock start`, exactly as a user would in chat, and then opens its room. */
+type StartOptions = InterviewApi['mock/invite']['input'];
+
+function readOptions(fields: FormData): StartOptions {
+  const read = (name: string) => String(fields.get(name) ?? '') || undefined;
+  const question = read('question');
+  return {
+    round: read('round'),
+    problem: question ? undefined : read('problem'),
+    level: Number(read('level')) || undefined,
+    question,
+  };
+}
+
+/** The form has asked all that a lobby would, and a private interview skips the lobby if its problem is named. */
+async function buildStartCommand({ round, problem, level, question }: StartOptions): Promise<string> {
+  const needsProblem = round !== 'behavioral' && !problem && !question;
+  const options = {
+    round,
+    problem: needsProblem ? (await interviewApi.call('mock/choose-problem', { level })).problem : problem,
+    level,
+    // The quotes keep the command from reading any of the question as an option.
+    question: question && `"${question.replaceAll('"', '”')}"`,
+  };
+  const words = Object.entries(options).flatMap(([name, value]) => (value ? `${name}=${value}` : []));
+  return `/mock start ${words.join(' ')}`;
+}
+
+/** Opens an invitation's waiting room, or starts a private interview by sending `/mock start` and opens its room. */
 export function StartForm({ problems, ownInterviews }: StartFormProps) {
   const session = useSession();
   const channels = useChatStore((state) => state.channels) ?? session.channels;
+  const [, navigate] = useLocation();
   const [params] = useSearchParams();
   const linkedName = params.get('problem') ?? '';
   const linkedProblem = problems.find(({ id, aliases }) => [id, ...aliases].includes(linkedName));
@@ -61,25 +89,15 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
 
   async function start(event: SubmitEvent<HTMLFormElement>) {
     event.preventDefault();
-    const fields = new FormData(event.currentTarget);
+    const options = readOptions(new FormData(event.currentTarget));
     const next = { id: createRequestId(), channel: channel || `@${session.me.id}` };
     setRequest(next);
     setError(undefined);
     try {
-      // This form has asked all that the lobby would, and a private interview on a named problem skips the lobby.
-      if (!isShared && fields.get('problem') === '') {
-        const level = Number(fields.get('level')) || undefined;
-        fields.set('problem', (await interviewApi.call('mock/choose-problem', { level })).problem);
-      }
-      if (fields.has('question')) {
-        fields.delete('problem');
-        // The quotes keep the command from reading any of the question as an option.
-        fields.set('question', `"${String(fields.get('question')).replaceAll('"', '”')}"`);
-      }
-      const options = ['round', 'problem', 'level', 'question'].flatMap((name) =>
-        fields.get(name) ? `${name}=${fields.get(name)}` : [],
-      );
-      await sendEvent({ ...next, kind: 'write', text: `/mock start ${options.join(' ')}` });
+      if (isShared) {
+        const { lobbyId } = await interviewApi.call('mock/invite', options, { conversation: { channel } });
+        navigate(`/invitations/${lobbyId}`);
+      } else await sendEvent({ ...next, kind: 'write', text: await buildStartCommand(options) });
     } catch (reason) {
       setRequest(undefined);
       setError(reason);
@@ -202,7 +220,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
   );
 }
 
-/** Opens the room once the bot has opened a thread, or the chat if it posts a lobby. A refusal is shown here. */
+/** Opens the room once the bot has opened a thread. A refusal is shown here. */
 function StartResult({ id, channel }: InterviewStartRequest) {
   const reply = useMessages({ channel }).messages.find(({ from, event }) => from.bot && event === id);
   const hasThread = reply?.replies?.title !== undefined;
@@ -212,9 +230,6 @@ function StartResult({ id, channel }: InterviewStartRequest) {
   });
   if (data?.roomId) return <Redirect href={`/interviews/${data.roomId}`} replace={false} />;
   if (!reply || hasThread) return null;
-  // The receipt for a card has this role, and a refusal doesn't.
-  if (reply.blocks[0]?.role === 'chat-only')
-    return <Redirect href={getConversationPath({ channel })} replace={false} />;
   return (
     <div className="callout warning prose" role="alert">
       <RichText nodes={reply.blocks.flatMap((block) => (block.kind === 'text' ? block.words : []))} />

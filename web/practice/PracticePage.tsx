@@ -1,14 +1,17 @@
-/** One searchable list of everything that can be practiced. The search and the filters are kept in the URL. */
+/** Lists one kind of practice at a time. The kind, the search and the filters are kept in the URL. */
 import './practice.css';
-import { mapValues } from 'es-toolkit/object';
+import { groupBy } from 'es-toolkit/array';
 import { Circle, CircleCheck, CircleDotDashed, Plus } from 'lucide-react';
 import type { ChangeEvent } from 'react';
 import { Link, useSearchParams } from 'wouter';
 import { DIFFICULTIES, DifficultyBadge } from '../components/DifficultyBadge.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
-import { Page, PendingPage } from '../components/Page.tsx';
+import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
+import { Loading } from '../components/Page.tsx';
+import { useHasServer } from '../lib/session.ts';
 import { getEditorPath } from '../own-problems/paths.ts';
-import { PRACTICE_KINDS, type PracticeItem, usePracticeItems } from './items.ts';
+import { PRACTICE_KINDS, type PracticeItem, type PracticeKind, usePracticeItems } from './items.ts';
 
 const STATUSES = {
   'not-started': { label: 'Not started', Icon: Circle },
@@ -16,42 +19,18 @@ const STATUSES = {
   solved: { label: 'Solved', Icon: CircleCheck },
 };
 const MENUS = { difficulty: DIFFICULTIES, status: STATUSES };
+const DEMO_KINDS: readonly PracticeKind[] = ['problem', 'puzzle'];
+const ALL_KINDS: readonly PracticeKind[] = [...DEMO_KINDS, 'quiz', 'exercise'];
 
 export default function PracticePage() {
-  const { items, pendingQuery } = usePracticeItems();
-  const [params, setParams] = useSearchParams();
-  if (pendingQuery) return <PendingPage query={pendingQuery} />;
-
-  const changeParam = (name: string, value: string) => {
-    const changed = new URLSearchParams(params);
-    if (value) changed.set(name, value);
-    else changed.delete(name);
-    return changed;
-  };
-  const bindParam = (name: string) => ({
-    value: params.get(name) ?? '',
-    onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
-      setParams(changeParam(name, target.value), { replace: true }),
-  });
-  const kinds = Object.entries(PRACTICE_KINDS).filter(([id]) => items.some(({ kind }) => kind === id));
-  const [kind = '', selected] = kinds.find(([id]) => id === params.get('kind')) ?? [];
-  const tabs = { '': 'All', ...mapValues(Object.fromEntries(kinds), ({ title }) => title) };
-  const words = (params.get('q') ?? '').toLowerCase().split(/\s+/);
-  const matches = items.filter((item) => {
-    const text = [item.title, item.label, item.summary, item.keywords].join(' ').toLowerCase();
-    return (
-      [item.kind, ''].includes(kind) &&
-      (['difficulty', 'status'] as const).every(
-        (name) => !params.get(name) || params.get(name) === item[name],
-      ) &&
-      words.every((word) => text.includes(word))
-    );
-  });
+  const [params] = useSearchParams();
+  const kinds = useHasServer() ? ALL_KINDS : DEMO_KINDS;
+  const kind = kinds.find((id) => id === params.get('kind')) ?? 'problem';
   return (
-    <Page
+    <ListPage
       title="Practice"
       className="practice"
-      description={selected?.description ?? 'Puzzles take three minutes, and design problems about forty.'}
+      description={PRACTICE_KINDS[kind].description}
       actions={
         kind === 'problem' && (
           <Link href={getEditorPath()} className="button">
@@ -61,65 +40,108 @@ export default function PracticePage() {
       }
     >
       <nav className="link-tabs" aria-label="Kinds of practice">
-        {Object.entries(tabs).map(([id, title]) => (
-          <Link
-            key={id}
-            href={`/practice?${changeParam('kind', id)}`}
-            aria-current={id === kind ? 'page' : undefined}
-          >
-            {title}
+        {kinds.map((id) => (
+          <Link key={id} href={`/practice?kind=${id}`} aria-current={id === kind ? 'page' : undefined}>
+            {PRACTICE_KINDS[id].title}
           </Link>
         ))}
       </nav>
-      <search className="toolbar">
-        <input type="search" aria-label="Search" placeholder="Search" {...bindParam('q')} />
-        {Object.entries(MENUS).map(([name, options]) => (
-          <select key={name} aria-label={`Filter by ${name}`} {...bindParam(name)}>
-            <option value="">Any {name}</option>
-            {Object.entries(options).map(([value, { label }]) => (
-              <option key={value} value={value}>
-                {label}
-              </option>
-            ))}
-          </select>
-        ))}
-        <span className="sr-only" role="status">
-          {matches.length} found
-        </span>
-      </search>
-      {matches.length === 0 ? (
-        <p>
-          Nothing matches. <Link href="/practice">Show everything</Link>
-        </p>
-      ) : (
-        <ul className="card" aria-label="Things to practice">
-          {matches.map((item) => (
-            <PracticeRow key={item.path} {...item} />
-          ))}
-        </ul>
-      )}
-    </Page>
+      <Filters />
+      <Matches kind={kind} />
+    </ListPage>
   );
 }
 
-function PracticeRow({ label, title, path, summary, difficulty, status, notes = [] }: PracticeItem) {
-  const { Icon, label: statusLabel } = STATUSES[status];
+function Filters() {
+  const [params, setParams] = useSearchParams();
+  const bindParam = (name: string) => ({
+    value: params.get(name) ?? '',
+    onChange({ target }: ChangeEvent<HTMLInputElement | HTMLSelectElement>) {
+      const changed = new URLSearchParams(params);
+      if (target.value) changed.set(name, target.value);
+      else changed.delete(name);
+      setParams(changed, { replace: true });
+    },
+  });
   return (
-    <li data-status={status}>
-      <Icon role="img" aria-label={statusLabel} />
-      <div>
-        <Link href={path}>{title}</Link>{' '}
-        {notes.map((note) => (
-          <span key={note} className="badge">
-            {note}
-          </span>
-        ))}
-        <p className="hint">
-          {label}
-          {summary && <InlineCode text={` · ${summary}`} />}
+    <search className="toolbar">
+      <input type="search" aria-label="Search" placeholder="Search" {...bindParam('q')} />
+      {Object.entries(MENUS).map(([name, options]) => (
+        <select key={name} aria-label={`Filter by ${name}`} {...bindParam(name)}>
+          <option value="">Any {name}</option>
+          {Object.entries(options).map(([value, { label }]) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      ))}
+    </search>
+  );
+}
+
+function isMatch(item: PracticeItem, params: URLSearchParams): boolean {
+  const words = (params.get('q') ?? '').toLowerCase().split(/\s+/);
+  const text = [item.title, item.section, item.summary, item.keywords].join(' ').toLowerCase();
+  return (
+    (['difficulty', 'status'] as const).every(
+      (name) => !params.get(name) || params.get(name) === item[name],
+    ) && words.every((word) => text.includes(word))
+  );
+}
+
+function Matches({ kind }: { readonly kind: PracticeKind }) {
+  const [params] = useSearchParams();
+  const { items, pendingQuery } = usePracticeItems(kind);
+  if (pendingQuery?.error)
+    return <ErrorMessage error={pendingQuery.error} onRetry={() => pendingQuery.mutate()} />;
+  if (pendingQuery) return <Loading />;
+  const matches = items.filter((item) => isMatch(item, params));
+  return (
+    <>
+      <span className="sr-only" role="status">
+        {matches.length} found
+      </span>
+      {matches.length === 0 && (
+        <p>
+          Nothing matches. <Link href={`/practice?kind=${kind}`}>Clear the filters</Link>
         </p>
-      </div>
-      {difficulty && <DifficultyBadge difficulty={difficulty} />}
-    </li>
+      )}
+      {Object.entries(groupBy(matches, ({ section }) => section)).map(([section, rows]) => (
+        <ListSection key={section} title={section}>
+          {rows.map((item) => (
+            <PracticeRow key={item.path} {...item} />
+          ))}
+        </ListSection>
+      ))}
+    </>
+  );
+}
+
+function PracticeRow({ title, path, links, summary, difficulty, status, notes = [] }: PracticeItem) {
+  const { Icon, label } = STATUSES[status];
+  return (
+    <ListRow
+      title={title}
+      path={links ? undefined : path}
+      icon={<Icon role="img" aria-label={label} data-status={status} />}
+      badges={
+        <>
+          {difficulty && <DifficultyBadge difficulty={difficulty} />}
+          {notes.map((note) => (
+            <span key={note} className="badge">
+              {note}
+            </span>
+          ))}
+        </>
+      }
+      detail={summary && <InlineCode text={summary} />}
+    >
+      {links?.map((link) => (
+        <Link key={link.label} className="button" href={link.path} aria-label={`${link.label}: ${title}`}>
+          {link.label}
+        </Link>
+      ))}
+    </ListRow>
   );
 }

@@ -1,7 +1,7 @@
 /** Gathers puzzles, problems, quizzes and exercises from their features, in the one shape that Practice lists. */
 import { formatPuzzleScore } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun } from '@quorum/util';
-import { zip } from 'es-toolkit/array';
+import { compact } from 'es-toolkit/array';
 import type { JudgedProblemSummary, OwnProblemState } from '../../src/features/design/api.ts';
 import {
   getWorkspacePath,
@@ -27,11 +27,11 @@ import { puzzlesApi } from '../puzzles/api.ts';
 import { quizApi } from '../quiz/api.ts';
 
 export const PRACTICE_KINDS = {
-  puzzle: { title: 'Puzzles', description: 'Find the bug in a short design, make it happen, and fix it.' },
   problem: {
     title: 'Problems',
-    description: 'Write a design, and the judge accepts it or shows you how it fails.',
+    description: 'Sketch a design in ten minutes, be interviewed on it, have it judged, or read its answer.',
   },
+  puzzle: { title: 'Puzzles', description: 'Find the bug in a short design, make it happen, and fix it.' },
   quiz: { title: 'Quizzes', description: 'Each question comes back for review before you would forget it.' },
   exercise: {
     title: 'Exercises',
@@ -39,12 +39,15 @@ export const PRACTICE_KINDS = {
   },
 };
 
+export type PracticeKind = keyof typeof PRACTICE_KINDS;
+
 export interface PracticeItem {
-  readonly kind: keyof typeof PRACTICE_KINDS;
-  /** What the item is, such as `Tutorial`. */
-  readonly label: string;
+  /** The heading under which it is listed. */
+  readonly section: string;
   readonly title: string;
   readonly path: string;
+  /** The ways to practice it, if there are several. */
+  readonly links?: readonly { readonly label: string; readonly path: string }[];
   /** Plain text, apart from code in backticks. */
   readonly summary?: string;
   /** Other words by which a search finds it. */
@@ -59,8 +62,7 @@ function describePuzzle({ type, title, path, level, story, status, score }: Puzz
   // A design puzzle can be finished by giving up on the attack.
   const isBroken = status === 'finished' && score?.movesOverPar !== null;
   return {
-    kind: 'puzzle',
-    label: type === 'design' ? 'Design puzzle' : 'Protocol puzzle',
+    section: type === 'design' ? 'Design puzzles' : 'Protocol puzzles',
     title,
     path,
     summary: score ? formatPuzzleScore(score) : story,
@@ -83,28 +85,48 @@ function describeSubmissions({ status, recheckState, startedFollowUps }: JudgedP
 }
 
 const describeTutorial = (tutorial: JudgedProblemSummary, index: number): PracticeItem => ({
-  kind: 'problem',
-  label: 'Tutorial',
+  section: 'Tutorials for the judge',
   title: `${index + 1}. ${tutorial.title}`,
   path: `/problems/${tutorial.id}`,
   difficulty: 'easy',
   ...describeSubmissions(tutorial),
 });
 
-const describeProblem = (problem: ProblemSummary, judged?: JudgedProblemSummary): PracticeItem => ({
-  kind: 'problem',
-  label: 'Design problem',
-  title: problem.title,
-  path: `/problems/${problem.id}`,
-  summary: problem.prompt,
-  keywords: problem.aliases,
-  difficulty: getProblemDifficulty(problem),
-  ...(judged ? describeSubmissions(judged) : { status: 'not-started', notes: ['Interview only'] }),
-});
+interface ProblemState {
+  readonly judged: JudgedProblemSummary | undefined;
+  readonly isSketched: boolean;
+  readonly hasServer: boolean;
+}
+
+function describeProblem(
+  problem: ProblemSummary,
+  { judged, isSketched, hasServer }: ProblemState,
+): PracticeItem {
+  const { id, attempts, activeInterviewId } = problem;
+  const path = `/problems/${id}`;
+  const interviewPath = activeInterviewId ? `/interviews/${activeInterviewId}` : `/interviews?problem=${id}`;
+  const { status = 'not-started', notes = [] } = judged ? describeSubmissions(judged) : {};
+  const practiced = compact([isSketched && 'Sketched', attempts > 0 && 'Interviewed']);
+  return {
+    section: 'Design problems',
+    title: problem.title,
+    path,
+    links: compact([
+      { label: 'Sketch', path: `${path}/sketch` },
+      { label: 'Interview', path: hasServer ? interviewPath : '/full-app' },
+      judged && { label: 'Judge', path },
+      { label: 'Answer', path: `${path}/answer` },
+    ]),
+    summary: problem.prompt,
+    keywords: problem.aliases,
+    difficulty: getProblemDifficulty(problem),
+    status: status === 'not-started' && practiced.length > 0 ? 'attempted' : status,
+    notes: [...practiced, ...notes],
+  };
+}
 
 const describeOwnProblem = (own: { id: string; title: string; state: OwnProblemState }): PracticeItem => ({
-  kind: 'problem',
-  label: 'Your problem',
+  section: 'Your problems',
   title: own.title,
   path: own.state === 'invalid' ? getEditorPath(own.id) : getWorkspacePath({ problem: own.id, followUp: 0 }),
   status: own.state === 'proven' ? 'solved' : 'attempted',
@@ -112,7 +134,7 @@ const describeOwnProblem = (own: { id: string; title: string; state: OwnProblemS
 });
 
 function listQuizzes({ topics, due, hasWeakSpots }: ProgressOverview): PracticeItem[] {
-  const quiz = { kind: 'quiz', label: 'Quiz', status: 'not-started' } as const;
+  const quiz = { section: 'Mixed quizzes', status: 'not-started' } as const;
   return [
     due > 0 && {
       ...quiz,
@@ -129,7 +151,7 @@ function listQuizzes({ topics, due, hasWeakSpots }: ProgressOverview): PracticeI
     },
     ...topics.map(
       ({ id, name, seen, total }): PracticeItem => ({
-        ...quiz,
+        section: 'Quizzes by topic',
         title: name,
         path: `/quiz?topic=${id}`,
         summary: seen === 0 ? `${total} questions` : `${seen} of ${total} questions seen`,
@@ -142,8 +164,7 @@ function listQuizzes({ topics, due, hasWeakSpots }: ProgressOverview): PracticeI
 function describeExercise(exercise: ExerciseSummary): PracticeItem {
   const { id, title, topic, best, stageCount } = exercise;
   return {
-    kind: 'exercise',
-    label: 'Coding exercise',
+    section: 'Coding exercises',
     title,
     path: `/exercises/${id}`,
     summary: topic,
@@ -153,40 +174,48 @@ function describeExercise(exercise: ExerciseSummary): PracticeItem {
   };
 }
 
-/** Returns the items once every list has loaded, and until then a query that is still pending. */
-export function usePracticeItems() {
-  const serverInput = useHasServer() ? {} : null;
-  const puzzles = puzzlesApi.useQuery('design/puzzles', {}, ALWAYS_RELOAD);
-  const catalog = interviewApi.useQuery('mock/problems', {});
-  const judged = designApi.useQuery('design/problems', {}, ALWAYS_RELOAD);
-  const own = designApi.useQuery('design/own-problems', {}, ALWAYS_RELOAD);
-  const quizzes = quizApi.useQuery('progress/overview', serverInput, ALWAYS_RELOAD);
-  const exercises = exerciseApi.useQuery('exercise/list', serverInput, ALWAYS_RELOAD);
+/** A null input loads nothing. */
+function useProblemItems(input: Record<string, never> | null) {
+  const hasServer = useHasServer();
+  const catalog = interviewApi.useQuery('mock/problems', input, ALWAYS_RELOAD);
+  const sketches = interviewApi.useQuery('mock/sketches', input, ALWAYS_RELOAD);
+  const judged = designApi.useQuery('design/problems', input, ALWAYS_RELOAD);
+  const own = designApi.useQuery('design/own-problems', input, ALWAYS_RELOAD);
 
   const problems = judged.data?.problems ?? [];
   const targets = problems.flatMap((problem) => [problem, ...problem.startedFollowUps]);
   useRecheck(targets.filter(({ recheckState }) => recheckState === 'pending').length, judged.mutate);
 
-  const lists: PracticeItem[][] = [
-    puzzles.data?.puzzles.map(describePuzzle) ?? [],
-    [
-      ...(own.data?.problems.map(describeOwnProblem) ?? []),
-      ...problems.filter(({ isTutorial }) => isTutorial).map(describeTutorial),
-      ...(catalog.data?.problems ?? []).map((problem) =>
-        describeProblem(
-          problem,
-          problems.find(({ id }) => id === problem.id),
-        ),
-      ),
-    ],
-    quizzes.data ? listQuizzes(quizzes.data) : [],
-    exercises.data?.exercises.map(describeExercise) ?? [],
-  ];
+  const sketchedIds = new Set(sketches.data?.sketches.map(({ problem }) => problem));
   return {
-    pendingQuery: [puzzles, catalog, judged, own, ...(serverInput ? [quizzes, exercises] : [])].find(
-      ({ data }) => !data,
-    ),
-    // The kinds take turns, so that the first screen has the start of each.
-    items: zip(...lists).flatMap((row) => row.filter((item) => item !== undefined)),
+    queries: [catalog, sketches, judged, own],
+    items: [
+      ...(own.data?.problems.map(describeOwnProblem) ?? []),
+      ...(catalog.data?.problems ?? []).map((problem) =>
+        describeProblem(problem, {
+          judged: problems.find(({ id }) => id === problem.id),
+          isSketched: sketchedIds.has(problem.id),
+          hasServer,
+        }),
+      ),
+      // They would fill the first screen, and the judge's page offers the first one to a newcomer anyway.
+      ...problems.filter(({ isTutorial }) => isTutorial).map(describeTutorial),
+    ],
   };
+}
+
+/** Loads the items of one kind. They are incomplete for as long as there is a `pendingQuery`. */
+export function usePracticeItems(kind: PracticeKind) {
+  const getInput = (wanted: PracticeKind) => (kind === wanted ? {} : null);
+  const problems = useProblemItems(getInput('problem'));
+  const puzzles = puzzlesApi.useQuery('design/puzzles', getInput('puzzle'), ALWAYS_RELOAD);
+  const quizzes = quizApi.useQuery('progress/overview', getInput('quiz'), ALWAYS_RELOAD);
+  const exercises = exerciseApi.useQuery('exercise/list', getInput('exercise'), ALWAYS_RELOAD);
+  const { queries, items = [] } = {
+    problem: problems,
+    puzzle: { queries: [puzzles], items: puzzles.data?.puzzles.map(describePuzzle) },
+    quiz: { queries: [quizzes], items: quizzes.data && listQuizzes(quizzes.data) },
+    exercise: { queries: [exercises], items: exercises.data?.exercises.map(describeExercise) },
+  }[kind];
+  return { items, pendingQuery: queries.find(({ data }) => !data) };
 }

@@ -1,7 +1,7 @@
 import '../course/lesson.css';
 import './problems.css';
 import { Fragment, memo, useRef } from 'react';
-import { Link, useParams } from 'wouter';
+import { Link, Redirect, useParams } from 'wouter';
 import type { ProblemAnswer, ProblemDetails } from '../../src/features/interview/api.ts';
 import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { useVisibleSections } from '../course/reading.ts';
@@ -12,12 +12,14 @@ import { AnswerFigure, useModelAnswer } from './AnswerFigure.tsx';
 import { JudgedOption } from './JudgedOption.tsx';
 import { Prose } from './Prose.tsx';
 import { ReservedAnswerGate } from './ReservedAnswerGate.tsx';
-import { SKETCH_SECTION, SketchCheck } from './SketchCheck.tsx';
 
 /** A problem's written answer. */
 export default function ModelAnswerPage() {
   const { problem: name = '' } = useParams();
   const problem = interviewApi.useQuery('mock/problem', { problem: name });
+  // In version 4.0, the comparison was this page's last section.
+  if (location.hash === '#check-your-sketch')
+    return <Redirect replace href={`/problems/${name}/comparison`} />;
   if (!problem.data) return <PendingPage query={problem} />;
   return (
     <ReservedAnswerGate problem={problem.data.id} pageTitle={`${problem.data.title}: model answer`}>
@@ -47,21 +49,25 @@ function Article({ problem, answer }: ArticleProps) {
   const sections = answer.sections.map(({ title }) => ({ id: toHeadingId(title), title }));
   return (
     <div className="lesson model-answer">
-      <TableOfContents title={problem.title} sections={[...sections, SKETCH_SECTION]} currentId={currentId} />
+      <TableOfContents title={problem.title} sections={sections} currentId={currentId} />
       <article ref={element}>
         <header>
           <p className="breadcrumb">
-            <Link href="/answers">Model answers</Link> /{' '}
+            <Link href="/practice?kind=problem">Problems</Link> /{' '}
             <Link href={`/problems/${problem.id}`}>{problem.title}</Link>
           </p>
           <h1>{problem.title}</h1>
           <Prose markdown={problem.prompt} />
         </header>
         <Sections problem={problem} answer={answer} />
-        <SketchCheck problem={problem.id} answer={answer} />
-        <Link className="button" href={`/problems/${problem.id}`}>
-          Back to the problem
-        </Link>
+        <div className="toolbar">
+          <Link className="button primary" href={`/problems/${problem.id}/comparison`}>
+            Check my sketch
+          </Link>
+          <Link className="button" href={`/problems/${problem.id}`}>
+            Back to the problem
+          </Link>
+        </div>
       </article>
     </div>
   );

@@ -11,7 +11,7 @@ export function ProseOptions({ judged }: { readonly judged: JudgedProblemDetails
   return (
     <>
       {!isTutorial && !own && (
-        <Link className="button" href={`/answers/${problem}`}>
+        <Link className="button" href={`/problems/${problem}/sketch`}>
           {SKETCH_INSTEAD_LABEL}
         </Link>
       )}

@@ -1,28 +1,20 @@
 import { xor } from 'es-toolkit/array';
 import { upperFirst } from 'es-toolkit/string';
-import { useState } from 'react';
-import type { ProblemAnswer } from '../../src/features/interview/api.ts';
-import { getSketchDraftName } from '../../src/lib/drafts.ts';
-import { isDrawingEmpty } from '../../src/lib/drawing.ts';
+import { type Ref, useState } from 'react';
+import type { SketchPoint } from '../../src/features/interview/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
-import { DrawingComparison } from '../drawing/DrawingComparison.tsx';
 import { interviewApi } from '../interviews/api.ts';
-import { useSyncedDraft } from '../lib/synced-drafts.ts';
-
-export const SKETCH_SECTION = { id: 'check-your-sketch', title: 'Check your sketch' };
 
 interface SketchCheckProps {
   readonly problem: string;
-  readonly answer: ProblemAnswer;
+  readonly points: readonly SketchPoint[];
+  readonly ref: Ref<HTMLElement>;
 }
 
-/** Ends a model answer with the reader's drawing and notes, and the points to tick. */
-export function SketchCheck({ problem, answer }: SketchCheckProps) {
-  const { points } = answer;
-  const { text, drawing } = useSyncedDraft(getSketchDraftName(problem));
-  const notes = text?.trim();
+/** Lists the answer's key points. Ticking those that the sketch had finishes it. */
+export function SketchCheck({ problem, points, ref }: SketchCheckProps) {
   const { data, mutate } = interviewApi.useQuery('mock/sketches', {});
   const [editedIds, setEditedIds] = useState<readonly string[]>();
   const [error, setError] = useState<unknown>();
@@ -39,12 +31,8 @@ export function SketchCheck({ problem, answer }: SketchCheckProps) {
   }
 
   return (
-    <section id={SKETCH_SECTION.id} tabIndex={-1}>
-      <h2>{SKETCH_SECTION.title}</h2>
-      {!isDrawingEmpty(drawing) && (
-        <DrawingComparison drawing={drawing} problemId={problem} answer={answer} />
-      )}
-      {notes && <blockquote className="card sketch-notes">{notes}</blockquote>}
+    <section ref={ref} className="card stack" tabIndex={-1}>
+      <h2>Check your sketch</h2>
       <fieldset className="points">
         <legend>Tick the points that you had</legend>
         {points.map(({ id, term, text }) => (
@@ -69,7 +57,7 @@ export function SketchCheck({ problem, answer }: SketchCheckProps) {
             </p>
             {notice && <Markdown source={notice} />}
             <div className="toolbar">
-              <ContinueLink more={{ label: 'More model answers', path: '/answers' }} />
+              <ContinueLink more={{ label: 'More problems', path: '/practice?kind=problem' }} />
             </div>
           </>
         ) : (

@@ -1,6 +1,6 @@
 import './problems.css';
 import { useId } from 'react';
-import { useParams } from 'wouter';
+import { Link, useParams } from 'wouter';
 import type { SketchTask } from '../../src/features/interview/api.ts';
 import { getSketchDraftName } from '../../src/lib/drafts.ts';
 import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
@@ -9,10 +9,9 @@ import { Page, PendingPage } from '../components/Page.tsx';
 import { DraftBoard } from '../drawing/DraftBoard.tsx';
 import { interviewApi } from '../interviews/api.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
-import { ModelAnswerLink } from './Answer.tsx';
 import { Prose } from './Prose.tsx';
 
-/** The first half of "sketch, then read". The model answer's page has the second. */
+/** The first half of "sketch, then read". `ComparisonPage` is the second. */
 export default function SketchPage() {
   const { problem = '' } = useParams();
   const task = interviewApi.useQuery('mock/sketch', { problem });
@@ -48,7 +47,9 @@ function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
           onChange={({ target }) => draft.setText(target.value)}
         />
         <div className="toolbar">
-          <ModelAnswerLink problem={id} />
+          <Link className="button primary" href={`/problems/${id}/comparison`}>
+            Read the model answer
+          </Link>
           <span className="hint">
             <DraftStatus draft={draft} />
           </span>

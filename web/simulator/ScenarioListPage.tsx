@@ -5,7 +5,7 @@ import { Play, Server } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
-import { Page } from '../components/Page.tsx';
+import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { LearnTabs } from '../course/LearnTabs.tsx';
 import { SCENARIO_CATALOG } from './catalog.ts';
 import { useRecordings } from './recordings.ts';
@@ -21,7 +21,7 @@ const TOPIC_TITLES: Readonly<Record<string, string>> = {
   networking: 'Networking and APIs',
   aws: 'AWS services',
 };
-const PRESETS_PER_CARD = 3;
+const PRESETS_PER_ROW = 3;
 
 export default function ScenarioListPage() {
   const [query, setQuery] = useState('');
@@ -31,7 +31,7 @@ export default function ScenarioListPage() {
   );
   const topics = new Set([...Object.keys(TOPIC_TITLES), ...found.map(({ topic }) => topic)]);
   return (
-    <Page
+    <ListPage
       title="Learn"
       className="scenario-list"
       description={
@@ -40,7 +40,9 @@ export default function ScenarioListPage() {
           <Link href="/simulate/raft">Start with Raft.</Link>
         </>
       }
-      actions={
+    >
+      <LearnTabs />
+      <search className="toolbar">
         <input
           type="search"
           aria-label="Search the simulations"
@@ -48,30 +50,25 @@ export default function ScenarioListPage() {
           value={query}
           onChange={({ target }) => setQuery(target.value)}
         />
-      }
-    >
-      <LearnTabs />
+      </search>
       {[...topics].map((topic) => {
         const scenarios = found.filter((scenario) => scenario.topic === topic);
         return (
           scenarios.length > 0 && (
-            <section key={topic} className="stack">
-              <h2>{TOPIC_TITLES[topic] ?? capitalize(topic)}</h2>
-              <ul className="card-grid">
-                {scenarios.map((scenario) => (
-                  <ScenarioCard key={scenario.id} scenario={scenario} matches={matches} />
-                ))}
-              </ul>
-            </section>
+            <ListSection key={topic} title={TOPIC_TITLES[topic] ?? capitalize(topic)}>
+              {scenarios.map((scenario) => (
+                <ScenarioRow key={scenario.id} scenario={scenario} matches={matches} />
+              ))}
+            </ListSection>
           )
         );
       })}
       {found.length === 0 && <p role="status">No simulation matches “{query}”.</p>}
-    </Page>
+    </ListPage>
   );
 }
 
-function ScenarioCard({
+function ScenarioRow({
   scenario,
   matches,
 }: {
@@ -86,40 +83,30 @@ function ScenarioCard({
     ([, a], [, b]) => Number(matches(b.title)) - Number(matches(a.title)),
   );
   return (
-    <li className="card stack">
-      <h3>
-        <Link href={`/simulate/${id}`}>{title}</Link>
-      </h3>
-      <p className="hint">{summary}</p>
-      <p className="presets">
-        {presets.slice(0, PRESETS_PER_CARD).map(([name, preset]) => (
-          <Link
-            key={name}
-            className="badge info"
-            href={`/simulate/${id}?preset=${name}`}
-            title={preset.description}
-          >
-            <Play /> {preset.title}
-          </Link>
-        ))}
-        {presets.length > PRESETS_PER_CARD && (
-          <span className="hint">and {presets.length - PRESETS_PER_CARD} more</span>
-        )}
-      </p>
-      {recordings.length > 0 && (
-        <p className="presets">
-          {recordings.map((recording) => (
-            <Link
-              key={recording.id}
-              className="badge"
-              href={`/simulate/${id}?preset=${recording.preset}`}
-              title={`This preset has a recording: ${recording.title}`}
-            >
-              <Server /> {formatRecordingButtonLabel(recording)}
-            </Link>
-          ))}
-        </p>
+    <ListRow title={title} path={`/simulate/${id}`} detail={summary}>
+      {presets.slice(0, PRESETS_PER_ROW).map(([name, preset]) => (
+        <Link
+          key={name}
+          className="badge info"
+          href={`/simulate/${id}?preset=${name}`}
+          title={preset.description}
+        >
+          <Play /> {preset.title}
+        </Link>
+      ))}
+      {presets.length > PRESETS_PER_ROW && (
+        <span className="hint">and {presets.length - PRESETS_PER_ROW} more</span>
       )}
-    </li>
+      {recordings.map((recording) => (
+        <Link
+          key={recording.id}
+          className="badge"
+          href={`/simulate/${id}?preset=${recording.preset}`}
+          title={`This preset has a recording: ${recording.title}`}
+        >
+          <Server /> {formatRecordingButtonLabel(recording)}
+        </Link>
+      ))}
+    </ListRow>
   );
 }

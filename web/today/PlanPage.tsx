@@ -3,7 +3,6 @@ import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import type { PlanDay, PlanOverview } from '../../src/features/plan/api.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
-import { UnitGrid } from '../components/UnitGrid.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
@@ -20,7 +19,7 @@ export default function PlanPage() {
 
   const overview = overviewQuery.data;
   const { weeks, footnote } = planQuery.data;
-  const { units, skipped } = listQuery.data;
+  const { skipped } = listQuery.data;
   const reload = () => Promise.all([overviewQuery.mutate(), planQuery.mutate(), listQuery.mutate()]);
   const showSaved = (saved: PlanOverview) => {
     void overviewQuery.mutate(saved, { revalidate: false });
@@ -49,9 +48,6 @@ export default function PlanPage() {
       ))}
       {footnote && <p className="hint">{footnote}</p>}
       {overview.reminder && <p className="hint">{overview.reminder}</p>}
-      <Panel title="All units">
-        <UnitGrid units={units} />
-      </Panel>
       {skipped.length > 0 && (
         <Panel title="Skipped">
           <TaskList skipped={skipped} onChanged={reload} />

@@ -1,8 +1,8 @@
 import { GraduationCap } from 'lucide-react';
 import { Link } from 'wouter';
 import type { ProgressOverview } from '../../src/features/plan/api.ts';
-import { UnitGrid } from '../components/UnitGrid.tsx';
 import { Panel } from './Panel.tsx';
+import { UnitGrid } from './UnitGrid.tsx';
 
 export function ProgressPanel({ percent, caption, units, details }: ProgressOverview) {
   return (

@@ -4,10 +4,10 @@ import { Link, useParams } from 'wouter';
 import type { UnitCard } from '../../src/features/plan/api.ts';
 import { NextTaskCard } from '../components/NextTask.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
-import { Mark } from '../components/UnitGrid.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
+import { Mark } from './UnitGrid.tsx';
 
 /** A unit's card, which is the one that chat shows. */
 export default function UnitPage() {
@@ -19,7 +19,7 @@ export default function UnitPage() {
     <Page
       title={`Unit ${number}: ${title}`}
       description={seasonNote}
-      actions={<Link href="/learn">All units</Link>}
+      actions={<Link href="/">All units</Link>}
       className="today"
     >
       {next && <NextTaskCard heading="Next" task={next} />}

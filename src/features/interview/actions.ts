@@ -6,7 +6,7 @@ import {
   starRatingArg,
   uniquenessTagArg,
 } from '../../bot/action-id.ts';
-import { crossFeatureActions } from '../../bot/links.ts';
+import { answerPageArgs, crossFeatureActions } from '../../bot/links.ts';
 import { behavioralActionSchemas } from './behavioral/actions.ts';
 import { lobbyActions } from './lobby/actions.ts';
 
@@ -135,6 +135,10 @@ const ownActions = defineActions('mock', {
   /** `notes` opens the form for a sketch, and `noted` saves it. `draftHash` identifies the notes that it opened with. */
   notes: z.object({ problemId: z.string() }),
   noted: z.object({ problemId: z.string(), draftHash: z.string().optional() }),
+  /** Shows the answer's summary and both diagrams. Until it is `confirmed`, it asks first if the problem is reserved. */
+  'compare-sketch': z.object({ problemId: z.string(), step: z.literal('confirmed').optional() }),
+  /** Works like `section`, but replaces the page that is showing. */
+  'answer-page': answerPageArgs,
   /** Shows the points to tick. */
   'sketch-points': z.object({ problemId: z.string() }),
   /** A select supplies the ids of the ticked points, and a button none. */

@@ -226,6 +226,34 @@ export interface SheetPage {
   readonly paragraphs: readonly string[];
 }
 
+/** A lobby, as the web app shows it. In a pair who interview each other, each sees themselves as the candidate. */
+export interface WaitingRoom {
+  readonly title: string;
+  /** The kind of round and the level. */
+  readonly details: string;
+  /** The candidate's own question, in full. */
+  readonly question?: string;
+  readonly role: 'candidate' | 'interviewer' | 'onlooker';
+  readonly candidate: string;
+  readonly interviewers: readonly string[];
+  /** Whether the interviewer gets a turn as the candidate too. */
+  readonly isMutual: boolean;
+  /** Whether it has a free seat, which anyone with its link may take. */
+  readonly isJoinable: boolean;
+  /** Where its card is. */
+  readonly conversation: { readonly channel: string; readonly thread?: string };
+  /** The agreed time, in epoch milliseconds. */
+  readonly startsAt?: number;
+  /** Whether starting now would give up that time. */
+  readonly isEarly: boolean;
+  readonly hasStarted: boolean;
+  /** Whether it was both arranged and started in chat, where its people then stay. */
+  readonly isHeldInChat: boolean;
+  /** The room of the interview that it started, unless that is someone else's solo interview. */
+  readonly roomId?: string;
+}
+
+type LobbyInput = { readonly lobbyId: number };
 type NoInput = Record<string, never>;
 type InterviewInput = { readonly interviewId: number };
 
@@ -263,19 +291,35 @@ export type InterviewApi = {
       readonly ownInterviews: readonly InterviewSummary[];
       /** Other people's unfinished interviews that the user has joined or may join. */
       readonly invitations: readonly InterviewInvitation[];
-      /** The web chat's open lobbies, newest first. Each is a card in its channel. */
+      /** The web chat's open lobbies, newest first. Each has a waiting room, and a card in its channel. */
       readonly lobbies: readonly {
         readonly id: number;
         readonly title: string;
         readonly candidate: string;
         readonly channel: string;
-        readonly thread?: string;
         readonly isDirect?: boolean;
         /** The agreed time, in epoch milliseconds. */
         readonly startsAt?: number;
       }[];
     };
   };
+  /** Opens a lobby, and posts its card in the request's conversation. The options are those of `/mock start`. */
+  'mock/invite': {
+    input: {
+      readonly round?: string;
+      readonly problem?: string;
+      readonly question?: string;
+      readonly level?: number;
+    };
+    output: LobbyInput;
+  };
+  'mock/lobby': { input: LobbyInput; output: WaitingRoom };
+  'mock/lobby-sheet': { input: LobbyInput; output: { readonly pages: readonly SheetPage[] } };
+  'mock/lobby-join': { input: LobbyInput; output: NoInput };
+  /** Frees the user's seat or, for the only candidate, cancels the interview. The page must ask first. */
+  'mock/lobby-leave': { input: LobbyInput; output: NoInput };
+  /** `confirmedAt` is the booked time that the candidate has agreed to give up. */
+  'mock/lobby-start': { input: LobbyInput & { readonly confirmedAt?: number }; output: NoInput };
   /** Draws the id of a problem that the user hasn't seen and that is often asked at a level, by default their own. */
   'mock/choose-problem': { input: { readonly level?: number }; output: { readonly problem: string } };
   /** Finds the room of the interview that is running in the request's conversation. */

@@ -140,7 +140,6 @@ export interface ProgressOverview {
 export type ProgressApi = { 'progress/overview': { input: object; output: ProgressOverview } };
 
 export interface PlanList {
-  readonly units: readonly UnitProgress[];
   readonly skipped: readonly PlanTask[];
 }
 

@@ -13,7 +13,6 @@ import { buildCard } from './card.ts';
 import { DEFAULT_GOAL, HOURS_PER_WEEK } from './goal.ts';
 import { findCurrentUnit } from './next-task.ts';
 import { loadStudyPlan, loadStudyState } from './plan.ts';
-import { describeUnits } from './progress.ts';
 import type { PlanContext } from './services.ts';
 import { listSkippedTasks } from './skip.ts';
 import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
@@ -80,7 +79,7 @@ export async function loadWholePlan(context: PlanContext): Promise<WholePlan> {
 
 export async function loadPlanList(context: PlanContext): Promise<PlanList> {
   const state = await loadStudyState(context);
-  return { units: describeUnits(state), skipped: listSkippedTasks(state).map(describeTask) };
+  return { skipped: listSkippedTasks(state).map(describeTask) };
 }
 
 export async function loadUnitCard(unitId: string | undefined, context: PlanContext): Promise<UnitCard> {

@@ -144,7 +144,7 @@ export const trackProblem = (
   title: `Sketch, then read the answer: ${getProblemTitle(id)}`,
   durationMinutes: MINUTES.sketch,
   actionId: crossFeatureActions.mock.sketch.id({ problemId: id }),
-  path: `/answers/${id}`,
+  path: `/problems/${id}/sketch`,
   note: 'Spend ten minutes on your own design, and then tick the model answer’s points that you had.',
   completedAt: findCompletionTime(
     [

@@ -15,8 +15,7 @@ afterAll(async () => {
 describe('the course in the web app', () => {
   it('finds a lesson, explains its terms, runs its diagram and remembers what was read', async () => {
     const page = await workspace.openPage('Ana', '/learn');
-    await page.getByRole('region', { name: 'Next task' }).waitFor();
-    await page.getByRole('table', { name: 'Units' }).waitFor();
+    await page.getByRole('list', { name: 'Consensus' }).waitFor();
     expect.soft(await auditView(page, 'course')).toEqual([]);
 
     await page.getByRole('searchbox').fill('what is an election timeout?');
@@ -50,7 +49,7 @@ describe('the course in the web app', () => {
 
     await page.getByRole('link', { name: 'Learn', exact: true }).click();
     await page
-      .locator('.card:has([href$="/learn/raft"])')
+      .locator('li:has([href$="/learn/raft"])')
       .getByText(/^\d+ of \d+ read$/)
       .waitFor();
   });

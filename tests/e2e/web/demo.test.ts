@@ -284,14 +284,15 @@ describe('the static demo', () => {
     await waitForText('Rejected by the Races test');
     await waitForText('This browser can’t store your draft');
 
-    await page.goto('problems/payments/answer');
-    await page.locator('nav [aria-current="page"]', { hasText: 'Learn' }).waitFor();
+    await page.goto('problems/payments/comparison');
+    await page.locator('nav [aria-current="page"]', { hasText: 'Practice' }).waitFor();
     await page.getByRole('button', { name: 'Finish' }).click();
     await waitForText('You had 0 of');
     await page.locator('.drawing-comparison img').waitFor();
     await page.getByRole('link', { name: 'Test it with the judge' }).click();
     await page.getByLabel('Type of Queue').waitFor();
     await page.goBack();
+    await page.getByRole('link', { name: 'Full answer' }).click();
     await page.getByRole('link', { name: 'Open and change it' }).first().click();
     await page.getByRole('button', { name: 'Back to my draft' }).waitFor();
     expect(problems).toEqual([]);

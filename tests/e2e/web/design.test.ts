@@ -322,7 +322,7 @@ it('shows how a solution from an earlier judge fails, until another design passe
   const row = page.getByRole('listitem').filter({ hasText: 'No longer passes' });
   await row.waitFor();
   expect(await auditView(page, 'problems-no-longer-passing')).toEqual([]);
-  await row.getByRole('link').click();
+  await row.getByRole('link', { name: 'Judge' }).click();
   await click(page, 'See how it fails');
   await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
   expect(await auditView(page, 'problem-no-longer-passing')).toEqual([]);

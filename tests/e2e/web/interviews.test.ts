@@ -100,7 +100,7 @@ const readListedDesign = (name: string) =>
 
 it('solves a problem from its starter through two rejections, and keeps the text after bad input', async () => {
   const page = await workspace.openPage('Eva', '/practice?kind=problem');
-  await waitForText(page, 'Write a design, and the judge');
+  await waitForText(page, 'Design problems');
   expect(await auditView(page, 'problems')).toEqual([]);
   await page.getByRole('link', { name: /^1\. / }).click();
   await getEditor(page).waitFor();
@@ -246,23 +246,23 @@ it('reads a model answer, and changes one of its rejected options', async () => 
   await page.context().close();
 }, 120_000);
 
-it('sketches a problem from Learn, keeps the notes through a reload, and ticks the answer’s points', async () => {
-  const page = await workspace.openPage('Sam', '/learn');
-  await page.getByRole('link', { name: 'Model answers' }).click();
-  await page.getByRole('link', { name: problem.title }).click();
+it('sketches a problem from Practice, keeps the notes through a reload, and ticks the answer’s points', async () => {
+  const page = await workspace.openPage('Sam', '/practice');
+  await page.getByRole('link', { name: `Sketch: ${problem.title}` }).click();
   await page.getByLabel('Your notes').fill('One key for each charge');
   await waitForText(page, 'Draft saved');
   await page.reload();
   await page.getByLabel('Your notes').waitFor();
   expect(await auditView(page, 'sketch')).toEqual([]);
   await page.getByRole('link', { name: 'Read the model answer' }).click();
+  await getButton(page, 'Check my sketch').click();
   await page.getByRole('checkbox').first().check();
   await waitForText(page, 'One key for each charge');
   await getButton(page, 'Finish').click();
   await waitForText(page, 'You had 1 of');
   await waitForText(page, 'You earned 10 points.');
-  await page.getByRole('link', { name: 'More model answers' }).click();
-  await page.getByRole('listitem').getByText('Sketched and read').waitFor();
+  await page.getByRole('link', { name: 'More problems' }).click();
+  await page.getByRole('listitem').getByText('Sketched').waitFor();
   await page.context().close();
 }, 120_000);
 
@@ -427,13 +427,12 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(candidate, 'Invite others').click();
   await waitForText(interviewer, 'Ben is the candidate');
   expect(await auditView(interviewer, 'interviews')).toEqual([]);
-  await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
-  await interviewer.getByRole('button', { name: 'Join', exact: true }).click();
-  await waitForText(candidate, 'will interview');
+  await interviewer.goto(await candidate.getByLabel('Send this link').inputValue());
+  await getButton(interviewer, 'Join').click();
+  await candidate.getByRole('listitem').getByText('Cem').waitFor();
+  expect(await auditView(candidate, 'waiting-room')).toEqual([]);
   await getButton(candidate, 'Start').click();
-  await candidate.getByRole('link', { name: 'Open room' }).click();
-  await interviewer.goto('/interviews');
-  await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
+  for (const page of [candidate, interviewer]) await page.waitForURL(/interviews\/\d+$/);
   await waitForText(interviewer, requirement.answer);
   expect(await candidate.getByText(requirement.answer).count()).toBe(0);
   const guide = interviewer.getByRole('region', { name: 'Guide' });

@@ -74,7 +74,10 @@ it('keeps a sketch through a reload, a restart and a conflict with a second devi
   await getNode(laptop, 'Archive').waitFor();
 
   await laptop.getByRole('link', { name: 'Read the model answer' }).click();
-  await laptop.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
+  const theirs = (await laptop.locator('.drawing-comparison img').boundingBox())!;
+  const own = (await laptop.locator('.drawing-comparison .frame').boundingBox())!;
+  expect(own.x + own.width).toBeLessThan(theirs.x);
+  for (const { y, height } of [own, theirs]) expect(y + height).toBeLessThan(laptop.viewportSize()!.height);
   await getNode(laptop, 'Archive').waitFor();
   expect(await auditView(laptop, 'sketch-comparison')).toEqual([]);
   await laptop.getByRole('link', { name: 'Test it with the judge' }).click();
@@ -90,7 +93,7 @@ it('follows the plan from a sketch through its answer to Solved, with no repeat 
   await click(page, 'Create my plan');
   await page.getByRole('heading', { name: 'Week 1 of 4' }).waitFor();
   const planUrl = page.url();
-  await page.locator('a[href$="/answers/url-shortener"]').first().click();
+  await page.locator('a[href$="/url-shortener/sketch"]').first().click();
   await addBox(page, 'cache', 'Hot links');
   await page.getByRole('link', { name: 'Read the model answer' }).click();
   await page.getByRole('link', { name: 'Test it with the judge' }).click();
@@ -126,10 +129,9 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await candidate.getByLabel('Interviewer').selectOption('general');
   await click(candidate, 'Invite others');
   await click(partner, 'Join');
-  await candidate.getByText('will interview').first().waitFor();
+  await candidate.getByRole('listitem').getByText('Cem').waitFor();
   await click(candidate, 'Start');
-  await candidate.getByRole('link', { name: 'Open room' }).click();
-  await partner.goto(candidate.url());
+  await partner.waitForURL(/interviews\/\d+$/);
 
   // The open board picks up a save from elsewhere, which here has the format of version 3.0.
   await candidate.getByRole('button', { name: 'Add a note' }).waitFor();
@@ -181,7 +183,7 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await click(candidate, 'End interview');
   await candidate.locator('.drawing-comparison img').waitFor();
   await partner.goto('/interviews');
-  await partner.getByRole('link', { name: 'Ben was the candidate' }).click();
+  await partner.getByRole('listitem').filter({ hasText: 'Ben was the candidate' }).click();
   for (const name of ['Never charge twice', 'Receipts', 'Fraud', 'Ledger'])
     await getNode(partner, name).waitFor();
   await candidate.locator('.drawing-comparison img').scrollIntoViewIfNeeded();

@@ -192,7 +192,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await page.close();
   });
 
-  it('lists every kind of practice, and filters the list', async () => {
+  it('lists each problem once with its four uses, and filters the list', async () => {
     const page = await workspace.openPage('Pat', '/icon.svg');
     const verdict = { verdict: 'accepted' } as never;
     const solution = {
@@ -203,10 +203,15 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
       verdict,
     };
     await store.designSubmissions.save((await findLearner(page)).id, 'solution', solution);
-    const rows = page.getByRole('list', { name: 'Things to practice' }).getByRole('listitem');
-    await page.goto('/practice');
+    const rows = page.getByRole('list', { name: 'Design problems' }).getByRole('listitem');
+    await page.goto('/answers');
     await rows.first().waitFor();
-    expect((await rows.allInnerTexts()).slice(0, 4).join()).toMatch(/puzzle.*Tutorial.*Quiz.*exercise/s);
+    expect(await rows.first().getByRole('link').allInnerTexts()).toEqual([
+      'Sketch',
+      'Interview',
+      'Judge',
+      'Answer',
+    ]);
     expect(await auditView(page, 'practice')).toEqual([]);
     await page.getByRole('searchbox').fill('no such thing xyz');
     await page.getByText('Nothing matches.').waitFor();

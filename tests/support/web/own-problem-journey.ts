@@ -106,8 +106,7 @@ export async function reviseProblem(page: Page): Promise<void> {
     .poll(async () =>
       (
         await page
-          .getByRole('listitem')
-          .filter({ hasText: 'Your problem' })
+          .getByRole('list', { name: 'Your problems' })
           .getByRole('link')
           .allTextContents()
       ).sort(),

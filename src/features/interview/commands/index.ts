@@ -95,7 +95,14 @@ import {
 } from './moves.ts';
 import { continueAlone, handleJoinInterview, leaveInterview } from './participants.ts';
 import { showInterviewSheet, showLobbySheet } from './sheet.ts';
-import { buildNotesForm, saveNotes, showSketchPoints, showSketchTask, tickSketchPoints } from './sketch.ts';
+import {
+  buildNotesForm,
+  saveNotes,
+  showSketchComparison,
+  showSketchPoints,
+  showSketchTask,
+  tickSketchPoints,
+} from './sketch.ts';
 import { showInterviewHistory, showInterviewStatus } from './status.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
@@ -339,6 +346,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     card: { policy: debriefOwnerPolicy, ackMode: 'private', run: showDebrief },
     reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
     section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
+    'answer-page': { policy: allowAll, ackMode: 'update', run: showModelAnswerSection },
     answers: {
       policy: allowAll,
       ackMode: 'private',
@@ -347,6 +355,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     sketch: { policy: allowAll, ackMode: 'private', run: showSketchTask },
     notes: { policy: allowAll, ackMode: 'form', form: buildNotesForm, run: showSketchTask },
     noted: { policy: allowAll, ackMode: 'private', run: saveNotes },
+    'compare-sketch': { policy: allowAll, ackMode: 'private', run: showSketchComparison },
     'sketch-points': { policy: allowAll, ackMode: 'private', run: showSketchPoints },
     sketched: { policy: allowAll, ackMode: 'private', run: tickSketchPoints },
     review: { policy: interviewCandidatePolicy, ackMode: 'private', run: showTopicReview },

@@ -67,7 +67,11 @@ function changeLevel({ args, selectedValues: [value] }: Press, context: Intervie
 }
 
 /** An interviewer frees a seat, as does either member of a pair. Any other candidate cancels, after confirming a booking. */
-async function leaveLobby({ args }: Press, context: InterviewContext): Promise<Reply> {
+export async function leaveLobby(
+  { args }: Pick<Press, 'args'>,
+  context: InterviewContext,
+  { isConfirmed = false } = {},
+): Promise<Reply> {
   const { id } = context.learner;
   const before = await loadLobby(args.lobbyId, context);
   const { learner, startsAt } = before;
@@ -83,7 +87,7 @@ async function leaveLobby({ args }: Press, context: InterviewContext): Promise<R
       },
       context,
     );
-  if (startsAt === null || !isOpenStage(before)) return closeLobby(args.lobbyId, context);
+  if (isConfirmed || startsAt === null || !isOpenStage(before)) return closeLobby(args.lobbyId, context);
   return privateReply(
     text(
       `Cancel the interview that is booked for ${formatTimeTag(startsAt)}? To move it instead, press *Propose a time* on its card.`,

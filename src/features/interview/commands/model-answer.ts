@@ -1,10 +1,11 @@
 /** Lists the problems and shows their model answers, one page at a time. */
 
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
-import { chunk, sortBy } from 'es-toolkit';
+import { chunk, compact, sortBy } from 'es-toolkit';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { createStartInterviewButton } from '../../../bot/links.ts';
 import {
+  type Button,
   buttons,
   footnote,
   heading,
@@ -84,6 +85,53 @@ export const showModelAnswerSection = (
     isConfirmed: args.step === 'confirmed',
   });
 
+/** Lists an answer's pages in reading order, each with the `args` of the action that shows it. */
+export const listAnswerPages = ({ id: problemId, modelAnswer }: Problem) =>
+  MODEL_ANSWER_SECTIONS.flatMap((section) =>
+    modelAnswer[section].map((page, indexInSection) => ({
+      ...page,
+      section,
+      args: { problemId, index: getAnswerSectionIndex(section), page: indexInSection },
+    })),
+  );
+
+/** The primary button turns the page, and on the last one it leads to the check. */
+async function listPageButtons(
+  pages: ReturnType<typeof listAnswerPages>,
+  position: number,
+  { store, learner, channelRef }: InterviewContext,
+): Promise<Button[]> {
+  const { section, args } = getElementOrThrow(pages, position);
+  const { problemId } = args;
+  const [previous, next] = [pages[position - 1], pages[position + 1]];
+  const hasSeenSolution = (await store.designSubmissions.listViewedProblems(learner.id)).includes(problemId);
+  const startAction = mockInterviewActions.solo.id({ problemId });
+  return compact<Button | undefined>([
+    previous && {
+      action: mockInterviewActions['answer-page'].id(previous.args),
+      // Someone who opened only the requirements must not page back into the solution unawares.
+      label: previous.section === 'Summary' ? 'Read the summary' : 'Previous',
+    },
+    next
+      ? {
+          action: mockInterviewActions['answer-page'].id(next.args),
+          label: truncateAtWord(
+            `Next: ${next.section === section ? next.title : next.section}`,
+            MAX_BUTTON_LENGTH,
+          ),
+          style: 'primary',
+        }
+      : { ...createStartInterviewButton(startAction, 'Start an interview', channelRef), style: undefined },
+    hasSeenSolution
+      ? {
+          action: mockInterviewActions['sketch-points'].id({ problemId }),
+          label: 'Check my sketch',
+          style: next ? undefined : 'primary',
+        }
+      : { action: mockInterviewActions.sketch.id({ problemId }), label: 'Sketch it first' },
+  ]);
+}
+
 /**
  * Shows one page of a section. An index that is out of range shows the requirements, which give nothing away.
  * Before the solution to a reserved problem, it asks first.
@@ -96,24 +144,18 @@ export async function showModelAnswer(
   { sectionIndex = getAnswerSectionIndex('Summary'), pageIndex = 0, isConfirmed = false } = {},
 ): Promise<Reply> {
   if (problem.general) return privateReply(text(NO_VETTED_ANSWER_TEXT));
-  const { id: problemId, title, modelAnswer } = problem;
-  const pages = MODEL_ANSWER_SECTIONS.flatMap((section) =>
-    modelAnswer[section].map((page, indexInSection) => ({
-      ...page,
-      section,
-      args: { problemId, index: getAnswerSectionIndex(section), page: indexInSection },
-    })),
-  );
+  const { id: problemId, title } = problem;
+  const pages = listAnswerPages(problem);
   const requested = pages.findIndex(({ args }) => args.index === sectionIndex && args.page === pageIndex);
   const position =
     requested === -1 ? pages.findIndex(({ section }) => section === 'Requirements') : requested;
   const page = getElementOrThrow(pages, position);
-  const next = pages[position + 1];
   await assertCanReadAnswer(problem, context);
   const isSolution = !PROBLEM_SECTIONS.includes(page.section);
-  const sketchButton = { action: mockInterviewActions.sketch.id({ problemId }), label: 'Sketch it first' };
   if (isSolution && !isConfirmed && (await isAnswerReserved(problemId, context)))
-    return askAboutReservedAnswer(mockInterviewActions.section.id({ ...page.args, step: 'confirmed' }));
+    return askAboutReservedAnswer(
+      mockInterviewActions['answer-page'].id({ ...page.args, step: 'confirmed' }),
+    );
   if (isSolution) await revealModelAnswer(problem, context);
   const design =
     page.designPath === undefined
@@ -125,40 +167,10 @@ export async function showModelAnswer(
     ...(page.figure ? [await buildFigureBlock(page.figure, context.workers)] : (design?.blocks ?? [])),
     ...splitCodeBlocks(adaptMarkdownForChat(page.below)),
     footnote(`Model answer, page ${position + 1} of ${pages.length} · ${page.section}`),
-    buttons(
-      next
-        ? {
-            action: mockInterviewActions.section.id(next.args),
-            label: truncateAtWord(
-              `Next: ${next.section === page.section ? next.title : next.section}`,
-              MAX_BUTTON_LENGTH,
-            ),
-            style: 'primary',
-          }
-        : createStartInterviewButton(
-            mockInterviewActions.solo.id({ problemId }),
-            'Start an interview',
-            context.channelRef,
-          ),
-      ...(design ? [design.button] : []),
-      ...(page.section === 'Requirements'
-        ? [
-            {
-              action: mockInterviewActions.section.id({
-                problemId,
-                index: getAnswerSectionIndex('Summary'),
-              }),
-              label: 'Read the summary',
-            },
-          ]
-        : []),
-      isSolution
-        ? { action: mockInterviewActions['sketch-points'].id({ problemId }), label: 'Check my sketch' }
-        : sketchButton,
-    ),
+    buttons(...(await listPageButtons(pages, position, context)), ...(design ? [design.button] : [])),
     {
       kind: 'select',
-      action: mockInterviewActions.section.id({ problemId }),
+      action: mockInterviewActions['answer-page'].id({ problemId }),
       placeholder: 'Go to a section',
       options: MODEL_ANSWER_SECTIONS.map((label) => ({ value: String(getAnswerSectionIndex(label)), label })),
     },

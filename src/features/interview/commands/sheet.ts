@@ -43,7 +43,7 @@ const loadTurnToLead = (id: number, context: InterviewContext): Promise<Lobby> =
     return lobby;
   });
 
-async function loadLobbySheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
+export async function loadLobbySheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
   const { setup, learner, stage } = await loadTurnToLead(id, context);
   // An interviewer may lead the whole round from the sheet that they opened before it.
   if (stage === 'started' || stage === 'ended') {

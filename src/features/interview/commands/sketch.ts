@@ -1,8 +1,8 @@
-/** "Sketch, then read" in chat: the task, the notes and the points to tick. `model-answer.ts` shows what is read. */
+/** "Sketch, then read" in chat: the task, the notes, the comparison and the points to tick. */
 
-import { truncateAtWord } from '@quorum/util';
+import { InvalidInputError, truncateAtWord } from '@quorum/util';
 import { upperFirst } from 'es-toolkit';
-import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
+import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
 import { createBrowserButtons, createContinueButton } from '../../../bot/links.ts';
 import {
@@ -16,12 +16,16 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
+import { adaptMarkdownForChat } from '../../../content/markdown.ts';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
-import { isDrawingEmpty } from '../../../lib/drawing.ts';
+import { buildFigureBlock } from '../../course/index.ts';
+import { askAboutReservedAnswer, buildJudgeText, isAnswerReserved } from '../../design/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { listDesignFigures } from '../drawing/design-figures.ts';
 import { loadDraftDrawing } from '../drawing/load.ts';
-import { buildDrawingComparison } from '../drawing/views.ts';
+import { importSketchNotes } from '../drawing/save.ts';
+import { buildDrawingBlocks, createTestButtons } from '../drawing/views.ts';
 import {
   assertCanReadAnswer,
   describeSketchTask,
@@ -31,6 +35,7 @@ import {
 } from '../preparation/sketch.ts';
 import { requireProblem } from '../preparation/start.ts';
 import type { InterviewContext } from '../services.ts';
+import { listAnswerPages } from './model-answer.ts';
 
 /** Notes from a browser can be far longer than a message. */
 const MAX_SHOWN_NOTES_LENGTH = 1500;
@@ -51,7 +56,6 @@ export async function showSketchTask(
   const problem = requireProblem(selectedValues[0] ?? args.problemId ?? '');
   const { id: problemId, title, prompt, instructions } = await describeSketchTask(problem, context);
   const notes = await buildNotesBlocks(problem, context);
-  const hasNotes = notes.length > 0;
   const draftName = getSketchDraftName(problemId);
   await refreshFormDraft(context.learner.id, draftName, context);
   if (!getFormDraft(context.user, draftName)) cacheFormText(draftName, '', context);
@@ -60,23 +64,27 @@ export async function showSketchTask(
     text(prompt),
     text(instructions),
     ...notes,
-    buttons(
-      {
-        action: mockInterviewActions.notes.id({ problemId }),
-        label: hasNotes ? 'Edit notes' : 'Write notes',
-        ...(!hasNotes && { style: 'primary' }),
-      },
-      {
-        action: mockInterviewActions.section.id({ problemId }),
-        label: 'Read the answer',
-        ...(hasNotes && { style: 'primary' }),
-      },
-      { action: mockInterviewActions.section.id({ problemId, index: 0 }), label: 'Requirements' },
-      ...createBrowserButtons(`answers/${problemId}`, context).map((button) => ({
-        ...button,
-        label: 'Open the whiteboard',
-      })),
-    ),
+    buildTaskButtons(problemId, notes.length > 0, context),
+  );
+}
+
+function buildTaskButtons(problemId: string, hasNotes: boolean, context: InterviewContext): MessageBlock {
+  return buttons(
+    {
+      action: mockInterviewActions.notes.id({ problemId }),
+      label: hasNotes ? 'Edit notes' : 'Write notes',
+      ...(!hasNotes && { style: 'primary' }),
+    },
+    {
+      action: mockInterviewActions['compare-sketch'].id({ problemId }),
+      label: 'Read the answer',
+      ...(hasNotes && { style: 'primary' }),
+    },
+    { action: mockInterviewActions.section.id({ problemId, index: 0 }), label: 'Requirements' },
+    ...createBrowserButtons(`problems/${problemId}/sketch`, context).map((button) => ({
+      ...button,
+      label: 'Open the whiteboard',
+    })),
   );
 }
 
@@ -94,7 +102,13 @@ export function buildNotesForm(
       about: getProblemCatalog().find(problemId)?.prompt,
       submit: 'Save',
       fields: [
-        { kind: 'paragraph', name: 'notes', label: 'Notes', required: true, value: draft.text || undefined },
+        {
+          kind: 'paragraph',
+          name: 'notes',
+          label: 'Notes, with Mermaid for a drawing',
+          required: true,
+          value: draft.text || undefined,
+        },
       ],
     }
   );
@@ -104,11 +118,72 @@ export async function saveNotes(
   interaction: ActionInteraction<MockInterviewActionArgs<'noted'>>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { problemId, draftHash } = interaction.args;
+  const { id } = requireProblem(interaction.args.problemId);
   const notes = getFormFieldValue(interaction, 'notes');
-  if (notes.trim())
-    await saveChatDraft(getSketchDraftName(requireProblem(problemId).id), notes, draftHash, context);
-  return showSketchTask(interaction, context);
+  if (!notes.trim()) return showSketchTask(interaction, context);
+  await saveChatDraft(getSketchDraftName(id), notes, interaction.args.draftHash, context);
+  const drawn = await drawNotes(id, notes, context);
+  return drawn
+    ? privateReply(...drawn, buildTaskButtons(id, true, context))
+    : showSketchTask(interaction, context);
+}
+
+/** Returns the picture of the notes' diagram or the reason why there is none, or undefined for notes that are only words. */
+async function drawNotes(
+  problemId: string,
+  notes: string,
+  context: InterviewContext,
+): Promise<MessageBlock[] | undefined> {
+  try {
+    const result = await importSketchNotes(problemId, notes, context);
+    return (
+      result && [
+        buildJudgeText(`Your notes are saved. ${result.notice ?? ''}`.trim()),
+        ...(await buildDrawingBlocks('Your drawing', result.drawing, context)),
+      ]
+    );
+  } catch (error) {
+    if (!(error instanceof UserError || error instanceof InvalidInputError)) throw error;
+    return [buildJudgeText(`Your notes are saved, but I couldn’t draw their diagram. ${error.message}`)];
+  }
+}
+
+/** The diagrams follow each other, because side by side they would be too small to read on a phone. */
+export async function showSketchComparison(
+  { args }: ActionInteraction<MockInterviewActionArgs<'compare-sketch'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const problem = requireProblem(args.problemId);
+  const problemId = problem.id;
+  await assertCanReadAnswer(problem, context);
+  if (args.step !== 'confirmed' && (await isAnswerReserved(problemId, context)))
+    return askAboutReservedAnswer(
+      mockInterviewActions['compare-sketch'].id({ problemId, step: 'confirmed' }),
+    );
+  await revealModelAnswer(problem, context);
+  const drawing = await loadDraftDrawing(context.learner.id, getSketchDraftName(problemId), context);
+  const pages = listAnswerPages(problem);
+  const figures = listDesignFigures(pages);
+  const stepsPage = pages.find(({ figure }) => figure && figures.includes(figure));
+  return privateReply(
+    heading(`${problem.title}: Summary`),
+    ...problem.modelAnswer.Summary.map(({ above }) => text(adaptMarkdownForChat(above))),
+    ...(await buildDrawingBlocks('Your drawing', drawing, context)),
+    text('**The model answer**'),
+    ...(await Promise.all(figures.map((figure) => buildFigureBlock(figure, context.workers)))),
+    buttons(
+      {
+        action: mockInterviewActions['sketch-points'].id({ problemId }),
+        label: 'Check my sketch',
+        style: 'primary',
+      },
+      { action: mockInterviewActions.section.id({ problemId, index: 0 }), label: 'Full answer' },
+      ...(stepsPage
+        ? [{ action: mockInterviewActions.section.id(stepsPage.args), label: 'What each step does' }]
+        : []),
+      ...createTestButtons(mockInterviewActions['test-sketch'].id({ problemId }), drawing, problem),
+    ),
+  );
 }
 
 export async function showSketchPoints(
@@ -120,12 +195,8 @@ export async function showSketchPoints(
   await assertCanReadAnswer(problem, context);
   await revealModelAnswer(problem, context);
   const points = listSketchPoints(problem);
-  const drawing = await loadDraftDrawing(context.learner.id, getSketchDraftName(problemId), context);
-  const testAction = mockInterviewActions['test-sketch'].id({ problemId });
   return privateReply(
     heading(`Check your sketch: ${problem.title}`),
-    // On Slack, a picture would move the check to a direct message, and the answer has just shown its diagram.
-    ...(isDrawingEmpty(drawing) ? [] : await buildDrawingComparison(drawing, problem, testAction, context)),
     ...(await buildNotesBlocks(problem, context)),
     text(points.map((point, i) => `${i + 1}. **${upperFirst(point.term)}:** ${point.text}`).join('\n')),
     {

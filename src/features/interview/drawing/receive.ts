@@ -1,13 +1,12 @@
 /** Puts a drawing that the candidate sends in chat on their whiteboard, and keeps a link to any other file. */
 
-import { randomUUID } from 'node:crypto';
 import { formatCountWithNoun, InvalidInputError, joinWithAnd } from '@quorum/util';
 import { compact, uniqBy } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
 import { readTextAttachment } from '../../../chat/attachments.ts';
 import { buttons, footnote, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.ts';
-import { EMPTY_WHITEBOARD, getInterviewDraftName } from '../../../lib/drafts.ts';
+import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { getDrawing } from '../../../lib/drawing.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { readDrawingJob } from '../jobs.ts';
@@ -17,7 +16,7 @@ import { assertCanMove } from '../running/state-machine.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { createButtonFactory } from '../views/interview.ts';
-import { replaceImportedDrawing } from './revise.ts';
+import { hasDiagram, importIntoDraft } from './save.ts';
 import { buildDrawingBlocks } from './views.ts';
 
 /** Only the latest ones are kept, so that their links fit in the debrief. */
@@ -49,9 +48,7 @@ export async function receiveDrawing(
   let unreadCount = files.length;
   try {
     const attached = await readDrawingFile(context);
-    // Only the start of a text is examined, and a long answer may end with its diagram.
-    const hasDiagram = message.split(/(?=```)/).some(looksLikeDrawing);
-    const source = attached ?? (hasDiagram ? message : undefined);
+    const source = attached ?? (hasDiagram(message) ? message : undefined);
     if (source) blocks.push(...(await addToWhiteboard(record, source, context)));
     if (attached) unreadCount--;
   } catch (error) {
@@ -90,7 +87,7 @@ async function addToWhiteboard(
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
   const { store, workers, now } = context;
-  const { id, learner } = record;
+  const { id } = record;
   const { drawing: received, notice } = await workers.run(readDrawingJob, source);
   const whole = await store.transaction(async () => {
     // This locks the interview, which may have ended while the file was being read.
@@ -98,15 +95,12 @@ async function addToWhiteboard(
       assertCanMove(state, 'message');
       return { state: { ...state, clock: recordActivity(state.clock, now()) }, lines: [] };
     });
-    const name = getInterviewDraftName(id);
-    const [newest] = await store.drafts.listVersions(learner, name);
     const previous = getDrawing((await store.interviews.getDrawingRecord(id)).imported);
-    const { drawing, imported } = replaceImportedDrawing(getDrawing(newest?.whiteboard), previous, received);
-    const whiteboard = { ...(newest?.whiteboard ?? EMPTY_WHITEBOARD), ...drawing };
-    await store.drafts.save(
-      learner,
-      { name, version: randomUUID(), replaces: compact([newest?.version]), text: newest?.text, whiteboard },
-      Math.max(now(), (newest?.savedAt ?? 0) + 1),
+    const { drawing, imported } = await importIntoDraft(
+      getInterviewDraftName(id),
+      previous,
+      received,
+      context,
     );
     await store.interviews.updateDrawingRecord(record, { imported });
     return drawing;

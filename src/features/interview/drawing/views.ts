@@ -57,7 +57,7 @@ export const buildAttachmentLinks = (urls: readonly string[]): MessageBlock[] =>
     ? [text(`**Pictures and files:** ${urls.map((url, i) => `[Attachment ${i + 1}](${url})`).join(', ')}`)]
     : [];
 
-const createTestButtons = (action: string, { boxes }: Drawing, problem: Problem): Button[] =>
+export const createTestButtons = (action: string, { boxes }: Drawing, problem: Problem): Button[] =>
   hasDesignTask(problem) && boxes.length > 0 ? [{ action, label: 'Test it with the judge' }] : [];
 
 /** The model answer's diagram takes another press, because it and its legend would crowd the debrief. */

@@ -6,7 +6,8 @@ import { isLobbyOpen, isOpenStage, listPeople } from './lifecycle.ts';
 import { isSharedPlace } from './places.ts';
 import { findPartner } from './turns.ts';
 
-const createExpiredError = () => new UserError('This card has expired. Use `/mock start` to open a new one.');
+export const createExpiredError = () =>
+  new UserError('This card has expired. Use `/mock start` to open a new one.');
 
 /** @throws UserError if the lobby is gone or has closed, but not if it has started. */
 export async function loadLobby(id: number, { store, now }: InterviewContext): Promise<Lobby> {

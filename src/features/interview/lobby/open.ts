@@ -40,17 +40,24 @@ import { drawNextTurn, findPartner, reopenLobby } from './turns.ts';
 
 const TURN_TAKEN_TEXT = 'The next turn already has a candidate. Use its card to take part.';
 
-/** Opens a lobby, unless there is nobody to wait for and no problem to choose. Then the round begins at once. */
-export async function requestRound(options: StartOptions, context: InterviewContext): Promise<Reply> {
+/**
+ * Opens a lobby, unless there is nobody to wait for and no problem to choose. Then the round begins at once.
+ *
+ * @param options.usesWaitingRoom Always opens a lobby, because its link may go to someone who has yet to sign up.
+ */
+export async function requestRound(
+  options: StartOptions & Pick<RoundSetup, 'usesWaitingRoom'>,
+  context: InterviewContext,
+): Promise<Reply> {
   const { people, ...named } = await parseStartOptions(options, context);
   const choices = { ...named, level: INTERVIEW_LEVELS.find((one) => one === options.level) };
   const interviewers = await resolveNamedPeople(people, countSeats(choices.round), context);
   if (choices.level)
     await context.store.learners.updatePreferences(context.learner.id, { interviewLevel: choices.level });
   const isDecided = (choices.problem !== undefined && !choices.isUndecided) || choices.round === 'behavioral';
-  if (isDecided && interviewers.length === 0 && !(await canOthersJoin(context)))
+  if (isDecided && !options.usesWaitingRoom && interviewers.length === 0 && !(await canOthersJoin(context)))
     return beginRound(await completeSetup(choices, context.learner, context), [], context);
-  return openLobby(choices, context, { interviewers });
+  return openLobby({ ...choices, usesWaitingRoom: options.usesWaitingRoom }, context, { interviewers });
 }
 
 /** Where the bot is a guest, it knows only the members who have used it, so it assumes that there are others. */

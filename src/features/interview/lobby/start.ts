@@ -15,6 +15,7 @@ import type { RoundPart } from '../credit/round.ts';
 import { getRoundKey, isDesign } from '../credit/round.ts';
 import { isTeamInterview } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
+import type { RoundSetup } from '../store/lobbies.ts';
 import { lobbyActions } from './actions.ts';
 import { beginRound } from './begin.ts';
 import { countSeats } from './card.ts';
@@ -23,13 +24,18 @@ import { isLongBeforeBooking, markStarted, needsProblem } from './lifecycle.ts';
 import { isSharedPlace } from './places.ts';
 import { openLobbyThread } from './post.ts';
 
+interface StartRequest extends Pick<RoundSetup, 'usesWaitingRoom'> {
+  readonly lobbyId: number;
+  readonly confirmedAt?: number;
+}
+
 /**
  * Handles Start and Start alone. In a pair, whoever presses is the candidate.
  *
  * @param args.confirmedAt The booked time that the candidate has agreed to give up.
  */
 export const startFromLobby = (
-  { lobbyId, confirmedAt }: { readonly lobbyId: number; readonly confirmedAt?: number },
+  { lobbyId, confirmedAt, usesWaitingRoom }: StartRequest,
   isAlone: boolean,
   context: InterviewContext,
 ): Promise<Reply> =>
@@ -56,6 +62,7 @@ export const startFromLobby = (
     const round = requireDefined((await rounds.listByLearner(lobby.learner, 1))[0], 'the new round');
     if (stage !== 'started')
       await store.lobbies.update(lobbyId, {
+        ...(usesWaitingRoom && { setup: { ...setup, usesWaitingRoom } }),
         ...markStarted(lobby, isAlone, now()),
         startEvent: eventKey,
         roundKey: getRoundKey(round),

@@ -46,6 +46,8 @@ export interface RoundSetup extends Turn {
   readonly isMutual?: true;
   /** That turn, which is drawn when the pair forms. */
   readonly nextTurn?: Turn;
+  /** It was opened or started through the web app's waiting room, so whoever waits in its chat is taken to the room too. */
+  readonly usesWaitingRoom?: boolean;
   /** How often the card has been reopened for another turn. */
   readonly turnCount?: number;
 }

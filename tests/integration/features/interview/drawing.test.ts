@@ -249,9 +249,27 @@ it('shows a sketch with the answer’s diagram, and takes it to the judge', asyn
   await draw(DRAWING, 'sketch/payments');
   await ana.fill('Write notes', { notes: 'An outbox.' });
   await ana.press('Read the answer');
-  await ana.press('Check my sketch');
   expect(listImages(ana)).toEqual(['drawing.png', 'figure.png']);
   expect(await ana.press('Test it with the judge')).toContain('Seats: postgres');
+});
+
+it('draws the Mermaid in a sketch’s notes, and replaces only that when the notes change', async () => {
+  await ana.sendEvent({ kind: 'press', action: 'mock:sketch:payments' });
+  await draw(DRAWING, 'sketch/payments');
+  const { id } = await ana.learner();
+  const listAdded = async () => {
+    const versions = await site.store.drafts.listVersions(id, 'sketch/payments');
+    expect(versions).toHaveLength(1);
+    return versions[0]!.whiteboard!.boxes!.slice(DRAWING.boxes.length).map(({ name }) => name);
+  };
+  await ana.fill('Write notes', { notes: 'An outbox.\n```mermaid\nflowchart LR\nAPI --> Outbox\n```' });
+  expect([listImages(ana), await listAdded()]).toEqual([['drawing.png'], ['API', 'Outbox']]);
+  await ana.fill('Edit notes', { notes: 'flowchart LR\nAPI --> Ledger' });
+  const notes = '```mermaid\nsequenceDiagram\nA->>B: pay\n```';
+  expect(await ana.fill('Edit notes', { notes })).toMatch(/saved, but I couldn’t draw.*flowchart/);
+  expect([ana.form('Edit notes').fields[0]?.value, await listAdded()]).toEqual([notes, ['API', 'Ledger']]);
+  await ana.fill('Edit notes', { notes: 'Only words.' });
+  expect(await listAdded()).toEqual([]);
 });
 
 it('says that the account is full, and gives the text back', async () => {

@@ -317,6 +317,7 @@ it('opens no room for an interview in a thread under a private message [AUTH-4]'
     30_000,
   );
   expect(await call(createUser('Ben'), 'mock/interviews', {})).toMatchObject({ lobbies: [] });
+  await expect(call(createUser('Ben'), 'mock/lobby', { lobbyId: 1 })).rejects.toThrow('expired');
   await author.press(lobby.id, start);
   await vi.waitUntil(
     async () => JSON.stringify(await author.messages(root.id)).includes('mock:guide'),

@@ -74,7 +74,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
   const refusal = 'You’re being interviewed on this problem';
   expect(await ana.runCommand(`/mock problems ${problem.id}`)).toContain(refusal);
   expect(await ana.sendEvent({ kind: 'press', action })).toContain(refusal);
-  for (const name of ['sketch', 'sketch-points', 'sketched', 'test-sketch'])
+  for (const name of ['sketch', 'compare-sketch', 'sketch-points', 'sketched', 'test-sketch'])
     expect(await ana.sendEvent({ kind: 'press', action: `mock:${name}:${problem.id}` })).toContain(refusal);
   await ana.sendEvent({ kind: 'press', action: 'mock:reference:1' });
   expect(ana.reply?.isRejection).toBe(true);
@@ -116,6 +116,10 @@ it('takes a sketch from its notes to its ticked points, which are exported and e
   const { action } = ana.button('Read the answer');
   expect(await ana.sendEvent({ kind: 'press', action: 'mock:sketched:chat' })).toContain('answer first');
   expect(await ana.sendEvent({ kind: 'press', action })).toContain(': Summary');
+  expect(ana.button('Check my sketch').style).toBe('primary');
+  await ana.press('Full answer');
+  expect(await ana.press('Next: Estimates')).toContain(': Estimates');
+  expect(await ana.press('Previous')).toContain(': Requirements');
   expect(await ana.press('Check my sketch')).toContain('Store first, then push.');
   const pointId = getProblem('chat').rubric.agenda.design.points[0]!;
   const values = [pointId, pointId, 'forged'];

@@ -18,27 +18,45 @@ import {
 import type { InterviewIdArgs } from '../../actions.ts';
 import type { InterviewApi } from '../../api.ts';
 import { loadRound, roundRoomPolicy } from '../../behavioral/access.ts';
+import { MAX_OWN_QUESTION_LENGTH } from '../../browser.ts';
 import { loadInterviewDrawing } from '../../drawing/load.ts';
 import { buildFeedbackPrompt } from '../../feedback/form.ts';
 import { loadInterviewerGuide } from '../../guide/guide.ts';
+import {
+  lobbyCandidatePolicy,
+  lobbyInterviewerPolicy,
+  lobbyJoinPolicy,
+  lobbyMemberPolicy,
+  lobbyReaderPolicy,
+} from '../../lobby/access.ts';
+import { joinLobby } from '../../lobby/change.ts';
 import { describeSketchTask, finishSketch } from '../../preparation/sketch.ts';
 import { requireProblem } from '../../preparation/start.ts';
 import { isInterviewOver } from '../../running/interview.ts';
 import type { InterviewServices } from '../../services.ts';
 import { recordPress } from '../activity.ts';
 import { postCue, saveGuideMove } from '../guide.ts';
-import { loadInterviewSheet } from '../sheet.ts';
+import { leaveLobby } from '../lobby.ts';
+import { loadInterviewSheet, loadLobbySheet } from '../sheet.ts';
 import { offerDebrief, roomCandidatePolicy } from './debrief.ts';
 import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
 import { clipInput, transcribeClip } from './speech.ts';
+import {
+  describeWaitingRoom,
+  openInvitation,
+  reuseLobbyPolicy,
+  startFromWaitingRoom,
+} from './waiting-room.ts';
 
 const noInput = z.strictObject({});
 const problemInput = z.object({ problem: z.string().max(80) });
 /** Ids must fit in a 32-bit integer column. */
 const counter = z.int32().nonnegative();
 const interviewInput = z.object({ interviewId: counter });
+const lobbyInput = z.object({ lobbyId: counter });
+const levelInput = z.object({ level: z.int().min(3).max(5).optional() });
 const moveInput = interviewInput.extend({ position: z.string().max(100).optional() });
 const designInput = interviewInput.extend({
   text: z
@@ -96,8 +114,38 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     policy: allowAll,
     run: (_input, context) => listAttendedInterviews(context),
   },
+  'mock/invite': {
+    input: levelInput.extend({
+      round: z.string().max(20).optional(),
+      problem: z.string().max(80).optional(),
+      question: z.string().max(MAX_OWN_QUESTION_LENGTH).optional(),
+    }),
+    policy: allowAll,
+    run: openInvitation,
+  },
+  'mock/lobby': { input: lobbyInput, policy: reuseLobbyPolicy(lobbyReaderPolicy), run: describeWaitingRoom },
+  'mock/lobby-sheet': {
+    input: lobbyInput,
+    policy: reuseLobbyPolicy(lobbyInterviewerPolicy),
+    run: async ({ lobbyId }, context) => ({ pages: await loadLobbySheet(lobbyId, context) }),
+  },
+  'mock/lobby-join': {
+    input: lobbyInput,
+    policy: reuseLobbyPolicy(lobbyJoinPolicy),
+    run: ({ lobbyId }, context) => joinLobby(lobbyId, context).then(() => ({})),
+  },
+  'mock/lobby-leave': {
+    input: lobbyInput,
+    policy: reuseLobbyPolicy(lobbyMemberPolicy),
+    run: (args, context) => leaveLobby({ args }, context, { isConfirmed: true }).then(() => ({})),
+  },
+  'mock/lobby-start': {
+    input: lobbyInput.extend({ confirmedAt: z.int().optional() }),
+    policy: reuseLobbyPolicy(lobbyCandidatePolicy),
+    run: startFromWaitingRoom,
+  },
   'mock/choose-problem': {
-    input: z.object({ level: z.int().min(3).max(5).optional() }),
+    input: levelInput,
     policy: allowAll,
     run: chooseOwnProblem,
   },

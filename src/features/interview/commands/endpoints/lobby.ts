@@ -77,7 +77,6 @@ async function listLobbies(context: InterviewContext) {
       title: formatLobbyTitle(setup),
       candidate: name,
       channel: channelRef.channel,
-      thread: channelRef.thread,
       isDirect: channelRef.isDirect,
       startsAt: startsAt ?? undefined,
     }),

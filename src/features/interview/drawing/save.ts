@@ -1,0 +1,57 @@
+/** Saves a drawing that was sent in chat on one of the sender's whiteboards. */
+
+import { randomUUID } from 'node:crypto';
+import { compact } from 'es-toolkit';
+import { looksLikeDrawing } from '../../../drawings/formats.ts';
+import { EMPTY_WHITEBOARD, getSketchDraftName } from '../../../lib/drafts.ts';
+import { type Drawing, getDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
+import { readDrawingJob } from '../jobs.ts';
+import type { InterviewContext } from '../services.ts';
+import { loadDraftDrawing } from './load.ts';
+import { replaceImportedDrawing } from './revise.ts';
+
+/** `looksLikeDrawing` examines only the start of a text, and a long answer may end with its diagram. */
+export const hasDiagram = (message: string): boolean => message.split(/(?=```)/).some(looksLikeDrawing);
+
+/**
+ * Applies `replaceImportedDrawing` to a draft, whose text stays, and returns its result. Call it in a transaction.
+ *
+ * @throws InvalidInputError if the whiteboard or the account is full.
+ */
+export async function importIntoDraft(
+  name: string,
+  previous: Drawing,
+  received: Drawing,
+  { store, learner, now }: InterviewContext,
+) {
+  const [newest] = await store.drafts.listVersions(learner.id, name);
+  const result = replaceImportedDrawing(getDrawing(newest?.whiteboard), previous, received);
+  const whiteboard = { ...(newest?.whiteboard ?? EMPTY_WHITEBOARD), ...result.drawing };
+  await store.drafts.save(
+    learner.id,
+    { name, version: randomUUID(), replaces: compact([newest?.version]), text: newest?.text, whiteboard },
+    Math.max(now(), (newest?.savedAt ?? 0) + 1),
+  );
+  return result;
+}
+
+/**
+ * Puts the diagram in a sketch's notes on its whiteboard, in place of the one that the notes had before.
+ *
+ * @returns The whole drawing and any `notice` about what was left out, or undefined if the notes have no diagram.
+ * @throws InvalidInputError if the diagram can't be read, or there is no room for it.
+ */
+export async function importSketchNotes(problemId: string, notes: string, context: InterviewContext) {
+  const { store, workers, learner } = context;
+  const name = getSketchDraftName(problemId);
+  // A sketch has no record until it is finished, so a second draft remembers which parts came from the notes.
+  const importedName = `${name}/imported`;
+  const read = hasDiagram(notes) ? await workers.run(readDrawingJob, notes) : undefined;
+  return store.transaction(async () => {
+    const previous = await loadDraftDrawing(learner.id, importedName, context);
+    if (!read && isDrawingEmpty(previous)) return undefined;
+    const { drawing, imported } = await importIntoDraft(name, previous, getDrawing(read?.drawing), context);
+    await importIntoDraft(importedName, previous, imported, context);
+    return read && { drawing, notice: read.notice };
+  });
+}
