@@ -12,7 +12,7 @@ import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { storyApi } from './api.ts';
-import { Assessment, PrivacyNotice } from './StoryParts.tsx';
+import { formatAssessment, PrivacyNotice } from './StoryParts.tsx';
 
 type Draft = Omit<SavedStory, 'id'>;
 
@@ -87,7 +87,7 @@ function StoryEditor(props: StoryEditorProps) {
       <div className="stack">
         {assessment && (
           <div className="callout">
-            <Assessment {...assessment} />
+            <p>{formatAssessment(assessment)}</p>
           </div>
         )}
         <TextFields story={story} onChange={change} />

@@ -23,20 +23,8 @@ export function ActionButton({
   );
 }
 
-export function Assessment({ summary, gaps }: StoryAssessment) {
-  return (
-    <div className="story-assessment">
-      <p>{summary}</p>
-      {gaps.length > 0 && (
-        <ul>
-          {gaps.map((gap) => (
-            <li key={gap}>{gap}</li>
-          ))}
-        </ul>
-      )}
-    </div>
-  );
-}
+/** Returns plain text with a line for each gap. */
+export const formatAssessment = ({ summary, gaps }: StoryAssessment): string => [summary, ...gaps].join('\n• ');
 
 export function PrivacyNotice() {
   return (

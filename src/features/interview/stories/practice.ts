@@ -28,7 +28,7 @@ export async function practiceStory(storyId: number, context: InterviewContext):
     throw new UserError('You have a round in progress. Finish it before you practice a story.');
 
   const greeting = {
-    blocks: [text(`Let’s practice your story **${escapeDisplayName(savedStory.title)}**`)],
+    blocks: [text(`You’re practicing this story: **${escapeDisplayName(savedStory.title)}**`)],
     dedupeKey: `practice-${hash('sha256', eventKey).slice(0, 12)}`,
   };
   const channelRef = await openPrivatePlace(greeting, context);

@@ -1,6 +1,6 @@
 /** Builds the messages and the form of My stories in chat. */
 
-import { getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { formatCountWithNoun, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { chunk } from 'es-toolkit/array';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -24,11 +24,10 @@ import { FIRST_STORY_ADVICE, STAR_PROMPT } from './wording.ts';
 
 const STORIES_PER_MENU = 25;
 
-const toOption = (value: string, { title, principles }: StorySummary) => ({
-  value,
-  label: title,
-  description: truncateAtWord(principles.join(' · '), MAX_OPTION_LABEL_LENGTH) || undefined,
-});
+function toOption(value: string, { title, principles, assessment }: StorySummary) {
+  const status = assessment ? formatCountWithNoun(assessment.gaps.length, 'gap') : 'Not assessed';
+  return { value, label: title, description: truncateAtWord([status, ...principles].join(' · '), MAX_OPTION_LABEL_LENGTH) };
+}
 
 /** Returns the pages of each menu. An empty menu has none. */
 function listMenuPages({ saved, unsaved }: StoryInventory): MessageBlock[][] {

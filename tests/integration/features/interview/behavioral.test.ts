@@ -142,7 +142,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await assess(...met)).toMatch(/still needs:\*\*\n- A specific thing[^\n]*\n+\[Save to My stories/);
   expect(await exportData(ana)).toContain('"gaps":["reflection"]');
   expect(await assess(...met, 'reflection')).toContain('this story is ready');
-  expect(await ana.runCommand('/mock history')).toContain('own assessment (1): Bias for Action');
+  expect(await ana.runCommand('/mock stories')).toContain('(1):** Bias for Action');
   expect(await exportData(ana)).not.toContain('Good luck');
   await site.store.learners.erase((await ana.learner()).id);
   expect(await ana.runCommand('/mock history')).not.toContain('Bias for Action');
@@ -247,7 +247,7 @@ describe('with a language model', () => {
     await expectSameReplyAfterRestart();
     expect(await ana.press('Compare with an example')).toContain('A strong example');
     expect(requests).toHaveLength(4);
-    expect(await ana.runCommand('/mock history')).toContain('not assessed (1)');
+    expect(await exportData(ana)).not.toContain('"gaps"');
     // These points are for finishing the round, whatever the model thought of it.
     expect(await site.store.answers.listByLearner((await ana.learner()).id, 10)).toMatchObject([
       { points: 10 },
