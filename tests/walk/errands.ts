@@ -56,7 +56,11 @@ export const ERRANDS: readonly Errand[] = [
     [1, 1, 0],
     `A /mock start round=amazon, B Join, A Start, ${STORIES}, B Start the design, ${DESIGN}`,
   ),
-  defineErrand('a saved story', [0, 0, 0], 'A /mock stories, A Write a story, A Edit, A Practice this story, A Tell it as written'),
+  defineErrand(
+    'a saved story',
+    [0, 0, 0],
+    'A /mock stories, A Write a story, A Edit, A Practice this story, A Tell it as written',
+  ),
   defineErrand('an abandoned round', [1, 1, 0], 'A /mock start round=behavioral, B Join, A Start', STORIES),
   defineErrand('leaving', [1, 1, 0], PAIR, 'C Join, C Leave.*, A Start', TALK, 'B Leave, A Continue alone'),
   defineErrand('erasure in an interview', [0, 1, 0], PAIR, 'A Start', TALK, ERASE),

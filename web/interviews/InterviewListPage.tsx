@@ -22,7 +22,15 @@ export default function InterviewListPage() {
   const unfinished = ownInterviews.filter(({ status }) => status !== 'over');
   const finished = ownInterviews.filter(({ status }) => status === 'over');
   return (
-    <ListPage className="interview-lobby" title="Mock interviews" actions={<Link className="button" href="/stories">My stories</Link>}>
+    <ListPage
+      className="interview-lobby"
+      title="Mock interviews"
+      actions={
+        <Link className="button" href="/stories">
+          My stories
+        </Link>
+      }
+    >
       {unfinished.length > 0 && (
         <ListSection title="In progress">
           {unfinished.map((interview, i) => (

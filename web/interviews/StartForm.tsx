@@ -183,8 +183,8 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
       </div>
       {isBehavioral && (
         <p className="hint">
-          Prepare in <Link href="/stories">My stories</Link>: list your projects, incidents, failures and disagreements,
-          with their numbers. Then start, and tell one story at a time.
+          Prepare in <Link href="/stories">My stories</Link>: list your projects, incidents, failures and
+          disagreements, with their numbers. Then start, and tell one story at a time.
         </p>
       )}
       {isOwnQuestion && !isBehavioral && (

@@ -27,17 +27,23 @@ export default function StoryListPage() {
     </>
   );
   return (
-<ListPage className="story-list" title="My stories" description={FIRST_STORY_ADVICE} actions={actions}>
-<MissingPrinciples names={missing} />
-{covered.map((name) => (
-<ListSection key={name} title={name}>
-{[...saved, ...unsaved].filter(({ principles }) => principles.includes(name)).map((story) => (
-<StoryRow key={'id' in story ? story.id : `${story.roundId}.${story.page}`} story={story} onSaved={query.mutate} />
-))}
-</ListSection>
-))}
-<PrivacyNotice />
-</ListPage>
+    <ListPage className="story-list" title="My stories" description={FIRST_STORY_ADVICE} actions={actions}>
+      <MissingPrinciples names={missing} />
+      {covered.map((name) => (
+        <ListSection key={name} title={name}>
+          {[...saved, ...unsaved]
+            .filter(({ principles }) => principles.includes(name))
+            .map((story) => (
+              <StoryRow
+                key={'id' in story ? story.id : `${story.roundId}.${story.page}`}
+                story={story}
+                onSaved={query.mutate}
+              />
+            ))}
+        </ListSection>
+      ))}
+      <PrivacyNotice />
+    </ListPage>
   );
 }
 
@@ -68,15 +74,22 @@ function StoryRow({ story, onSaved }: { readonly story: ListedStory; onSaved(): 
     await storyApi.call('mock/save-told-story', { roundId, page });
     await onSaved();
   }
-const { title, assessment } = story;
-const detail = assessment ? formatAssessment(assessment) : 'Not assessed yet.';
-return 'id' in story ? (
-<ListRow title={title} detail={detail}>
-<Link className="button" href={`/stories/${story.id}`}><Pencil /> Edit</Link>
-<ActionButton onPress={() => practice(story.id)}><Play /> Practice this story</ActionButton>
-</ListRow>) : (
-<ListRow title={title} detail={detail} badges={<span className="badge">Told in a round</span>}>
-<ActionButton onPress={() => save(story.roundId, story.page)}><BookmarkPlus /> Save to My stories</ActionButton>
-</ListRow>
+  const { title, assessment } = story;
+  const detail = assessment ? formatAssessment(assessment) : 'Not assessed yet.';
+  return 'id' in story ? (
+    <ListRow title={title} detail={detail}>
+      <Link className="button" href={`/stories/${story.id}`}>
+        <Pencil /> Edit
+      </Link>
+      <ActionButton onPress={() => practice(story.id)}>
+        <Play /> Practice this story
+      </ActionButton>
+    </ListRow>
+  ) : (
+    <ListRow title={title} detail={detail} badges={<span className="badge">Told in a round</span>}>
+      <ActionButton onPress={() => save(story.roundId, story.page)}>
+        <BookmarkPlus /> Save to My stories
+      </ActionButton>
+    </ListRow>
   );
 }

@@ -24,7 +24,8 @@ export function ActionButton({
 }
 
 /** Returns plain text with a line for each gap. */
-export const formatAssessment = ({ summary, gaps }: StoryAssessment): string => [summary, ...gaps].join('\n• ');
+export const formatAssessment = ({ summary, gaps }: StoryAssessment): string =>
+  [summary, ...gaps].join('\n• ');
 
 export function PrivacyNotice() {
   return (

@@ -113,7 +113,9 @@ describe('after the upgrade', () => {
     expect(
       selectColumn("select json_array_length(state, '$.stories[0].messages') from behavioral_rounds"),
     ).toEqual([2]);
-    expect(await signIn('storyteller').call('mock/save-told-story', { roundId: 1, page: 0 })).toMatchObject({ text: expect.stringMatching(/.\n.*failed 4 times/s) });
+    expect(await signIn('storyteller').call('mock/save-told-story', { roundId: 1, page: 0 })).toMatchObject({
+      text: expect.stringMatching(/.\n.*failed 4 times/s),
+    });
   });
 
   it('continues the exam and keeps its first answer', async () => {

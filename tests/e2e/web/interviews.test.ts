@@ -581,7 +581,7 @@ it('opens the debrief of a round that was ended by starting another', async () =
 
 it('writes a story through a reload, practices it, and revises it beside what it lacks', async () => {
   const page = await workspace.openPage('Ida', '/interviews');
-await page.getByRole('link', { name: 'My stories' }).click();
+  await page.getByRole('link', { name: 'My stories' }).click();
   await page.getByRole('link', { name: 'Dive Deep' }).click();
   await page.getByLabel('Title').fill('The firewall rule');
   await page.getByLabel('Your story').fill('People in Brazil couldn’t pay, so I read the raw logs.');
@@ -591,7 +591,6 @@ await page.getByRole('link', { name: 'My stories' }).click();
   await waitForText(page, 'No story yet (14)');
 
   await getButton(page, 'Practice this story').click();
-  await getButton(page, 'Tell it as written').waitFor(); await auditView(page, 'TEMP-room');
   await getButton(page, 'Tell it as written').click();
   await waitForText(page, 'People in Brazil');
   await openMore(page);

@@ -28,14 +28,15 @@ export async function practiceStory(storyId: number, context: InterviewContext):
     throw new UserError('You have a round in progress. Finish it before you practice a story.');
 
   const greeting = {
-    blocks: [text(`You’re practicing this story: **${escapeDisplayName(savedStory.title)}**`)],
+    blocks: [text('Your practice round starts here.')],
     dedupeKey: `practice-${hash('sha256', eventKey).slice(0, 12)}`,
   };
   const channelRef = await openPrivatePlace(greeting, context);
   const { round, notice } = await saveNewRound({ savedStory }, { ...context, channelRef });
   const subject = formatThreadSubject(round.id);
   await store.threads.assign(channelRef, { command: 'mock', subject, learner: learner.id, at: now() });
-  await postPrivateOpening(round, context, notice);
+  const title = text(`You’re practicing this story: **${escapeDisplayName(savedStory.title)}**`);
+  await postPrivateOpening(round, context, [...notice, title]);
   return round;
 }
 

@@ -26,7 +26,11 @@ const STORIES_PER_MENU = 25;
 
 function toOption(value: string, { title, principles, assessment }: StorySummary) {
   const status = assessment ? formatCountWithNoun(assessment.gaps.length, 'gap') : 'Not assessed';
-  return { value, label: title, description: truncateAtWord([status, ...principles].join(' · '), MAX_OPTION_LABEL_LENGTH) };
+  return {
+    value,
+    label: title,
+    description: truncateAtWord([status, ...principles].join(' · '), MAX_OPTION_LABEL_LENGTH),
+  };
 }
 
 /** Returns the pages of each menu. An empty menu has none. */

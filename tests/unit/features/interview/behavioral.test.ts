@@ -99,7 +99,11 @@ describe('a round', () => {
     const { principle } = requireQuestion(getCurrentStory(told));
     const partly = recordSelfAssessment(told, 0, ['situation', 'forged']);
     const ready = recordSelfAssessment(partly, 0, ['situation', ...getCurrentStory(partly).gaps!]);
-    expect([told, partly, ready].map((state) => getCurrentStory(state).gaps?.length)).toEqual([undefined, 7, 0]);
+    expect([told, partly, ready].map((state) => getCurrentStory(state).gaps?.length)).toEqual([
+      undefined,
+      7,
+      0,
+    ]);
     expect(() => recordSelfAssessment(told, 1, [])).toThrow('not part of this round');
 
     const drafts = getPrinciples()
