@@ -7,6 +7,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
+import { SaveStoryButton } from '../stories/SaveStoryButton.tsx';
 import { interviewApi } from './api.ts';
 
 const OUTCOMES = {
@@ -45,6 +46,7 @@ export function DebriefRow({ round, row, startsOpen }: RowProps & { readonly sta
         </span>
       </summary>
       <div className="stack">
+{row.story && (<div className="toolbar"><SaveStoryButton roundId={row.story.roundId} page={row.story.index} /></div>)}
         {row.feedback && <Markdown source={row.feedback} />}
         <Comparison exchanges={row.exchanges} references={showsAnswer ? row.references : []} />
         {row.trace && !showsTrace && (

@@ -123,6 +123,9 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await ana.choose('Review an answer', /./);
     await ana.choose('Tick the points that you made', /./);
     await ana.run('/mock history');
+    await ana.press('My stories');
+    await ana.choose('Save a story that you told', /./);
+    await play(ana, 'Practice this story', 'Delete', 'Keep it');
   },
   async 'a booked interview'(group, ana, ben) {
     await ana.run('/mock start payments');

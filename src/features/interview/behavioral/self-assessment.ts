@@ -5,7 +5,7 @@
 
 import { UserError } from '../../../chat/user-error.ts';
 import { findQuestion, type Principle } from './question-bank.ts';
-import { type BehavioralRoundState, listToldStories, updateStory } from './round.ts';
+import { type BehavioralRoundState, type BehavioralStory, listToldStories, updateStory } from './round.ts';
 
 /** The ids are permanent, because stored assessments and posted selects refer to them. */
 export const listCriteria = ({ listenFor }: Principle) => [
@@ -36,4 +36,12 @@ export function recordSelfAssessment(
     .map(({ id }) => id)
     .filter((id) => !metIds.includes(id));
   return updateStory(state, { gaps }, story);
+}
+
+/** Returns the wording of the criteria that the candidate left unchecked. */
+export function listUnmetCriteria({ questionId, gaps = [] }: BehavioralStory): string[] {
+  const principle = findQuestion(questionId)?.principle;
+  return (principle ? listCriteria(principle) : []).flatMap(({ id, text }) =>
+    gaps.includes(id) ? text : [],
+  );
 }

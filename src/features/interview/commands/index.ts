@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
+import { privateReply } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { settleAll } from '../../../lib/settle.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
@@ -68,6 +69,7 @@ import {
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
 import { debriefEndpoints } from './endpoints/debrief.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
+import { storyEndpoints } from './endpoints/stories.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
 import {
   applyAdvisedSizes,
@@ -102,8 +104,16 @@ import {
 } from './moves.ts';
 import { continueAlone, handleJoinInterview, leaveInterview } from './participants.ts';
 import { showInterviewSheet, showLobbySheet } from './sheet.ts';
-import { buildNotesForm, saveNotes, showSketchPoints, showSketchTask, tickSketchPoints } from './sketch.ts';
+import {
+  buildNotesForm,
+  saveNotes,
+  showSketchComparison,
+  showSketchPoints,
+  showSketchTask,
+  tickSketchPoints,
+} from './sketch.ts';
 import { showInterviewHistory, showInterviewStatus } from './status.ts';
+import { presentInventory, storyHandlers } from './stories.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
 const defineProblemOption = (description: string) =>
@@ -123,7 +133,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   isGroupActivity: true,
   summary: 'Take a mock system design or behavioral interview and get detailed feedback.',
   defaultSubcommand: 'start',
-  pickerSubcommands: ['start', 'problems', 'history'],
+  pickerSubcommands: ['start', 'problems', 'history', 'stories'],
   examples: [
     '/mock start problem=ticket-sales',
     '/mock start level=4',
@@ -202,10 +212,18 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       input: z.object({}),
       run: (_input, context) => showInterviewHistory(context),
     }),
+    stories: defineSubcommand({
+      summary: 'Write, edit and practice your own stories for the Leadership Principles',
+      private: true,
+      policy: allowAll,
+      input: z.object({}),
+      run: async (_input, context) => privateReply(...(await presentInventory(context))),
+    }),
   },
   endpoints: {
     ...interviewEndpoints,
     ...debriefEndpoints,
+    ...storyEndpoints,
     'mock/interviewer': assistantInterviewerEndpoint,
     'mock/translate': translateEndpoint,
   },
@@ -239,6 +257,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     ...lobbyHandlers,
     ...problemChoiceHandlers,
     ...behavioralHandlers,
+    ...storyHandlers,
     /** `answer` opens the form, and `said` handles its submission. */
     answer: {
       policy: interviewAnswerPolicy,
@@ -353,6 +372,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     'ask-about': createAskHandler(interviewCandidatePolicy),
     reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
     section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
+    'answer-page': { policy: allowAll, ackMode: 'update', run: showModelAnswerSection },
     answers: {
       policy: allowAll,
       ackMode: 'private',
@@ -361,6 +381,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     sketch: { policy: allowAll, ackMode: 'private', run: showSketchTask },
     notes: { policy: allowAll, ackMode: 'form', form: buildNotesForm, run: showSketchTask },
     noted: { policy: allowAll, ackMode: 'private', run: saveNotes },
+    'compare-sketch': { policy: allowAll, ackMode: 'private', run: showSketchComparison },
     'sketch-points': { policy: allowAll, ackMode: 'private', run: showSketchPoints },
     sketched: { policy: allowAll, ackMode: 'private', run: tickSketchPoints },
     review: {

@@ -38,7 +38,7 @@ export async function chooseNextStep(outcome: DesignOutcome, context: InterviewC
   const modelAdvice = getModelReview(record.state)?.nextStep;
   const written = modelAdvice
     ? breakLinks(modelAdvice)
-    : opinions.length > 0 && 'Take the feedback above, and apply it as you answer again.';
+    : opinions.length > 0 && 'Answer the key questions again, and apply the feedback above.';
   if (lastSubmission?.verdict.verdict === 'rejected')
     return {
       advice: written || 'Repair your design in writing, and see whether the judge accepts it.',

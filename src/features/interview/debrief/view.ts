@@ -9,6 +9,7 @@ import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { buildOpinionBlocks } from '../feedback/view.ts';
+import { createSaveStoryButton } from '../stories/actions.ts';
 import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from './api.ts';
 
 /** Slack allows an option's label 75 characters. */
@@ -92,6 +93,7 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
     ...buildSection(assessors ? `Assessed by ${assessors}` : 'Which of these did you say?', lines),
     ...(tickHint ? [footnote(tickHint)] : []),
     ...(points.some(({ canTick }) => canTick) ? buildTickControls(ref, row) : []),
+...(story ? [buttons(createSaveStoryButton(story.roundId, story.index))] : []),
   ];
 }
 

@@ -132,7 +132,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
     /timing out[\s\S]*no written answer[\s\S]*400 ms[\s\S]*example \(fictional\)[\s\S]*no score/,
   );
   expect(await ana.runCommand('/mock history')).toMatch(
-    /\*\*Bias for Action\*\* 1 story[\s\S]*not assessed \(1\): Bias for Action\n- No story yet \(15\)/,
+    /\*\*Bias for Action\*\* 1 story[\s\S]*\[My stories\]/,
   );
   expect(await ana.choose('Open a behavioral round', '1')).toBe(debrief);
 
@@ -142,7 +142,8 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await assess(...met)).toMatch(inOrder('What worked', 'still needs this: A specific thing'));
   expect(await exportData(ana)).toContain('"gaps":["reflection"]');
   expect(await assess(...met, 'reflection')).toContain('This story is ready');
-  expect(await ana.runCommand('/mock history')).toContain('own assessment (1): Bias for Action');
+  expect(await ana.runCommand('/mock stories')).toContain('(1):** Bias for Action');
+  expect(page).toContain('[Save to My stories]');
   expect(await exportData(ana)).not.toContain('Good luck');
   await site.store.learners.erase((await ana.learner()).id);
   expect(await ana.runCommand('/mock history')).not.toContain('Bias for Action');
@@ -251,7 +252,7 @@ describe('with a language model', () => {
     await expectSameReplyAfterRestart();
     expect(page).toContain('A strong example');
     expect(requests).toHaveLength(4);
-    expect(await ana.runCommand('/mock history')).toContain('not assessed (1)');
+    expect(await exportData(ana)).not.toContain('"gaps"');
     // These points are for finishing the round, whatever the model thought of it.
     expect(await site.store.answers.listByLearner((await ana.learner()).id, 10)).toMatchObject([
       { points: 10 },
@@ -582,7 +583,7 @@ it('never lets an abandoned round get in the way', async () => {
   expectRejection(ben.reply, 'in progress');
   await ben.runCommand('/mock start');
   expectRejection(ben.reply, 'in progress');
-  expect(await requestRound(ana)).toContain('The previous one has ended');
+  expect(await requestRound(ana)).toContain('Your previous round has ended');
   now += 2 * HOUR_MS;
   expect(await requestRound(ben)).toContain('Story 1');
   now += 25 * HOUR_MS;
