@@ -50,8 +50,9 @@ export function Debrief({ round, children }: DebriefProps) {
   );
 }
 
+/** SWR first asks before there is any data, and never asks again once the answer is 0. */
 const choosePollInterval = (debrief?: DebriefData): number =>
-  debrief?.awaiting === 'people' ? FEEDBACK_POLL_INTERVAL_MS : 0;
+  !debrief || debrief.awaiting === 'people' ? FEEDBACK_POLL_INTERVAL_MS : 0;
 
 /** Asks the model for its assessment. The `children` appear only if it fails, so that nothing comes before its words. */
 function PendingReview({ round, reload, children }: DebriefProps & { reload(): Promise<unknown> }) {
@@ -80,10 +81,10 @@ interface SectionProps {
   readonly debrief: DebriefData;
 }
 
-function Rows({ round, debrief: { rows, verified, nextStep } }: SectionProps) {
+function Rows({ round, debrief: { rows, verified, nextStep, awaiting } }: SectionProps) {
+  const { target } = nextStep.link;
   // A tick changes the next step, which must not close the row that is being ticked.
-  const [{ target }] = useState(nextStep.link);
-  const openId = 'rowId' in target ? target.rowId : undefined;
+  const [openId] = useState(!awaiting && 'rowId' in target && target.rowId);
   return (
     <>
       {verified.length > 0 && (

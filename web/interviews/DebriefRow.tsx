@@ -46,7 +46,11 @@ export function DebriefRow({ round, row, startsOpen }: RowProps & { readonly sta
         </span>
       </summary>
       <div className="stack">
-{row.story && (<div className="toolbar"><SaveStoryButton roundId={row.story.roundId} page={row.story.index} /></div>)}
+        {row.story && (
+          <div className="toolbar">
+            <SaveStoryButton roundId={row.story.roundId} page={row.story.index} />
+          </div>
+        )}
         {row.feedback && <Markdown source={row.feedback} />}
         <Comparison exchanges={row.exchanges} references={showsAnswer ? row.references : []} />
         {row.trace && !showsTrace && (
@@ -66,7 +70,7 @@ export function DebriefRow({ round, row, startsOpen }: RowProps & { readonly sta
 /** Names the points instead of counting them, because a count would read as a score. */
 function Outcomes({ points, story }: Row) {
   if (points.length === 0) return null;
-  if (points.every(({ assessor }) => !assessor)) return <span className="badge">Not ticked yet</span>;
+  if (points.every(({ assessor }) => !assessor)) return <span className="badge">Not assessed</span>;
   if (story)
     return points.every(isMade) ? (
       <span className="badge success">✓ Ready</span>
@@ -169,9 +173,11 @@ function Points({ round, row }: RowProps) {
       ))}
       {own.length > 0 && (
         <div className="toolbar">
-          <button type="button" onClick={() => save([])}>
-            None of these
-          </button>
+          {tickedIds.length === 0 && (
+            <button type="button" onClick={() => save([])}>
+              None of these
+            </button>
+          )}
           <span className="hint" role="status">
             {unsavedIds ? 'Saving…' : isSaved && 'Saved'}
           </span>

@@ -36,7 +36,7 @@ export async function loadDebrief(ref: DebriefRef, context: InterviewContext): P
     notes = [],
   }: Findings = parts.design
     ? await describeDesign(parts.design, opinions, context)
-    : { nextStep: chooseStoryStep(parts.stories, storyRows, opinions, context) };
+    : { nextStep: chooseStoryStep(parts.stories, storyRows, opinions) };
   const lacksStories = parts.stories && storyRows.length === 0;
   return {
     title: formatTitle(parts),

@@ -70,7 +70,7 @@ export async function requestModelReview(
 
 /** It is the same for every round, because chat's form has to open without a database query. */
 export const formatAskNotice = ({ name, destination }: InterviewerModel): string =>
-  `A language model (${name}) answers in private, so your question and this interview’s transcript, drawing and design are sent to ${destination}. What other people wrote is left out, and so is any story that you didn’t tell to this model.`;
+  `A language model (${name}) answers you in private. Your question and this interview’s transcript, drawing and design are sent to ${destination}. What other people wrote is left out, and so is any story that you didn’t tell to this model.`;
 
 /** Returns undefined if there is no model, or nothing that it may read. */
 export const findAskNotice = (parts: DebriefParts, context: InterviewContext): string | undefined =>

@@ -18,6 +18,7 @@ import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import { MY_STORIES_BUTTON } from '../stories/actions.ts';
 import type { DebriefLink, DebriefRow, NextStep, Opinion } from './api.ts';
 import { findCostliestGap, rankPointResults } from './gaps.ts';
 
@@ -97,23 +98,15 @@ export function suggestInterview({ channelRef }: InterviewContext, problemId?: s
 }
 
 export function chooseStoryStep(
-  { id: roundId, state: { level } }: BehavioralRound,
+  { id: roundId }: BehavioralRound,
   rows: readonly DebriefRow[],
   opinions: readonly Opinion[],
-  { channelRef }: InterviewContext,
 ): NextStep {
   const findRow = (wanted: string) =>
     rows.find(({ points }) => points.some(({ outcome }) => outcome === wanted));
-  const link = {
-    ...createStartInterviewButton(
-      mockInterviewActions.behavioral.id({ level }),
-      'Start another round',
-      channelRef,
-    ),
-    target: { path: `/interviews?round=behavioral&level=${level}` },
-  };
+  const link = { ...MY_STORIES_BUTTON, target: { path: '/stories' } };
   if (opinions.length > 0)
-    return { advice: 'Revise your stories with the feedback above, and tell them again.', link };
+    return { advice: 'Revise your stories with the feedback above, and practice them.', link };
   const [unassessed, lacking] = [findRow('unassessed'), findRow('missed')];
   if (unassessed)
     return {
@@ -130,8 +123,8 @@ export function chooseStoryStep(
     };
   return {
     advice: lacking
-      ? `Add what **${lacking.title}** still needs, and tell it again.`
-      : 'Tell a story for a principle that has none yet.',
+      ? `Save **${lacking.title}** to your stories, add what it still needs, and practice it.`
+      : 'Write a story for a principle that has none yet.',
     link,
   };
 }

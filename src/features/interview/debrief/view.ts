@@ -25,6 +25,7 @@ export const createAskButton = (ref: DebriefRef): Button => ({
   action:
     'roundId' in ref ? mockInterviewActions['star-ask'].id(ref) : mockInterviewActions['ask-about'].id(ref),
   label: 'Ask about this interview',
+  role: 'chat-only',
 });
 
 const buildSection = (title: string, lines: readonly string[]): MessageBlock[] =>
@@ -93,7 +94,7 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
     ...buildSection(assessors ? `Assessed by ${assessors}` : 'Which of these did you say?', lines),
     ...(tickHint ? [footnote(tickHint)] : []),
     ...(points.some(({ canTick }) => canTick) ? buildTickControls(ref, row) : []),
-...(story ? [buttons(createSaveStoryButton(story.roundId, story.index))] : []),
+    ...(story ? [buttons(createSaveStoryButton(story.roundId, story.index))] : []),
   ];
 }
 
