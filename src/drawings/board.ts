@@ -11,16 +11,16 @@ import {
   NOTE_WIDTH,
 } from '../lib/drawing.ts';
 import { classifyBox } from './boxes.ts';
-import { type ImportProposal, readSketch } from './drawing.ts';
+import { type ImportProposal, parseDiagram } from './drawing.ts';
+import {
+  type ParsedArrow,
+  type ParsedBox,
+  type ParsedDiagram,
+  type ParsedNote,
+  splitLabelIntoLines,
+} from './parsed-diagram.ts';
 import { placeItems } from './placement.ts';
 import { attachArrowsToBoxes, proposeBoxes } from './proposal.ts';
-import {
-  type Sketch,
-  type SketchArrow,
-  type SketchBox,
-  type SketchNote,
-  splitLabelIntoLines,
-} from './sketch.ts';
 import type { BoxKind } from './vocabulary.ts';
 
 /** Every other kind is drawn as a service. */
@@ -53,10 +53,10 @@ const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
  * @throws InvalidInputError, which says what to do, if the text is no drawing, or is damaged, empty or too large.
  */
 export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; notice?: string } {
-  const { sketch, pageNotice } = readSketch(source, pageIndex);
-  const attached = attachArrowsToBoxes(sketch);
+  const { diagram, pageNotice } = parseDiagram(source, pageIndex);
+  const attached = attachArrowsToBoxes(diagram);
   const [loops, links] = partition(attached.arrows, ({ from, to }) => from === to);
-  const allNotes = listNotes({ ...sketch, boxes: attached.boxes }, loops);
+  const allNotes = listNotes({ ...diagram, boxes: attached.boxes }, loops);
 
   let shortenedCount = 0;
   const fitText = (text: string, maxLength: number) => {
@@ -95,9 +95,9 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
     ];
   });
 
-  const positions = placeItems([...boxes, ...notes], arrows, sketch.direction);
+  const positions = placeItems([...boxes, ...notes], arrows, diagram.direction);
   const locate = (id: string) => ({ id, x: 0, y: 0, ...positions.get(id) });
-  const chooseShape = (box: SketchBox) =>
+  const chooseShape = (box: ParsedBox) =>
     SHAPES_BY_KIND[classifyBox(box, links)?.kind ?? 'service'] ?? 'service';
   const count = (number: number, singular: string, plural: string, reason = '') =>
     number > 0 ? [formatCountWithNoun(number, singular, plural) + reason] : [];
@@ -110,12 +110,12 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
     ),
     ...count(allNotes.length - notes.length, 'note', 'notes', ` over the limit of ${DRAWING_LIMITS.notes}`),
     ...count(
-      (sketch.omitted?.connectors ?? 0) + links.length - arrows.length,
+      (diagram.omitted?.connectors ?? 0) + links.length - arrows.length,
       'arrow or line',
       'arrows or lines',
       ' with a loose end',
     ),
-    ...count(sketch.omitted?.shapes ?? 0, 'unlabeled shape', 'unlabeled shapes'),
+    ...count(diagram.omitted?.shapes ?? 0, 'unlabeled shape', 'unlabeled shapes'),
   ];
   const sentences = [
     pageNotice,
@@ -134,10 +134,10 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
 
 /** The whiteboard has neither groups nor loops, so they become notes. Notes with arrows come first, to survive the limit. */
 function listNotes(
-  { boxes, groups, arrows, notes = [] }: Sketch,
-  loops: readonly SketchArrow[],
-): SketchNote[] {
-  const getName = ({ id, text }: SketchBox) => truncateAtWord(text.join(' ') || id, 40);
+  { boxes, groups, arrows, notes = [] }: ParsedDiagram,
+  loops: readonly ParsedArrow[],
+): ParsedNote[] {
+  const getName = ({ id, text }: ParsedBox) => truncateAtWord(text.join(' ') || id, 40);
   const linkedIds = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const written = notes.filter(({ text }) => text.trim() !== '');
   return [
@@ -202,12 +202,12 @@ export function addDrawing(existing: Drawing, added: Drawing): Drawing {
 
 /** Proposes a component for each box, as `importDrawing` does for a file. A box's shape counts if its name says too little. */
 export function proposeFromDrawing({ boxes, arrows }: Drawing): ImportProposal {
-  const sketchBoxes = boxes.map(({ id, name, shape, x, y }): SketchBox => {
+  const parsedBoxes = boxes.map(({ id, name, shape, x, y }): ParsedBox => {
     const lines = splitLabelIntoLines(name);
     const box = { id, text: lines.length > 0 ? lines : [shape], center: { x, y } };
     // A name that agrees with the shape is more specific than it, as `CDN` is for a cache.
     const doesAgree = SHAPES_BY_KIND[classifyBox(box, arrows)?.kind ?? 'service'] === shape;
     return doesAgree ? box : { ...box, suggestedKind: KINDS_BY_SHAPE[shape] };
   });
-  return { boxes: proposeBoxes({ boxes: sketchBoxes, groups: [], arrows }, 'service') };
+  return { boxes: proposeBoxes({ boxes: parsedBoxes, groups: [], arrows }, 'service') };
 }

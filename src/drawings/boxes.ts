@@ -1,5 +1,5 @@
-/** Proposes a name and a kind for one box of a sketch. */
-import { type SketchArrow, type SketchBox, splitLabelIntoLines } from './sketch.ts';
+/** Proposes a name and a kind for one box of a parsed diagram. */
+import { type ParsedArrow, type ParsedBox, splitLabelIntoLines } from './parsed-diagram.ts';
 import { findProductTerm, isStorage, recognizeTerm, refineTerm, type Term } from './vocabulary.ts';
 
 /** A line that only finishes the name above it, as in `Metadata<br>Service`. */
@@ -9,7 +9,7 @@ const COPY_COUNT = /\s+\(?(?:[x×]\s?\d+|\d+\s?[x×])\)?$/i;
 const MAX_NAME_LENGTH = 40;
 
 /** Splits the text in a box into a name, and captions such as `Redis`. */
-export function splitBoxText({ id, text }: SketchBox): { name: string; captions: string[] } {
+export function splitBoxText({ id, text }: ParsedBox): { name: string; captions: string[] } {
   const [first = '', second = '', ...others] = text.length > 0 ? text : splitLabelIntoLines(id);
   const isWrapped =
     (NAME_ENDING.test(second) && !/\)$/.test(first) && !first.toLowerCase().includes(second.toLowerCase())) ||
@@ -29,10 +29,10 @@ export function splitBoxText({ id, text }: SketchBox): { name: string; captions:
 /**
  * The name counts first, followed by the shape and the first caption.
  *
- * @param arrows All of the sketch's arrows. `Web App` is a client if some leave it and none arrives.
+ * @param arrows All of the diagram's arrows. `Web App` is a client if some leave it and none arrives.
  * @returns The term, or `undefined` if nothing says what the box is.
  */
-export function classifyBox(box: SketchBox, arrows: readonly SketchArrow[]): Term | undefined {
+export function classifyBox(box: ParsedBox, arrows: readonly ParsedArrow[]): Term | undefined {
   const { stereotype, suggestedKind } = box;
   const { name, captions } = splitBoxText(box);
   if (stereotype === 'person') return { kind: 'client' };

@@ -1,5 +1,5 @@
 /**
- * Turns a canvas of shapes, text and connectors into a sketch. On a canvas, a label often only lies on top of its
+ * Turns a canvas of shapes, text and connectors into a parsed diagram. On a canvas, a label often only lies on top of its
  * shape, and an arrow often only ends near its target, so this module decides by position what belongs together.
  */
 
@@ -11,12 +11,12 @@ import {
   flattenLabel,
   JUNCTION_TEXT,
   orientArrow,
-  type Sketch,
-  type SketchArrow,
-  type SketchNote,
-  type SketchPoint,
+  type ParsedArrow,
+  type ParsedDiagram,
+  type ParsedNote,
+  type ParsedPoint,
   splitLabelIntoLines,
-} from './sketch.ts';
+} from './parsed-diagram.ts';
 import type { BoxKind } from './vocabulary.ts';
 
 export interface Canvas {
@@ -26,7 +26,7 @@ export interface Canvas {
   readonly pageNames?: readonly string[];
 }
 
-export interface CanvasRect extends SketchPoint {
+export interface CanvasRect extends ParsedPoint {
   readonly width: number;
   readonly height: number;
 }
@@ -46,7 +46,7 @@ export interface CanvasShape {
 export interface CanvasConnector {
   readonly id: string;
   /** The points that it runs through. It is empty if the file leaves the route to the editor. */
-  readonly path: readonly SketchPoint[];
+  readonly path: readonly ParsedPoint[];
   readonly start: ConnectorEnd;
   readonly end: ConnectorEnd;
   readonly label: string;
@@ -55,7 +55,7 @@ export interface CanvasConnector {
 export interface ConnectorEnd {
   /** The id of the element that the end is bound to. */
   readonly boundId?: string;
-  readonly point?: SketchPoint;
+  readonly point?: ParsedPoint;
   readonly hasHead: boolean;
 }
 
@@ -94,7 +94,7 @@ const getArea = ({ rect }: CanvasShape): number => rect.width * rect.height;
 /** Returns the gap between two rectangles, which is 0 if they touch. A point is a rectangle without a size. */
 const measureGap = (
   a: CanvasRect,
-  { x, y, width = 0, height = 0 }: SketchPoint & Partial<CanvasRect>,
+  { x, y, width = 0, height = 0 }: ParsedPoint & Partial<CanvasRect>,
 ): number =>
   Math.hypot(
     Math.max(0, a.x - x - width, x - a.x - a.width),
@@ -120,7 +120,7 @@ const listIds = ({ id, partIds = [] }: CanvasShape): string[] => [id, ...partIds
 const orient = ({ start, end }: CanvasConnector) => orientArrow(start, end, start.hasHead, end.hasHead);
 
 /** Returns the gap between a rectangle and the point of a path that is nearest to its center. */
-function measureGapToPath(rect: CanvasRect, path: readonly SketchPoint[]): number {
+function measureGapToPath(rect: CanvasRect, path: readonly ParsedPoint[]): number {
   const { x, y } = getCenter(rect);
   return path.reduce((gap, to, i) => {
     const from = path[i - 1];
@@ -175,7 +175,7 @@ function snapArrows({ shapes, connectors }: Canvas): CanvasConnector[] {
       (inner) => !inner.isText && isInside(inner, shape) && (inner.label !== '' || shape.label === ''),
     ),
   );
-  const snap = (end: ConnectorEnd, previous: SketchPoint | undefined): ConnectorEnd => {
+  const snap = (end: ConnectorEnd, previous: ParsedPoint | undefined): ConnectorEnd => {
     const { point, boundId = '' } = end;
     if (!point || ids.has(boundId)) return end;
     const { x, y } = point;
@@ -260,7 +260,7 @@ function traceConnectors(
 }
 
 /** @throws InvalidInputError if the canvas has no boxes, or too many. */
-export function convertCanvasToSketch(canvas: Canvas): Sketch {
+export function convertCanvasToDiagram(canvas: Canvas): ParsedDiagram {
   checkDiagramSize(
     'arrows',
     canvas.connectors.filter(({ start, end }) => start.hasHead || end.hasHead).length,
@@ -304,7 +304,7 @@ export function convertCanvasToSketch(canvas: Canvas): Sketch {
 
   const getText = (shape: CanvasShape) => (isLabeled(shape) ? splitLabel(shape.label) : ['Unlabeled']);
   const locate = (shape: CanvasShape) => ({ id: shape.id, center: getCenter(shape.rect) });
-  const notes: SketchNote[] = [];
+  const notes: ParsedNote[] = [];
   const labels = new Map(connectors.map((one) => [one, one.label.trim()]));
   const joining = links.filter(({ from, to }) => from && to && from !== to).map(({ connector }) => connector);
   for (const shape of shapes.filter(isNote)) {
@@ -314,7 +314,7 @@ export function convertCanvasToSketch(canvas: Canvas): Sketch {
     else notes.push({ ...locate(shape), text: shape.isText ? shape.label : JUNCTION_TEXT });
   }
 
-  const arrows: SketchArrow[] = [];
+  const arrows: ParsedArrow[] = [];
   let looseCount = 0;
   for (const { connector, from, to, heads } of links) {
     const { id, start, end, path } = connector;

@@ -3,23 +3,23 @@
  * line and the browser all run it.
  *
  * Reading order:
- * 1. A reader (`excalidraw.ts` or `drawio.ts` with `canvas.ts`, or `mermaid/`) produces a sketch (`sketch.ts`).
+ * 1. A reader (`excalidraw.ts` or `drawio.ts` with `canvas.ts`, or `mermaid/`) produces a parsed diagram (`parsed-diagram.ts`).
  *    `obsidian.ts` first takes an Excalidraw scene out of a note.
  * 2. `proposal.ts` proposes a type for each box, from the words in `vocabulary.ts`. `replicas.ts` finds the copies of a store.
  * 3. `components.ts` writes the confirmed boxes into the design.
- * 4. `board.ts` puts a sketch on the whiteboard instead, at the positions that `placement.ts` chooses.
+ * 4. `board.ts` puts a parsed diagram on the whiteboard instead, at the positions that `placement.ts` chooses.
  *
  * `formats.ts` recognizes a drawing without loading any of these.
  */
 import { InvalidInputError, normalizeText } from '@quorum/util';
-import { type Canvas, convertCanvasToSketch } from './canvas.ts';
+import { type Canvas, convertCanvasToDiagram } from './canvas.ts';
 import { readDrawio } from './drawio.ts';
 import { readExcalidraw } from './excalidraw.ts';
 import { DRAWING_TOO_LARGE_MESSAGE, detectDrawingFormat, MAX_DRAWING_BYTES } from './formats.ts';
 import { readMermaidDiagram } from './mermaid/read.ts';
 import { extractObsidianScene } from './obsidian.ts';
+import { checkDiagramSize, type ParsedDiagram } from './parsed-diagram.ts';
 import { type ProposedBox, proposeBoxes } from './proposal.ts';
-import { checkDiagramSize, type Sketch } from './sketch.ts';
 
 export interface ImportProposal {
   readonly boxes: readonly ProposedBox[];
@@ -34,23 +34,26 @@ export interface ImportProposal {
  * @throws InvalidInputError, which says what to do, if the text is no drawing, or is damaged, empty or too large.
  */
 export function importDrawing(text: string, pageIndex = 0): ImportProposal {
-  const { sketch, pageNotice } = readSketch(text, pageIndex);
-  return { boxes: proposeBoxes(sketch), pageNotice };
+  const { diagram, pageNotice } = parseDiagram(text, pageIndex);
+  return { boxes: proposeBoxes(diagram), pageNotice };
 }
 
 /** Reads a drawing in any format. It throws what `importDrawing` does. */
-export function readSketch(text: string, pageIndex: number): { sketch: Sketch; pageNotice?: string } {
+export function parseDiagram(
+  text: string,
+  pageIndex: number,
+): { diagram: ParsedDiagram; pageNotice?: string } {
   const canvas = readCanvas(text, pageIndex);
-  const sketch = canvas ? convertCanvasToSketch(canvas) : readMermaidDiagram(text);
-  if (!sketch)
+  const diagram = canvas ? convertCanvasToDiagram(canvas) : readMermaidDiagram(text);
+  if (!diagram)
     throw new InvalidInputError(
       'This is not a drawing that can be imported. Use an `.excalidraw`, `.excalidraw.md` or `.drawio` file, shapes copied from either tool, or a Mermaid diagram, which must begin with a line such as `flowchart LR`.',
     );
-  if (sketch.boxes.length === 0) throw new InvalidInputError('This diagram has no boxes to import.');
-  for (const what of ['boxes', 'groups', 'arrows'] as const) checkDiagramSize(what, sketch[what].length);
+  if (diagram.boxes.length === 0) throw new InvalidInputError('This diagram has no boxes to import.');
+  for (const what of ['boxes', 'groups', 'arrows'] as const) checkDiagramSize(what, diagram[what].length);
   const pageCount = canvas?.pageNames?.length ?? 1;
   return {
-    sketch,
+    diagram,
     pageNotice: pageCount > 1 ? `This is page ${pageIndex + 1} of ${pageCount}.` : undefined,
   };
 }

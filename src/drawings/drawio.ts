@@ -12,7 +12,7 @@ import {
   isArrowhead,
 } from './canvas.ts';
 import { DRAWING_EXPANDS_TOO_FAR_MESSAGE, MAX_DRAWING_BYTES } from './formats.ts';
-import type { SketchPoint } from './sketch.ts';
+import type { ParsedPoint } from './parsed-diagram.ts';
 import { type BoxKind, recognizeTerm } from './vocabulary.ts';
 
 type Attributes = Readonly<Record<string, string | undefined>>;
@@ -25,7 +25,7 @@ interface Cell {
   readonly label: string;
   /** It is relative to the parent cell, as are the points. */
   rect: CanvasRect;
-  readonly points: Map<string | undefined, SketchPoint>;
+  readonly points: Map<string | undefined, ParsedPoint>;
 }
 
 interface Page {
@@ -116,7 +116,7 @@ function parseMarkup(markup: string, xmlMode: boolean, handler: Partial<Handler>
 }
 
 const toNumber = (text: string | undefined): number => (Math.abs(Number(text)) < 1e9 ? Number(text) : 0);
-const toPoint = ({ x, y }: Attributes): SketchPoint => ({ x: toNumber(x), y: toNumber(y) });
+const toPoint = ({ x, y }: Attributes): ParsedPoint => ({ x: toNumber(x), y: toNumber(y) });
 
 /** Returns every page, but reads the cells of only one. */
 function parsePages(xml: string, pageIndex: number): Page[] {
@@ -205,7 +205,7 @@ function convertCells(cells: readonly Cell[]): Canvas {
       ancestors.push(one);
     return ancestors;
   };
-  const toAbsolute = (cell: Cell, point: SketchPoint): SketchPoint =>
+  const toAbsolute = (cell: Cell, point: ParsedPoint): ParsedPoint =>
     listAncestors(cell).reduce(({ x, y }, { rect }) => ({ x: x + rect.x, y: y + rect.y }), point);
   // The labels of an arrow and the rows of a table or list are cells too, but not shapes of their own.
   const findOwner = (cell: Cell) =>

@@ -12,7 +12,7 @@ import {
   checkElementCount,
   isArrowhead,
 } from './canvas.ts';
-import type { SketchPoint } from './sketch.ts';
+import type { ParsedPoint } from './parsed-diagram.ts';
 
 // Many tools write this format, so a missing or malformed field gets a default.
 const coordinate = z.catch(z.number().check(z.gte(-1e9), z.lte(1e9)), 0);
@@ -137,7 +137,7 @@ function listPoints({ x, y, width, height, points }: Element) {
   return points.length > 0 ? points.map(([dx, dy]) => ({ x: x + dx, y: y + dy })) : corners;
 }
 
-function listRotatedPoints(element: Element): SketchPoint[] {
+function listRotatedPoints(element: Element): ParsedPoint[] {
   const points = listPoints(element);
   if (element.angle === 0) return points;
   const center = getCenter(measureBounds(points));
@@ -154,7 +154,7 @@ function isOpenLine({ type, points }: Element): boolean {
   return type === 'line' && (points.length < 4 || Math.hypot(endX - startX, endY - startY) > 10);
 }
 
-function measureBounds(points: readonly SketchPoint[]): CanvasRect {
+function measureBounds(points: readonly ParsedPoint[]): CanvasRect {
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
   for (const { x, y } of points)
     [left, top, right, bottom] = [

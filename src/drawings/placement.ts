@@ -5,13 +5,13 @@ import { type DiagramRect, doOverlap } from '../infra/render/architecture/place/
 import { measureLabelWidth } from '../infra/render/drawing/geometry.ts';
 import { breakIntoLines } from '../infra/render/drawing/layout.ts';
 import { BOX_SIZE, type DrawingArrow, NOTE_WIDTH } from '../lib/drawing.ts';
-import type { SketchPoint } from './sketch.ts';
+import type { ParsedPoint } from './parsed-diagram.ts';
 
 interface Item {
   readonly id: string;
   readonly text: string;
   readonly isNote: boolean;
-  readonly center?: SketchPoint;
+  readonly center?: ParsedPoint;
 }
 
 /** The least space between two items, and the space that an arrow needs, in pixels. */
@@ -42,7 +42,7 @@ export function placeItems(
   items: readonly Item[],
   arrows: readonly DrawingArrow[],
   direction = 'TB',
-): Map<string, SketchPoint> {
+): Map<string, ParsedPoint> {
   const centers = items.some(({ center }) => center)
     ? scaleCenters(items, arrows)
     : layOutCenters(items, arrows, direction);
@@ -72,11 +72,11 @@ export function placeItems(
 
 /** Slides a rectangle past whatever it overlaps, in the direction that moves it least. */
 function moveClear(wanted: DiagramRect, obstacles: readonly DiagramRect[]): DiagramRect {
-  const slide = (getPast: (obstacle: DiagramRect) => Partial<SketchPoint>, rect = wanted): DiagramRect => {
+  const slide = (getPast: (obstacle: DiagramRect) => Partial<ParsedPoint>, rect = wanted): DiagramRect => {
     const obstacle = obstacles.find((one) => doOverlap(rect, one, GAP.least));
     return obstacle ? slide(getPast, { ...rect, ...getPast(obstacle) }) : rect;
   };
-  const measureMove = ({ x, y }: SketchPoint) => Math.hypot(x - wanted.x, y - wanted.y);
+  const measureMove = ({ x, y }: ParsedPoint) => Math.hypot(x - wanted.x, y - wanted.y);
   return [
     slide(({ y, height }) => ({ y: y + height + GAP.least })),
     slide(({ x, width }) => ({ x: x + width + GAP.least })),
@@ -86,7 +86,7 @@ function moveClear(wanted: DiagramRect, obstacles: readonly DiagramRect[]): Diag
 }
 
 /** Keeps the arrangement, at a scale where most boxes have room for their arrows. A few crowded ones don't decide it. */
-function scaleCenters(items: readonly Item[], arrows: readonly DrawingArrow[]): Map<string, SketchPoint> {
+function scaleCenters(items: readonly Item[], arrows: readonly DrawingArrow[]): Map<string, ParsedPoint> {
   const located = items.flatMap((item) =>
     item.center ? { ...item, ...item.center, ...estimateSize(item) } : [],
   );
@@ -117,7 +117,7 @@ function layOutCenters(
   items: readonly Item[],
   arrows: readonly DrawingArrow[],
   direction: string,
-): Map<string, SketchPoint> {
+): Map<string, ParsedPoint> {
   const linkedIds = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const nodes = items.filter(({ id, isNote }) => !isNote || linkedIds.has(id));
   const graph = new Graph().setGraph({ rankdir: direction, ranksep: GAP.arrow, nodesep: 30 });

@@ -1,19 +1,19 @@
 /**
- * Proposes a component for each box of a sketch, for its author to confirm. Only the types are guessed. Rules that
+ * Proposes a component for each box of a parsed diagram, for its author to confirm. Only the types are guessed. Rules that
  * inferred traffic, responses and read paths misread most real diagrams, and their mistakes were hard to see.
  */
 import { COMPONENT_TYPES, type ComponentType } from '@quorum/judge/notation';
 import { pick } from 'es-toolkit';
 import { classifyBox, splitBoxText } from './boxes.ts';
-import { type Copies, findCopies, findListedCopies } from './replicas.ts';
 import {
   flattenLabel,
-  type Sketch,
-  type SketchArrow,
-  type SketchBox,
-  type SketchPoint,
+  type ParsedArrow,
+  type ParsedBox,
+  type ParsedDiagram,
+  type ParsedPoint,
   splitLabelIntoLines,
-} from './sketch.ts';
+} from './parsed-diagram.ts';
+import { type Copies, findCopies, findListedCopies } from './replicas.ts';
 
 /** It is plain data, so a user corrects it by changing its type. */
 export interface ProposedBox {
@@ -26,12 +26,12 @@ export interface ProposedBox {
   /** What it adds to that store, or else what its own label lists. */
   readonly copies?: Copies;
   /** A Mermaid diagram has no positions. */
-  readonly center?: SketchPoint;
+  readonly center?: ParsedPoint;
 }
 
 /** @param defaultType The type of a box that is no copy, if nothing says what it is. */
-export function proposeBoxes(sketch: Sketch, defaultType?: ComponentType): ProposedBox[] {
-  const { boxes, arrows } = attachArrowsToBoxes(sketch);
+export function proposeBoxes(diagram: ParsedDiagram, defaultType?: ComponentType): ProposedBox[] {
+  const { boxes, arrows } = attachArrowsToBoxes(diagram);
   const takenLabels = new Set<string>();
   const typed = boxes.map((box) => {
     const kind = classifyBox(box, arrows)?.kind;
@@ -55,17 +55,17 @@ export function proposeBoxes(sketch: Sketch, defaultType?: ComponentType): Propo
 }
 
 /** An arrow to a group of one box leads to that box. Any other group with an arrow becomes a box of its own. */
-export function attachArrowsToBoxes(sketch: Sketch): { boxes: SketchBox[]; arrows: SketchArrow[] } {
-  const boxes = new Map<string, SketchBox>(sketch.boxes.map((box) => [box.id, box]));
+export function attachArrowsToBoxes(diagram: ParsedDiagram): { boxes: ParsedBox[]; arrows: ParsedArrow[] } {
+  const boxes = new Map<string, ParsedBox>(diagram.boxes.map((box) => [box.id, box]));
   const resolveEnd = (id: string): string => {
-    const group = sketch.groups.find((one) => one.id === id);
+    const group = diagram.groups.find((one) => one.id === id);
     if (!group || boxes.has(id)) return id;
-    const [member, otherMember] = sketch.boxes.filter((box) => box.group === id);
+    const [member, otherMember] = diagram.boxes.filter((box) => box.group === id);
     if (member && !otherMember) return member.id;
     boxes.set(id, { id, text: splitLabelIntoLines(group.title), center: group.center });
     return id;
   };
-  const arrows = sketch.arrows.map((arrow) => ({
+  const arrows = diagram.arrows.map((arrow) => ({
     ...arrow,
     from: resolveEnd(arrow.from),
     to: resolveEnd(arrow.to),

@@ -1,7 +1,7 @@
 /** Finds the boxes that are a store's standby or replicas, which a design writes as settings of that store. */
 import type { ComponentType } from '@quorum/judge/notation';
 import { intersection, maxBy, memoize } from 'es-toolkit';
-import { type SketchArrow, type SketchBox, splitLabelIntoLines } from './sketch.ts';
+import { type ParsedArrow, type ParsedBox, splitLabelIntoLines } from './parsed-diagram.ts';
 import { findProductTerm } from './vocabulary.ts';
 
 export interface Copies {
@@ -9,7 +9,7 @@ export interface Copies {
   readonly replicas: number;
 }
 
-interface TypedBox extends SketchBox {
+interface TypedBox extends ParsedBox {
   /** The type that the box would have by itself, or `other` for a client or the like. */
   readonly type?: ComponentType | 'other';
 }
@@ -40,7 +40,7 @@ const normalize = (text: string): string =>
     .replace(/[-_]/g, ' ')
     .toLowerCase();
 
-const getText = ({ id, text }: SketchBox): string =>
+const getText = ({ id, text }: ParsedBox): string =>
   normalize((text.length > 0 ? text : splitLabelIntoLines(id)).join(', '));
 
 function countReplicas(text: string): number {
@@ -49,7 +49,7 @@ function countReplicas(text: string): number {
 }
 
 /** Returns the copies that a store's own label lists, as in `Postgres (primary + 2 replicas)`. */
-export function findListedCopies(box: SketchBox): Copies | undefined {
+export function findListedCopies(box: ParsedBox): Copies | undefined {
   const text = getText(box);
   const isWhole =
     (PRIMARY.test(text) && !/\b(?:of|from|for)\b/.test(text)) ||
@@ -62,11 +62,11 @@ export function findListedCopies(box: SketchBox): Copies | undefined {
 /** @returns For the id of each box that is a copy, the id of its store and what it adds to that store. */
 export function findCopies(
   boxes: readonly TypedBox[],
-  arrows: readonly SketchArrow[],
+  arrows: readonly ParsedArrow[],
 ): Map<string, Copies & { readonly storeId: string }> {
   const isStore = ({ type }: TypedBox) => REPLICATED_TYPES.includes(type);
   const links = new Set(arrows.flatMap(({ from, to }) => [`${from}\n${to}`, `${to}\n${from}`]));
-  const areLinked = (a: SketchBox, b: SketchBox) => links.has(`${a.id}\n${b.id}`);
+  const areLinked = (a: ParsedBox, b: ParsedBox) => links.has(`${a.id}\n${b.id}`);
   const stores = boxes.filter(isStore);
 
   // A box that names no product can be a copy of any store, except that a database is no copy of a cache.
@@ -103,7 +103,7 @@ export function findCopies(
 
   const copies = new Map(boxes.map((box) => [box, describeCopy(box)]));
   const primaries = stores.filter((store) => !copies.get(store));
-  const listWords = memoize((box: SketchBox) => getText(box).match(/[\p{L}\d]+/gu) ?? []);
+  const listWords = memoize((box: ParsedBox) => getText(box).match(/[\p{L}\d]+/gu) ?? []);
 
   /** An arrow decides, even through another copy. Next come a shared group, the type, shared words and the word `primary`. */
   function rate(box: TypedBox, store: TypedBox): number {

@@ -4,13 +4,13 @@ import {
   flattenLabel,
   JUNCTION_TEXT,
   orientArrow,
-  type Sketch,
-  type SketchArrow,
-  type SketchBox,
-  type SketchGroup,
-  type SketchNote,
+  type ParsedArrow,
+  type ParsedBox,
+  type ParsedDiagram,
+  type ParsedGroup,
+  type ParsedNote,
   splitLabelIntoLines,
-} from '../sketch.ts';
+} from '../parsed-diagram.ts';
 import { recognizeTerm } from '../vocabulary.ts';
 import { createSyntaxError, type NumberedLine } from './lines.ts';
 
@@ -23,11 +23,11 @@ const EDGE =
  * @param lines The lines after `architecture-beta`, without comments.
  * @throws InvalidInputError if a statement is not valid syntax.
  */
-export function readArchitectureDiagram(lines: readonly NumberedLine[]): Sketch {
-  const boxes: SketchBox[] = [];
-  const groups: SketchGroup[] = [];
-  const arrows: SketchArrow[] = [];
-  const notes: SketchNote[] = [];
+export function readArchitectureDiagram(lines: readonly NumberedLine[]): ParsedDiagram {
+  const boxes: ParsedBox[] = [];
+  const groups: ParsedGroup[] = [];
+  const arrows: ParsedArrow[] = [];
+  const notes: ParsedNote[] = [];
   for (const { line, text: withComment } of lines) {
     const text = withComment.replace(/%%.*/, '').trim();
     const [, keyword, id = '', icon = '', label = '', group] = DECLARATION.exec(text) ?? [];

@@ -3,12 +3,12 @@
 import {
   flattenLabel,
   orientArrow,
-  type Sketch,
-  type SketchArrow,
-  type SketchBox,
-  type SketchGroup,
+  type ParsedArrow,
+  type ParsedBox,
+  type ParsedDiagram,
+  type ParsedGroup,
   splitLabelIntoLines,
-} from '../sketch.ts';
+} from '../parsed-diagram.ts';
 import { createSyntaxError, type NumberedLine } from './lines.ts';
 
 const ELEMENT = /^(Person|System|Container|Component)(Db|Queue)?(_Ext)?$/;
@@ -20,11 +20,11 @@ const STYLING = /^(?:Update|Add|Lay_|LAYOUT|SHOW|HIDE|acc|title\b|skinparam|dire
  * @param lines The lines after the diagram's type, without comments.
  * @throws InvalidInputError if a statement is not valid C4 syntax.
  */
-export function readC4Diagram(lines: readonly NumberedLine[]): Sketch {
-  const boxes: SketchBox[] = [];
-  const groups: SketchGroup[] = [];
+export function readC4Diagram(lines: readonly NumberedLine[]): ParsedDiagram {
+  const boxes: ParsedBox[] = [];
+  const groups: ParsedGroup[] = [];
   const openGroups: string[] = [];
-  const arrows: SketchArrow[] = [];
+  const arrows: ParsedArrow[] = [];
   for (const { line, text } of joinWrappedStatements(lines)) {
     const [, keyword = '', list = ''] = /^(\w+)\s*\((.*)\)/.exec(text) ?? [];
     const values = splitArguments(list).slice(keyword === 'RelIndex' ? 1 : 0);

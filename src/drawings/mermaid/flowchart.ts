@@ -4,12 +4,12 @@ import {
   checkDiagramSize,
   flattenLabel,
   orientArrow,
-  type Sketch,
-  type SketchArrow,
-  type SketchBox,
-  type SketchGroup,
+  type ParsedArrow,
+  type ParsedBox,
+  type ParsedDiagram,
+  type ParsedGroup,
   splitLabelIntoLines,
-} from '../sketch.ts';
+} from '../parsed-diagram.ts';
 import type { BoxKind } from '../vocabulary.ts';
 import { createSyntaxError, type NumberedLine } from './lines.ts';
 
@@ -21,11 +21,11 @@ const SUBGRAPH = /^subgraph\b\s*(?:([^\s["]+)\s*\[(.*)\]|(.*?))(?::::[\w-]+)?$/s
  * @param lines The lines after the `flowchart` keyword, without comments.
  * @throws InvalidInputError if a statement is not valid flowchart syntax.
  */
-export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
-  const boxes = new Map<string, SketchBox>();
-  const groups: SketchGroup[] = [];
+export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
+  const boxes = new Map<string, ParsedBox>();
+  const groups: ParsedGroup[] = [];
   const openGroups: string[] = [];
-  const arrows: SketchArrow[] = [];
+  const arrows: ParsedArrow[] = [];
   const linkIds = new Set<string>();
   for (const { line, text } of splitIntoStatements(lines)) {
     if (STYLING.test(text) || linkIds.has(/^([\w-]+)@\{/.exec(text)?.[1] ?? '')) continue;
@@ -116,7 +116,7 @@ const maskLabels = (text: string): string =>
     /\|[^|]*\||[#&]\w+;/g,
   ].reduce((masked, label) => masked.replace(label, (match) => '_'.repeat(match.length)), text);
 
-type FlowchartNode = Pick<SketchBox, 'id'> & Partial<Pick<SketchBox, 'text' | 'suggestedKind'>>;
+type FlowchartNode = Pick<ParsedBox, 'id'> & Partial<Pick<ParsedBox, 'text' | 'suggestedKind'>>;
 
 interface FlowchartLink {
   readonly id?: string;

@@ -1,6 +1,6 @@
 /** Recognizes a Mermaid diagram and passes it to the reader for its type. */
 import { InvalidInputError } from '@quorum/util';
-import type { Sketch } from '../sketch.ts';
+import type { ParsedDiagram } from '../parsed-diagram.ts';
 import { readArchitectureDiagram } from './architecture.ts';
 import { readC4Diagram } from './c4.ts';
 import { readFlowchart } from './flowchart.ts';
@@ -18,10 +18,10 @@ const OTHER_LANGUAGE = /^(?:@startuml|(?:strict\s+)?digraph\b.*\{)/;
 /**
  * Reads a Mermaid flowchart, C4 diagram or architecture diagram.
  *
- * @returns The sketch, or `undefined` if the text is not Mermaid.
+ * @returns The diagram, or `undefined` if the text is not Mermaid.
  * @throws InvalidInputError if it is another type of diagram, is too long or has a syntax error.
  */
-export function readMermaidDiagram(text: string): Sketch | undefined {
+export function readMermaidDiagram(text: string): ParsedDiagram | undefined {
   const lines = listDiagramLines(text);
   const [header, ...body] = lines;
   if (!header) return undefined;

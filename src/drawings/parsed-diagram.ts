@@ -1,38 +1,38 @@
 /**
- * A sketch is what a diagram shows, in a form that does not depend on how it was written: boxes, groups, arrows and
- * notes. Each format has a reader that produces a sketch. `board.ts` turns it into a drawing, and `proposal.ts` into components.
+ * A parsed diagram is what a file shows, in a form that does not depend on how it was written: boxes, groups, arrows and
+ * notes. Each format has a reader that produces one. `board.ts` turns it into a drawing, and `proposal.ts` into components.
  */
 import { InvalidInputError } from '@quorum/util';
 import { DRAWING_LIMITS, type DrawingArrow } from '../lib/drawing.ts';
 import type { BoxKind } from './vocabulary.ts';
 
-export interface Sketch {
-  readonly boxes: readonly SketchBox[];
-  readonly groups: readonly SketchGroup[];
-  readonly arrows: readonly SketchArrow[];
-  readonly notes?: readonly SketchNote[];
-  /** How many unlabeled things on a canvas are not in the sketch, because they connect nothing. */
+export interface ParsedDiagram {
+  readonly boxes: readonly ParsedBox[];
+  readonly groups: readonly ParsedGroup[];
+  readonly arrows: readonly ParsedArrow[];
+  readonly notes?: readonly ParsedNote[];
+  /** How many unlabeled things on a canvas are not in the diagram, because they connect nothing. */
   readonly omitted?: { readonly connectors: number; readonly shapes: number };
   /** The way that a flowchart runs, such as `LR` for left to right. */
   readonly direction?: string;
 }
 
-export interface SketchNote {
+export interface ParsedNote {
   readonly id: string;
   readonly text: string;
-  readonly center?: SketchPoint;
+  readonly center?: ParsedPoint;
 }
 
 /** A point where lines meet stays as a note with this text, since nothing says which of them continue each other. */
 export const JUNCTION_TEXT = 'Junction';
 
 /** A position in the drawing's own pixels, with y growing downward. */
-export interface SketchPoint {
+export interface ParsedPoint {
   readonly x: number;
   readonly y: number;
 }
 
-export interface SketchBox {
+export interface ParsedBox {
   readonly id: string;
   /** The lines of text in the box. The first is its name, and the others are captions. */
   readonly text: readonly string[];
@@ -42,19 +42,19 @@ export interface SketchBox {
   readonly suggestedKind?: BoxKind;
   /** What the format itself states about the box, as C4 does with `Person` and `System_Ext`. */
   readonly stereotype?: 'person' | 'external';
-  readonly center?: SketchPoint;
+  readonly center?: ParsedPoint;
   /** The id of the innermost group that contains the box. */
   readonly group?: string;
 }
 
-export interface SketchGroup {
+export interface ParsedGroup {
   readonly id: string;
   readonly title: string;
-  readonly center?: SketchPoint;
+  readonly center?: ParsedPoint;
 }
 
 /** Each end is the id of a box, a group or a note. */
-export interface SketchArrow {
+export interface ParsedArrow {
   readonly from: string;
   readonly to: string;
   /** Plain text. */
@@ -68,7 +68,7 @@ export function orientArrow<End>(
   end: End,
   hasStartHead: boolean,
   hasEndHead: boolean,
-): { from: End; to: End; heads?: SketchArrow['heads'] } {
+): { from: End; to: End; heads?: ParsedArrow['heads'] } {
   if (hasStartHead === hasEndHead) return { from: start, to: end, heads: hasEndHead ? 'both' : 'none' };
   return hasEndHead ? { from: start, to: end } : { from: end, to: start };
 }
