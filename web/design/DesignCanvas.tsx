@@ -1,5 +1,5 @@
 /**
- * The judge's diagram. `useWhiteboard.ts` holds the positions and notes, `layout.ts` and `arrangement.ts` place boxes and
+ * The judge's diagram. `useArrangement.ts` holds the positions and notes, `layout.ts` and `arrangement.ts` place boxes and
  * arrows, and this file turns them into React Flow's nodes and edges, and turns gestures into edits.
  */
 import '@xyflow/react/base.css';
@@ -26,7 +26,7 @@ import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { showToast } from '../components/Toasts.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import { createRequestId } from '../lib/http.ts';
-import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import type { ArrangementBinding } from '../lib/synced-drafts.ts';
 import { findFreePlace, measureRoutes, routeCalls, toBox } from './arrangement.ts';
 import { CanvasControls } from './CanvasControls.tsx';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
@@ -40,7 +40,7 @@ import {
 import { FLOW_OPTIONS, useStableHandlers, useStableItems } from './flow.ts';
 import { type CallEdgeRoute, type DesignOutline, NODE_SIZE, shortenLabel } from './layout.ts';
 import { measureNote, NoteEditorContext, NoteNode, type NoteNodeType } from './NoteNode.tsx';
-import { useWhiteboard } from './useWhiteboard.ts';
+import { useArrangement } from './useArrangement.ts';
 import { chooseLayoutWidth, computeViewport, getZoomToFit, measureRoom, ZOOM } from './viewport.ts';
 
 /** What a gesture asks of the design: a new arrow, or the removal of the selected components. */
@@ -56,7 +56,7 @@ interface DesignCanvasProps {
   /** Without it, only notes can be copied and pasted. */
   readonly source?: DesignSource;
   /** The diagram's positions and notes. Without it, there are no notes, and positions last only while it is shown. */
-  readonly whiteboard?: WhiteboardBinding;
+  readonly arrangement?: ArrangementBinding;
   /** Makes it a picture that always fits its container, has no controls, and lets the page scroll. */
   readonly isStatic?: boolean;
 }
@@ -102,7 +102,7 @@ export function DesignCanvas(props: DesignCanvasProps) {
   );
 }
 
-function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasProps) {
+function Canvas({ design, onEdit, source, arrangement, isStatic }: DesignCanvasProps) {
   const [container, { width, height }] = useElementSize<HTMLDivElement>();
   const flow = useReactFlow();
   const isConnecting = useConnection(({ inProgress }) => inProgress);
@@ -110,14 +110,14 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const [editedNoteId, setEditedNoteId] = useState<string>();
   const [fitRequestCount, setFitRequestCount] = useState(0);
   const room = measureRoom(width, height, isStatic);
-  const board = useWhiteboard(design, whiteboard, width > 0 ? chooseLayoutWidth(room) : undefined);
+  const diagram = useArrangement(design, arrangement, width > 0 ? chooseLayoutWidth(room) : undefined);
 
   // A drag is saved only when it ends, so that it doesn't redraw the rest of the page.
   const [dragged, setDragged] = useState(NOTHING_DRAGGED);
   const positions = new Map(
-    [...board.positions].map(([name, position]) => [name, dragged.get(getComponentId(name)) ?? position]),
+    [...diagram.positions].map(([name, position]) => [name, dragged.get(getComponentId(name)) ?? position]),
   );
-  const notes = board.notes.map((note) => ({ ...note, ...dragged.get(getNoteId(note.id)) }));
+  const notes = diagram.notes.map((note) => ({ ...note, ...dragged.get(getNoteId(note.id)) }));
   const getPosition = (name: string) => positions.get(name) ?? { x: 0, y: 0 };
   const names = design.components.map(({ name }) => name);
   const findName = (id: string) => names.find((name) => getComponentId(name) === id) ?? '';
@@ -127,7 +127,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const latestSelectedIds = useRef(selectedIds);
   const listSelected = () => ({
     names: names.filter((name) => selectedIds.has(getComponentId(name))),
-    notes: board.savedNotes.filter(({ id }) => selectedIds.has(getNoteId(id))),
+    notes: diagram.savedNotes.filter(({ id }) => selectedIds.has(getNoteId(id))),
     hasCalls: design.calls.some((_, i) => selectedIds.has(getCallId(i))),
   });
   const select = (ids: Iterable<string>) => {
@@ -165,8 +165,8 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
       }),
     ),
   ]);
-  const labels = board.layout.edgeLabels;
-  const routes = routeCalls(design, positions, board.layout, labels);
+  const labels = diagram.layout.edgeLabels;
+  const routes = routeCalls(design, positions, diagram.layout, labels);
   const edges = useStableItems(
     design.calls.map(({ from, to, async, emphasis = '', activeLabel, isReversed }, i): CallEdgeType => {
       const selected = selectedIds.has(getCallId(i));
@@ -226,7 +226,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   useEffect(() => {
     if (fitKey) refit();
   }, [fitKey]);
-  const followedLayout = !board.isArranged && board.layout;
+  const followedLayout = !diagram.isArranged && diagram.layout;
   useEffect(() => {
     if (followedLayout) refit();
   }, [followedLayout]);
@@ -271,8 +271,8 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     if (moved.size === 0) return;
     setDragged(isDragging ? moved : NOTHING_DRAGGED);
     if (!isDragging)
-      board.change(
-        board.savedNotes.map((note) => ({ ...note, ...moved.get(getNoteId(note.id)) })),
+      diagram.change(
+        diagram.savedNotes.map((note) => ({ ...note, ...moved.get(getNoteId(note.id)) })),
         new Map(
           [...moved].flatMap(([id, position]) => (findName(id) ? [[findName(id), position] as const] : [])),
         ),
@@ -286,12 +286,12 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     return hasRoom;
   };
   const addNote = (position?: DiagramPoint) => {
-    if (!whiteboard || !hasRoomForNotes(1)) return;
+    if (!arrangement || !hasRoomForNotes(1)) return;
     const { x, y, zoom } = flow.getViewport();
     const center = { x: (width / 2 - x) / zoom - NODE_SIZE.width / 2, y: (height / 2 - y) / zoom };
     const id = createRequestId();
-    board.change([
-      ...board.savedNotes,
+    diagram.change([
+      ...diagram.savedNotes,
       { id, text: '', ...(position ?? findFreePlace(toBox(center), rects)) },
     ]);
     select([getNoteId(id)]);
@@ -300,23 +300,25 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const editNote = (nodeId: string | undefined) => {
     const note = notes.find(({ id }) => getNoteId(id) === nodeId);
     if (!note || note.id === editedNoteId) return;
-    board.change(board.savedNotes);
+    diagram.change(diagram.savedNotes);
     setEditedNoteId(note.id);
   };
   const noteEditor = {
     onInput: (text: string) =>
-      board.amendNotes(board.savedNotes.map((note) => (note.id === editedNoteId ? { ...note, text } : note))),
+      diagram.amendNotes(
+        diagram.savedNotes.map((note) => (note.id === editedNoteId ? { ...note, text } : note)),
+      ),
     onFinish() {
       setEditedNoteId(undefined);
       if (notes.some(({ text }) => !text.trim()))
-        board.amendNotes(board.savedNotes.filter(({ text }) => text.trim()));
+        diagram.amendNotes(diagram.savedNotes.filter(({ text }) => text.trim()));
     },
   };
 
   const removeSelected = () => {
     const selected = listSelected();
     if (selected.notes.length > 0)
-      board.change(board.savedNotes.filter((note) => !selected.notes.includes(note)));
+      diagram.change(diagram.savedNotes.filter((note) => !selected.notes.includes(note)));
     if (selected.names.length > 0 || selected.hasCalls) onEdit?.({ type: 'remove', names: selected.names });
     select([]);
     // The focused element is about to disappear, and the shortcut for Undo must keep working.
@@ -332,7 +334,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     return { components, notes: selected.notes };
   };
   const paste = (copied: Clipping | undefined) => {
-    if (!copied || !whiteboard || !hasRoomForNotes(copied.notes.length)) return;
+    if (!copied || !arrangement || !hasRoomForNotes(copied.notes.length)) return;
     const clipping = renameComponents(copied, names);
     const { components } = clipping;
     if (components.length > 0) {
@@ -344,8 +346,8 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     const place = findFreePlace(bounds, rects);
     const shift = ({ x, y }: DiagramPoint) => ({ x: x + place.x - bounds.x, y: y + place.y - bounds.y });
     const newNotes = clipping.notes.map((note) => ({ ...note, ...shift(note), id: createRequestId() }));
-    board.change(
-      [...board.savedNotes, ...newNotes],
+    diagram.change(
+      [...diagram.savedNotes, ...newNotes],
       new Map(components.map((one) => [one.name, shift(one)])),
     );
     select([
@@ -356,7 +358,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   useClipboard(container, { copy: copySelected, paste, remove: removeSelected });
 
   const layOut = () => {
-    board.layOut();
+    diagram.layOut();
     viewedPoint.current = undefined;
     setFitRequestCount(fitRequestCount + 1);
   };
@@ -387,7 +389,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     const key = `${event.ctrlKey || event.metaKey ? 'ctrl+' : ''}${event.key.toLowerCase()}`;
     if (key === 'ctrl+z') {
       const direction = event.shiftKey ? 'redo' : 'undo';
-      if (!board.travel(direction)) {
+      if (!diagram.travel(direction)) {
         if (!source) return;
         source.travel(direction);
       }
@@ -453,7 +455,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
               onToggleMaximized={toggleMaximized}
               onFit={showOverview}
               onLayOut={layOut}
-              onAddNote={whiteboard && (() => addNote())}
+              onAddNote={arrangement && (() => addNote())}
             />
           )}
         </ReactFlow>

@@ -121,7 +121,7 @@ function Workspace({ exam, task, onGraded }: WorkspaceProps) {
         brief={task.brief}
         text={text}
         onChange={isOpen ? draft.setText : undefined}
-        whiteboard={draft.whiteboard}
+        arrangement={draft.arrangement}
         onSubmit={step === 'judging' ? undefined : async () => setStep('confirming')}
         judged={shown.submission}
         toolbar={

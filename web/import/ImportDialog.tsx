@@ -4,7 +4,7 @@ import { proposeFromDrawing } from '../../src/drawings/board.ts';
 import { importDrawing } from '../../src/drawings/drawing.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import type { Drawing } from '../../src/lib/drawing.ts';
-import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import type { ArrangementBinding } from '../lib/synced-drafts.ts';
 import { ImportReview } from './ImportReview.tsx';
 import type { ImportedDesign } from './positions.ts';
 import { SourceDialog, useImportSource } from './SourceDialog.tsx';
@@ -16,7 +16,7 @@ export interface ImportDialogProps {
   readonly received?: string | File | Drawing;
   onChange(text: string): void;
   /** It receives the positions of the imported boxes. */
-  readonly whiteboard?: WhiteboardBinding;
+  readonly arrangement?: ArrangementBinding;
   onClose(): void;
 }
 
@@ -27,7 +27,7 @@ const NEXT_STEP = `# These are your boxes. Arrows appear as you add steps that u
 const propose = (source: string | Drawing, pageIndex: number) =>
   typeof source === 'string' ? importDrawing(source, pageIndex) : proposeFromDrawing(source);
 
-export default function ImportDialog({ text, received, onChange, whiteboard, onClose }: ImportDialogProps) {
+export default function ImportDialog({ text, received, onChange, arrangement, onClose }: ImportDialogProps) {
   const file = useImportSource(received, propose);
   const drawing = file.result;
   const isFromWhiteboard = typeof file.source === 'object';
@@ -35,12 +35,12 @@ export default function ImportDialog({ text, received, onChange, whiteboard, onC
     onChange(isFromWhiteboard && !design.text.includes(NEXT_STEP) ? NEXT_STEP + design.text : design.text);
     // The other positions stay, because Undo can bring their components back.
     const positions = uniqBy(
-      [...design.positions, ...(whiteboard?.value.positions ?? [])],
+      [...design.positions, ...(arrangement?.value.positions ?? [])],
       ({ name }) => name,
     );
     // The diagram's pane is far smaller than the whiteboard, so the automatic layout fits it better.
     if (!isFromWhiteboard)
-      whiteboard?.onChange({ ...whiteboard.value, positions: positions.slice(0, DRAFT_LIMITS.positions) });
+      arrangement?.onChange({ ...arrangement.value, positions: positions.slice(0, DRAFT_LIMITS.positions) });
     onClose();
   };
   return (

@@ -6,14 +6,14 @@ import { MAX_DIAGRAM_SIZE } from '../design/diagram-size.ts';
 import type { DesignOutline } from '../design/layout.ts';
 import { canFitReadably, measureRoom } from '../design/viewport.ts';
 import { useElementSize } from '../lib/element-size.ts';
-import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import type { ArrangementBinding } from '../lib/synced-drafts.ts';
 import { cropToStep, type DiagramFocus, outlineFlowDesign } from './outline.ts';
 
 interface FlowDiagramProps {
   readonly brief: Brief;
   readonly design: FlowDesign;
   readonly source?: DesignSource;
-  readonly whiteboard?: WhiteboardBinding;
+  readonly arrangement?: ArrangementBinding;
   readonly focus?: DiagramFocus;
   /** Makes it a picture without controls. If the whole design would be too small to read, it shows only the step. */
   readonly isPicture?: boolean;
@@ -26,7 +26,7 @@ export default function FlowDiagram({
   brief,
   design,
   source,
-  whiteboard,
+  arrangement,
   focus,
   isPicture,
   onEdit,
@@ -38,7 +38,7 @@ export default function FlowDiagram({
   )
     return <p className="panel">This design is too large to draw.</p>;
   if (isPicture) return <StepPicture outline={outline} />;
-  return <DesignCanvas design={outline} source={source} whiteboard={whiteboard} onEdit={onEdit} />;
+  return <DesignCanvas design={outline} source={source} arrangement={arrangement} onEdit={onEdit} />;
 }
 
 function StepPicture({ outline }: { readonly outline: DesignOutline }) {

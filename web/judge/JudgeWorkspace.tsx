@@ -20,7 +20,7 @@ import { ImportButton } from '../import/ImportButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useStoredText } from '../lib/storage.ts';
-import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import type { ArrangementBinding } from '../lib/synced-drafts.ts';
 import { ApplySizesButton } from './ApplySizesButton.tsx';
 import { AuditPanel } from './AuditPanel.tsx';
 import { BriefSummary } from './BriefSections.tsx';
@@ -68,7 +68,7 @@ interface JudgeWorkspaceProps {
   /** Without it, the text is read-only. */
   onChange?(text: string): void;
   /** The diagram's positions and notes. Without it, they last only while the diagram is shown. */
-  readonly whiteboard?: WhiteboardBinding;
+  readonly arrangement?: ArrangementBinding;
   /**
    * Submits the text, which has no mistakes, and resolves once `judged` has its verdict. If it rejects, the workspace
    * shows the error. Without it, Submit is disabled.
@@ -99,7 +99,7 @@ export function JudgeWorkspace({
   showsBrief,
   text,
   onChange,
-  whiteboard,
+  arrangement,
   onSubmit,
   judged,
   verdictPane,
@@ -228,7 +228,7 @@ export function JudgeWorkspace({
           brief={brief}
           design={reading.design}
           source={createDesignSource(text, reading.design, editor, onChange)}
-          whiteboard={whiteboard}
+          arrangement={arrangement}
           focus={focus}
           onEdit={onChange && builder.applyCanvasEdit}
         />
@@ -336,7 +336,7 @@ export function JudgeWorkspace({
           </fieldset>
         )}
         {toolbar}
-        {onChange && <ImportButton text={text} onChange={onChange} whiteboard={whiteboard} />}
+        {onChange && <ImportButton text={text} onChange={onChange} arrangement={arrangement} />}
         {onChange && (
           <button
             type="button"

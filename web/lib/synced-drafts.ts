@@ -19,7 +19,7 @@ import { useStableValue } from './stable-value.ts';
 import { readStoredText, useStoredText, writeStoredText } from './storage.ts';
 
 /** Connects the judge's diagram to the positions and notes of a draft. */
-export interface WhiteboardBinding {
+export interface ArrangementBinding {
   readonly value: Whiteboard;
   onChange(value: Whiteboard): void;
   /**
@@ -63,7 +63,7 @@ export function useSyncedDraft(name: string) {
     return () => listeners.abort();
   }, [ref]);
 
-  const whiteboard: WhiteboardBinding = {
+  const arrangement: ArrangementBinding = {
     value: draft?.whiteboard ?? EMPTY_WHITEBOARD,
     onChange: (value) => editDraft(ref, { whiteboard: value }),
     onAutoPlace(positions) {
@@ -76,7 +76,7 @@ export function useSyncedDraft(name: string) {
     /** It is undefined until the user has changed the text. */
     text: draft?.text,
     setText: (text: string) => editDraft(ref, { text }),
-    whiteboard,
+    arrangement,
     drawing,
     setDrawing: (changed: Drawing) => editDraft(ref, { whiteboard: { positions: [], ...changed } }),
     /** Whether the first attempt to reach the account is over, even if it failed. */

@@ -205,7 +205,7 @@ export function ProblemWorkspace({
           brief={brief}
           text={text}
           onChange={draft.setText}
-          whiteboard={draft.whiteboard}
+          arrangement={draft.arrangement}
           onSubmit={submit}
           proseOptions={<ProseOptions judged={judged} />}
           stressTarget={target}
@@ -321,7 +321,7 @@ export function ProblemWorkspace({
           received={drawing}
           text={text}
           onChange={draft.setText}
-          whiteboard={draft.whiteboard}
+          arrangement={draft.arrangement}
           onClose={close}
         />
       )}

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { EMPTY_WHITEBOARD, type Whiteboard } from '../../src/lib/drafts.ts';
 import type { WhiteboardNote } from '../../src/lib/drawing.ts';
-import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import type { ArrangementBinding } from '../lib/synced-drafts.ts';
 import { listPositionsToSave, type Positions, placeComponents, placeLayout } from './arrangement.ts';
 import { type DesignOutline, layOutGraph, toDesignGraph } from './layout.ts';
 import { measureNote } from './NoteNode.tsx';
@@ -10,7 +10,7 @@ const NO_POSITIONS: Positions = new Map();
 const MAX_UNDO_STEPS = 100;
 
 interface HistoryEntry {
-  readonly whiteboard: Whiteboard;
+  readonly value: Whiteboard;
   /** The design at the time of the change. */
   readonly designJson: string;
 }
@@ -21,9 +21,9 @@ interface HistoryEntry {
  *
  * @param layoutWidth In pixels. It is undefined while the canvas hasn't been shown.
  */
-export function useWhiteboard(
+export function useArrangement(
   design: DesignOutline,
-  binding: WhiteboardBinding | undefined,
+  binding: ArrangementBinding | undefined,
   layoutWidth: number | undefined,
 ) {
   const [ownValue, setOwnValue] = useState(EMPTY_WHITEBOARD);
@@ -64,7 +64,7 @@ export function useWhiteboard(
   };
 
   function saveStep(changed: Partial<Whiteboard>) {
-    const undo = [...history.current.undo, { whiteboard: current, designJson }].slice(-MAX_UNDO_STEPS);
+    const undo = [...history.current.undo, { value: current, designJson }].slice(-MAX_UNDO_STEPS);
     history.current = { undo, redo: [] };
     onChange({ ...current, ...changed });
   }
@@ -96,8 +96,8 @@ export function useWhiteboard(
       const entry = history.current[direction].at(-1);
       if (entry?.designJson !== designJson) return false;
       history.current[direction].pop();
-      history.current[direction === 'undo' ? 'redo' : 'undo'].push({ whiteboard: current, designJson });
-      onChange(entry.whiteboard);
+      history.current[direction === 'undo' ? 'redo' : 'undo'].push({ value: current, designJson });
+      onChange(entry.value);
       return true;
     },
   };
