@@ -1,4 +1,5 @@
 /** Brings a file onto the whiteboard, and takes the whiteboard's drawing to the judge. */
+
 import { formatCountWithNoun, InvalidInputError, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { partition } from 'es-toolkit';
 import { DRAFT_LIMITS } from '../lib/drafts.ts';
@@ -10,32 +11,13 @@ import {
   isDrawingEmpty,
   NOTE_WIDTH,
 } from '../lib/drawing.ts';
-import { classifyBox } from './boxes.ts';
+import { chooseShape } from './boxes.ts';
 import { type ImportProposal, parseDiagram } from './drawing.ts';
-import {
-  type ParsedArrow,
-  type ParsedBox,
-  type ParsedDiagram,
-  type ParsedNote,
-  splitLabelIntoLines,
-} from './parsed-diagram.ts';
+import { convertPanelsToNotes, listNotes, splitLongNotes } from './notes.ts';
+import { type ParsedBox, splitLabelIntoLines } from './parsed-diagram.ts';
 import { placeItems } from './placement.ts';
 import { attachArrowsToBoxes, proposeBoxes } from './proposal.ts';
 import type { BoxKind } from './vocabulary.ts';
-
-/** Every other kind is drawn as a service. */
-const SHAPES_BY_KIND: Readonly<Partial<Record<BoxKind, BoxShape>>> = {
-  client: 'client',
-  postgres: 'store',
-  dynamodb: 'store',
-  cassandra: 'store',
-  opensearch: 'store',
-  s3: 'store',
-  redis: 'cache',
-  cdn: 'cache',
-  queue: 'queue',
-  stream: 'queue',
-};
 
 /** A new box is a service, so that shape is no choice that could overrule a name such as `Load Balancer`. */
 const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
@@ -54,9 +36,9 @@ const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
  */
 export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; notice?: string } {
   const { diagram, pageNotice } = parseDiagram(source, pageIndex);
-  const attached = attachArrowsToBoxes(diagram);
+  const attached = convertPanelsToNotes({ ...diagram, ...attachArrowsToBoxes(diagram) });
   const [loops, links] = partition(attached.arrows, ({ from, to }) => from === to);
-  const allNotes = listNotes({ ...diagram, boxes: attached.boxes }, loops);
+  const allNotes = splitLongNotes(listNotes(attached, loops));
 
   let shortenedCount = 0;
   const fitText = (text: string, maxLength: number) => {
@@ -97,8 +79,6 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
 
   const positions = placeItems([...boxes, ...notes], arrows, diagram.direction);
   const locate = (id: string) => ({ id, x: 0, y: 0, ...positions.get(id) });
-  const chooseShape = (box: ParsedBox) =>
-    SHAPES_BY_KIND[classifyBox(box, links)?.kind ?? 'service'] ?? 'service';
   const count = (number: number, singular: string, plural: string, reason = '') =>
     number > 0 ? [formatCountWithNoun(number, singular, plural) + reason] : [];
   const omissions = [
@@ -124,7 +104,12 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
   ];
   return {
     drawing: {
-      boxes: boxes.map(({ id, text, source }) => ({ ...locate(id), name: text, shape: chooseShape(source) })),
+      boxes: boxes.map(({ id, text, source }) => ({
+        ...locate(id),
+        name: text,
+        shape: chooseShape(source, links),
+        hasAutomaticShape: !source.suggestedKind && !source.stereotype,
+      })),
       arrows,
       notes: notes.map(({ id, text }) => ({ ...locate(id), text })),
     },
@@ -132,40 +117,22 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
   };
 }
 
-/** The whiteboard has neither groups nor loops, so they become notes. Notes with arrows come first, to survive the limit. */
-function listNotes(
-  { boxes, groups, arrows, notes = [] }: ParsedDiagram,
-  loops: readonly ParsedArrow[],
-): ParsedNote[] {
-  const getName = ({ id, text }: ParsedBox) => truncateAtWord(text.join(' ') || id, 40);
-  const linkedIds = new Set(arrows.flatMap(({ from, to }) => [from, to]));
-  const written = notes.filter(({ text }) => text.trim() !== '');
-  return [
-    ...partition(written, ({ id }) => linkedIds.has(id)).flat(),
-    ...loops.map(({ from, label }) => {
-      const box = boxes.find(({ id }) => id === from);
-      return {
-        id: `${from} loop`,
-        text: `${box ? getName(box) : 'Arrow'} to itself${label ? `: ${label}` : ''}`,
-        center: box?.center,
-      };
-    }),
-    ...groups.map(({ id, title }) => {
-      const members = boxes.filter(({ group }) => group === id).map(getName);
-      return {
-        id: `${id} members`,
-        text: members.length > 0 ? `${title} contains ${joinWithAnd(members)}` : title,
-      };
-    }),
-  ];
+/** Puts two drawings side by side. It throws what `placeBeside` does. */
+export function addDrawing(existing: Drawing, added: Drawing): Drawing {
+  const { boxes, arrows, notes } = placeBeside(existing, added);
+  return {
+    boxes: [...existing.boxes, ...boxes],
+    arrows: [...existing.arrows, ...arrows],
+    notes: [...existing.notes, ...notes],
+  };
 }
 
 /**
- * Puts one drawing to the right of another, with IDs that the other doesn't use.
+ * Moves one drawing to the right of another, with IDs that the other doesn't use.
  *
  * @throws InvalidInputError if together they are over the whiteboard's limits.
  */
-export function addDrawing(existing: Drawing, added: Drawing): Drawing {
+export function placeBeside(existing: Drawing, added: Drawing): Drawing {
   for (const what of ['boxes', 'arrows', 'notes'] as const)
     if (existing[what].length + added[what].length > DRAWING_LIMITS[what])
       throw new InvalidInputError(
@@ -186,17 +153,14 @@ export function addDrawing(existing: Drawing, added: Drawing): Drawing {
     y: item.y + dy,
   });
   return {
-    boxes: [...existing.boxes, ...added.boxes.map(move)],
-    arrows: [
-      ...existing.arrows,
-      ...added.arrows.map((arrow) => ({
-        ...arrow,
-        id: rename(arrow.id),
-        from: rename(arrow.from),
-        to: rename(arrow.to),
-      })),
-    ],
-    notes: [...existing.notes, ...added.notes.map(move)],
+    boxes: added.boxes.map(move),
+    arrows: added.arrows.map((arrow) => ({
+      ...arrow,
+      id: rename(arrow.id),
+      from: rename(arrow.from),
+      to: rename(arrow.to),
+    })),
+    notes: added.notes.map(move),
   };
 }
 
@@ -206,7 +170,7 @@ export function proposeFromDrawing({ boxes, arrows }: Drawing): ImportProposal {
     const lines = splitLabelIntoLines(name);
     const box = { id, text: lines.length > 0 ? lines : [shape], center: { x, y } };
     // A name that agrees with the shape is more specific than it, as `CDN` is for a cache.
-    const doesAgree = SHAPES_BY_KIND[classifyBox(box, arrows)?.kind ?? 'service'] === shape;
+    const doesAgree = chooseShape(box, arrows) === shape;
     return doesAgree ? box : { ...box, suggestedKind: KINDS_BY_SHAPE[shape] };
   });
   return { boxes: proposeBoxes({ boxes: parsedBoxes, groups: [], arrows }, 'service') };

@@ -1,6 +1,14 @@
-/** Proposes a name and a kind for one box of a parsed diagram. */
+/** Proposes a name, a kind and a shape for one box of a parsed diagram. */
+import type { BoxShape } from '../lib/drawing.ts';
 import { type ParsedArrow, type ParsedBox, splitLabelIntoLines } from './parsed-diagram.ts';
-import { findProductTerm, isStorage, recognizeTerm, refineTerm, type Term } from './vocabulary.ts';
+import {
+  type BoxKind,
+  findProductTerm,
+  isStorage,
+  recognizeTerm,
+  refineTerm,
+  type Term,
+} from './vocabulary.ts';
 
 /** A line that only finishes the name above it, as in `Metadata<br>Service`. */
 const NAME_ENDING =
@@ -46,6 +54,29 @@ export function classifyBox(box: ParsedBox, arrows: readonly ParsedArrow[]): Ter
   const term = named ? refineTerm(named, product) : recognizeTerm(captions[0] ?? '');
   const isEntrance = arrows.some(({ from }) => from === box.id) && !arrows.some(({ to }) => to === box.id);
   return term?.role === 'frontend' && isEntrance ? { kind: 'client' } : term;
+}
+
+/** Every other kind is drawn as a service. */
+const SHAPES_BY_KIND: Readonly<Partial<Record<BoxKind, BoxShape>>> = {
+  client: 'client',
+  postgres: 'store',
+  dynamodb: 'store',
+  cassandra: 'store',
+  opensearch: 'store',
+  s3: 'store',
+  redis: 'cache',
+  cdn: 'cache',
+  queue: 'queue',
+  stream: 'queue',
+};
+
+export const chooseShape = (box: ParsedBox, arrows: readonly ParsedArrow[]): BoxShape =>
+  SHAPES_BY_KIND[classifyBox(box, arrows)?.kind ?? 'service'] ?? 'service';
+
+/** Chooses the shape that a box on the whiteboard would get if it were imported with this name. */
+export function chooseShapeByName(id: string, name: string, arrows: readonly ParsedArrow[]): BoxShape {
+  const text = splitLabelIntoLines(name);
+  return text.length > 0 ? chooseShape({ id, text }, arrows) : 'service';
 }
 
 /** Removes a leading bullet or step number, and cuts a long name between words. */

@@ -10,6 +10,7 @@ import {
   checkDiagramSize,
   flattenLabel,
   JUNCTION_TEXT,
+  MAX_NAME_LENGTH,
   orientArrow,
   type ParsedArrow,
   type ParsedDiagram,
@@ -72,8 +73,6 @@ const TOUCH_DISTANCE = 15;
 const MAX_SNAP_DISTANCE = 50;
 /** An unlabeled shape up to this size, in pixels, is a dot where lines meet. */
 const MAX_JUNCTION_SIZE = 20;
-/** Longer text is a remark, even if it lies on an arrow or an arrow points at it. */
-const MAX_NAME_LENGTH = 50;
 /** Beyond these, nothing is taken to touch a line, which bounds the time. */
 const MAX_TRACED = { connectors: 200, points: 12, branches: 4 };
 
@@ -339,6 +338,7 @@ export function convertCanvasToDiagram(canvas: Canvas): ParsedDiagram {
     boxes: boxes.map((shape) => ({
       ...locate(shape),
       text: getText(shape),
+      label: shape.label,
       suggestedKind: shape.suggestedKind,
       group: containers.get(shape)?.id,
     })),
@@ -381,8 +381,11 @@ function attachFreeText(
   };
   const texts = shapes.filter(({ isText }) => isText).sort((a, b) => a.rect.y - b.rect.y);
   const containers = new Map(texts.map((text) => [text, findContainer(text, outlines)]));
+  // A titled shape without arrows is a panel, and the text in it continues its title.
+  const isPanelText = (text: CanvasShape, container: CanvasShape) => !isBound(container) && !isBound(text);
   for (const [text, container] of containers)
-    if (container && unlabeled.has(container) && !frames.has(container)) attach(text, container);
+    if (container && (unlabeled.has(container) || isPanelText(text, container)) && !frames.has(container))
+      attach(text, container);
   for (const icon of icons.filter((one) => !textsByOwner.has(one) && !frames.has(one))) {
     const free = texts.filter((text) => !attached.has(text));
     const caption = minBy(free, ({ rect }) => measureGap(icon.rect, rect));
@@ -398,6 +401,13 @@ function attachFreeText(
       const own = textsByOwner.get(shape);
       if (!own) return shape;
       const partIds = [...(shape.partIds ?? []), ...own.map(({ id }) => id)];
-      return { ...shape, label: own.map(({ label }) => label).join('\n'), partIds };
+      return {
+        ...shape,
+        label: [shape, ...own]
+          .map(({ label }) => label)
+          .join('\n')
+          .trim(),
+        partIds,
+      };
     });
 }

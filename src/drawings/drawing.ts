@@ -7,7 +7,8 @@
  *    `obsidian.ts` first takes an Excalidraw scene out of a note.
  * 2. `proposal.ts` proposes a type for each box, from the words in `vocabulary.ts`. `replicas.ts` finds the copies of a store.
  * 3. `components.ts` writes the confirmed boxes into the design.
- * 4. `board.ts` puts a parsed diagram on the whiteboard instead, at the positions that `placement.ts` chooses.
+ * 4. `board.ts` puts a parsed diagram on the whiteboard instead, with the notes from `notes.ts`,
+ *    at the positions that `placement.ts` chooses.
  *
  * `formats.ts` recognizes a drawing without loading any of these.
  */

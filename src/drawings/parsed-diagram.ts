@@ -23,6 +23,9 @@ export interface ParsedNote {
   readonly center?: ParsedPoint;
 }
 
+/** Longer free text is a remark, even if it lies on an arrow or an arrow points at it. */
+export const MAX_NAME_LENGTH = 50;
+
 /** A point where lines meet stays as a note with this text, since nothing says which of them continue each other. */
 export const JUNCTION_TEXT = 'Junction';
 
@@ -36,6 +39,8 @@ export interface ParsedBox {
   readonly id: string;
   /** The lines of text in the box. The first is its name, and the others are captions. */
   readonly text: readonly string[];
+  /** The text exactly as it was typed, if the format has plain text. */
+  readonly label?: string;
   /** A sentence about what the box does, which says nothing reliable about its kind. */
   readonly description?: string;
   /** The kind that the box's shape or icon suggests. It counts only if the text says nothing. */

@@ -46,9 +46,10 @@ export function placeItems(
   const centers = items.some(({ center }) => center)
     ? scaleCenters(items, arrows)
     : layOutCenters(items, arrows, direction);
+  const points = centers.size > 0 ? [...centers.values()] : [{ x: 0, y: 0 }];
   const below = {
-    x: Math.min(...[...centers.values()].map(({ x }) => x)),
-    y: Math.max(...[...centers.values()].map(({ y }) => y)) + BOX_SIZE.height + GAP.least,
+    x: Math.min(...points.map(({ x }) => x)),
+    y: Math.max(...points.map(({ y }) => y)) + BOX_SIZE.height + GAP.least,
   };
   const placed = new Map<string, DiagramRect>();
   let footnoteCount = 0;

@@ -17,6 +17,8 @@ export interface DrawingBox {
   readonly id: string;
   readonly name: string;
   readonly shape: BoxShape;
+  /** True while nobody has chosen the shape, so that it follows the name. */
+  readonly hasAutomaticShape?: boolean;
   readonly x: number;
   readonly y: number;
 }

@@ -184,10 +184,42 @@ describe('reading a drawing onto the whiteboard', () => {
     ]);
   });
 
+  const REQUIREMENTS = `Requirements\n${'- A "hold" on <copy> expires after three days.\n'.repeat(6)}- No fines.`;
+  const PANEL = draw('rectangle', 0, 600, 480, 260);
+  it.each<[string, object[], string]>([
+    ['text in a rectangle', [PANEL, createText(REQUIREMENTS, 20, 620)], REQUIREMENTS],
+    [
+      'a long label with an arrow',
+      [PANEL, createText(REQUIREMENTS, 20, 620, PANEL.id), createExcalidrawArrow(PANEL.id, 'A')],
+      REQUIREMENTS,
+    ],
+    [
+      'a named frame',
+      [{ ...PANEL, type: 'frame', name: 'Load' }, createText('400/s', 20, 620), createText('5 TB', 20, 660)],
+      'Load\n400/s\n5 TB',
+    ],
+    [
+      'more than one note holds',
+      [PANEL, createText(REQUIREMENTS.repeat(9), 20, 620)],
+      REQUIREMENTS.repeat(9),
+    ],
+  ])('keeps all of a panel as notes: %s', (_, elements, expected) => {
+    const { drawing, notice } = readDrawing(createExcalidrawFile([...BOXES, ...elements]));
+    expect(drawing.boxes.map(({ name }) => name)).toEqual(['A', 'B', 'C']);
+    expect(drawing.notes.map(({ text }) => text).join('\n')).toBe(expected);
+    expect(notice).toBeUndefined();
+  });
+
+  it('tells a panel in Mermaid from a component with captions', () => {
+    const source = 'flowchart LR\n  A[Load<br>400/s<br>5 TB]';
+    expect(readDrawing(source).drawing.notes).toMatchObject([{ text: 'Load\n400/s\n5 TB', x: 0, y: 0 }]);
+    expect(readDrawing(`${source} --> B`).drawing.notes).toEqual([]);
+  });
+
   it('separates a pile, stays within the limits and says what that cost', () => {
     const texts = Array.from({ length: 42 }, (_, i) => createText(`Text\0${i}`, 0, 0));
     const { drawing, notice } = readDrawing(
-      createExcalidrawFile([...BOXES, ...createExcalidrawBox('x'.repeat(300), 0), ...texts]),
+      createExcalidrawFile([...BOXES, A_TO_B, createText('x'.repeat(300), 0, 0, A_TO_B.id), ...texts]),
     );
     expect(notice).toBe('Left out: 2 notes over the limit of 40. 1 long text was shortened.');
     expect(drawing.notes[0]?.text).toBe('Text 0');

@@ -21,6 +21,7 @@ const box = z.object({
   id,
   name: z.string().max(DRAWING_LIMITS.nameLength),
   shape: z.enum(BOX_SHAPES),
+  hasAutomaticShape: z.boolean().optional(),
   ...point,
 });
 const arrow = z.object({
