@@ -172,6 +172,46 @@ it('replaces an earlier file, and keeps what was drawn by hand', async () => {
   expect(await listVersions(getInterviewDraftName(1))).toHaveLength(1);
 });
 
+it('has each box and arrow once after a revision, with the edits that it got by hand', async () => {
+  await startMockInterview(ana, 'chat');
+  await attach(ana, 'one.mmd', 'flowchart LR\n  Client --> API --> Orders');
+  const {
+    boxes: [client, api, orders],
+    arrows: [request, write],
+  } = await loadDrawing();
+  await draw({
+    boxes: [client!, { ...api!, name: 'Shop' }, { ...orders!, shape: 'store' }, createBox('Seats')],
+    arrows: [
+      { ...request!, from: api!.id, to: client!.id },
+      { ...write!, label: 'insert' },
+    ],
+    notes: [],
+  });
+  for (const revision of [
+    'Client --> API --> Orders & Cache & Seats',
+    'Shop --> Orders & Cache & Seats\nClient --> Shop',
+  ]) {
+    await attach(ana, 'two.mmd', `flowchart LR\n${revision}`);
+    expect(
+      describeDrawing(await loadDrawing())
+        .match(/^".*/gm)
+        ?.sort(),
+    ).toEqual([
+      '"Cache" (cache)',
+      '"Client" (client)',
+      '"Orders" (store)',
+      '"Seats" (store)',
+      '"Shop" (service)',
+      '"Shop" -> "Cache"',
+      '"Shop" -> "Client"',
+      '"Shop" -> "Orders": "insert"',
+      '"Shop" -> "Seats"',
+    ]);
+  }
+  await attach(ana, 'three.mmd', 'flowchart LR\n  Client --> Shop');
+  expect((await loadDrawing()).boxes.map(({ name }) => name)).toEqual(['Orders', 'Seats', 'Client', 'Shop']);
+});
+
 it('keeps the words around pasted Mermaid, and those sent with a file that it can’t read', async () => {
   await startMockInterview(ana, 'chat');
   for (const fence of ['```mermaid\n', '```\n', '```', `${'And so on. '.repeat(200)}\n\`\`\`mermaid\n`])
