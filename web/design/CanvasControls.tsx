@@ -1,21 +1,10 @@
 import { Panel, useReactFlow } from '@xyflow/react';
-import {
-  Download,
-  Keyboard,
-  Maximize2,
-  Minimize2,
-  Minus,
-  Plus,
-  Scan,
-  StickyNote,
-  WandSparkles,
-} from 'lucide-react';
+import { Keyboard, Maximize2, Minimize2, Minus, Plus, Scan, StickyNote, WandSparkles } from 'lucide-react';
 import { useState } from 'react';
 import { Dialog } from '../components/Dialog.tsx';
-import { getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { type DiagramScene, exportImage, type ImageFormat } from './export-image.ts';
+import { ExportButton } from './ExportButton.tsx';
+import { type DiagramScene, drawDesignPicture } from './picture.ts';
 
 interface CanvasControlsProps {
   readonly scene: DiagramScene;
@@ -52,14 +41,7 @@ export function CanvasControls({
   onAddNote,
 }: CanvasControlsProps) {
   const flow = useReactFlow();
-  const [dialog, setDialog] = useState<'export' | 'shortcuts'>();
-  const close = () => setDialog(undefined);
-  const download = (format: ImageFormat) => {
-    close();
-    exportImage(scene, format).catch((error) =>
-      showToast(`The image couldn’t be created. ${getErrorText(error)}`),
-    );
-  };
+  const [showsShortcuts, setShowsShortcuts] = useState(false);
   return (
     <>
       <Panel position="bottom-left" className="view-controls">
@@ -68,13 +50,11 @@ export function CanvasControls({
         <IconButton icon={Scan} label="Fit to view" shortcut="0" onClick={onFit} />
         <IconButton icon={WandSparkles} label="Auto layout" shortcut="L" onClick={onLayOut} />
         {onAddNote && <IconButton icon={StickyNote} label="Add a note" shortcut="N" onClick={onAddNote} />}
-        <IconButton
-          icon={Download}
-          label="Export an image"
+        <ExportButton
           disabled={scene.positions.size + scene.notes.length === 0}
-          onClick={() => setDialog('export')}
+          drawPicture={() => drawDesignPicture(scene)}
         />
-        <IconButton icon={Keyboard} label="Keyboard shortcuts" onClick={() => setDialog('shortcuts')} />
+        <IconButton icon={Keyboard} label="Keyboard shortcuts" onClick={() => setShowsShortcuts(true)} />
         <IconButton
           icon={isMaximized ? Minimize2 : Maximize2}
           label={isMaximized ? 'Stop filling the window' : 'Fill the window'}
@@ -82,23 +62,13 @@ export function CanvasControls({
           onClick={onToggleMaximized}
         />
       </Panel>
-      {dialog === 'export' && (
-        <Dialog title="Export an image" className="nowheel nokey" closesOnBackdrop onClose={close}>
-          <div className="stack">
-            <p>The image shows the components, the arrows and your notes.</p>
-            <div className="toolbar">
-              <button type="button" onClick={() => download('png')}>
-                Download PNG
-              </button>
-              <button type="button" onClick={() => download('svg')}>
-                Download SVG
-              </button>
-            </div>
-          </div>
-        </Dialog>
-      )}
-      {dialog === 'shortcuts' && (
-        <Dialog title="Keyboard shortcuts" className="nowheel nokey" closesOnBackdrop onClose={close}>
+      {showsShortcuts && (
+        <Dialog
+          title="Keyboard shortcuts"
+          className="nowheel nokey"
+          closesOnBackdrop
+          onClose={() => setShowsShortcuts(false)}
+        >
           <p className="hint">
             They work while the focus is in the diagram. On a Mac, use Command instead of Ctrl.
           </p>

@@ -24,6 +24,7 @@ import type { DiagramPoint } from '../../src/infra/render/architecture/place/ind
 import { formatPath, getCenter, measureBounds } from '../../src/infra/render/drawing/geometry.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { showToast } from '../components/Toasts.tsx';
+import { useClipboard } from '../lib/clipboard.ts';
 import { useElementSize } from '../lib/element-size.ts';
 import { createRequestId } from '../lib/http.ts';
 import type { ArrangementBinding } from '../lib/synced-drafts.ts';
@@ -31,11 +32,11 @@ import { findFreePlace, measureRoutes, routeCalls, toBox } from './arrangement.t
 import { CanvasControls } from './CanvasControls.tsx';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
 import {
+  CLIPPING_FORMAT,
   type Clipping,
   type DesignSource,
   formatDeclarations,
   renameComponents,
-  useClipboard,
 } from './clipboard.ts';
 import { FLOW_OPTIONS, useStableHandlers, useStableItems } from './flow.ts';
 import { type CallEdgeRoute, type DesignOutline, NODE_SIZE, shortenLabel } from './layout.ts';
@@ -355,7 +356,7 @@ function Canvas({ design, onEdit, source, arrangement, isStatic }: DesignCanvasP
       ...newNotes.map(({ id }) => getNoteId(id)),
     ]);
   };
-  useClipboard(container, { copy: copySelected, paste, remove: removeSelected });
+  useClipboard(container, CLIPPING_FORMAT, { copy: copySelected, paste, remove: removeSelected });
 
   const layOut = () => {
     diagram.layOut();
