@@ -1,5 +1,7 @@
 import { isEqual } from 'es-toolkit';
 import { useLayoutEffect, useRef, useState } from 'react';
+import { chooseShapeByName } from '../../src/drawings/boxes.ts';
+import type { DiagramPoint } from '../../src/infra/render/architecture/place/diagram.ts';
 import { DRAWING_LIMITS, type Drawing } from '../../src/lib/drawing.ts';
 import { showToast } from '../components/Toasts.tsx';
 
@@ -22,9 +24,22 @@ export const updateItem = <Item extends DrawingItem>(
 ): Item[] => items.map((item) => (item.id === id ? { ...item, ...fields } : item));
 
 const setText = ({ boxes, arrows, notes }: Drawing, id: string, text: string): Drawing => ({
-  boxes: updateItem(boxes, id, { name: text }),
+  boxes: boxes.map((box) =>
+    box.id === id
+      ? { ...box, name: text, shape: box.hasAutomaticShape ? chooseShapeByName(id, text, arrows) : box.shape }
+      : box,
+  ),
   arrows: updateItem(arrows, id, { label: text }),
   notes: updateItem(notes, id, { text }),
+});
+
+export const moveItems = (
+  { boxes, arrows, notes }: Drawing,
+  moved: ReadonlyMap<string, DiagramPoint>,
+): Drawing => ({
+  boxes: boxes.map((box) => ({ ...box, ...moved.get(box.id) })),
+  arrows,
+  notes: notes.map((note) => ({ ...note, ...moved.get(note.id) })),
 });
 
 /** A box or a note takes its arrows with it. */

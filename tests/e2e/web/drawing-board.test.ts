@@ -1,6 +1,7 @@
 // @module-tag slow
 
 /** Draws on a sketch's whiteboard with a mouse, a keyboard and a finger. */
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import {
@@ -105,7 +106,7 @@ it('draws, edits and undoes by keyboard alone', async () => {
   await page.keyboard.type('Token bucket 2\n');
   await pollItems(page, 'node').toEqual(['App, client', 'Token bucket 2, service']);
   await page.keyboard.type('DB\n');
-  await press('Alt+s', 'Alt+c', 'Tab', 'Enter');
+  await press('Alt+c', 'Tab', 'Enter');
   await page.keyboard.type('rows\n');
   await press('Alt+n');
   await page.keyboard.type('5 TB');
@@ -124,6 +125,41 @@ it('draws, edits and undoes by keyboard alone', async () => {
   await pollItems(page, 'edge').toHaveLength(2);
   await press('Control+Shift+z', 'Alt+n', 'Escape');
   await pollItems(page, 'node').toEqual(['App, client', 'Note: 5 TB']);
+});
+
+it('lets a name choose a shape until the user does, copies boxes, and saves a picture', async () => {
+  const page = await workspace.openPage('Copy', SKETCH_PATH);
+  for (const [i, name] of ['Browser', 'Redis', 'DynamoDB links', 'Kinesis clicks'].entries()) {
+    await page
+      .locator('.board-pane')
+      .dblclick({ position: { x: 110 + (i % 2) * 240, y: 60 + Math.floor(i / 2) * 110 } });
+    await page.keyboard.insertText(name);
+  }
+  const named = ['Browser, client', 'Redis, cache', 'DynamoDB links, store', 'Kinesis clicks, queue'];
+  await pollItems(page, 'node').toEqual(named);
+  await findBox(page, 'Redis').click();
+  for (const key of ['Control+c', 'Control+v', 'Enter']) await page.keyboard.press(key);
+  await page.keyboard.type('S3\n');
+  for (const key of ['Control+d', 'Alt+s']) await page.keyboard.press(key);
+  await page.keyboard.type('SQS\n');
+  await pollItems(page, 'node').toEqual([...named, 'S3, store', 'SQS, cache']);
+
+  await findButton(page, 'Connect').click();
+  await findBox(page, 'S3').click();
+  await page.keyboard.type('<a>\n');
+  await findBox(page, 'S3').click();
+  await findBox(page, 'SQS').click({ modifiers: ['Shift'] });
+  await findButton(page, 'Duplicate').click();
+  await pollItems(page, 'edge').toEqual(['Arrow from SQS to S3: <a>', 'Arrow from SQS to S3: <a>']);
+  await findButton(page, 'Undo').click();
+  await pollItems(page, 'node').toHaveLength(6);
+
+  await findButton(page, 'Export an image').click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    findButton(page, 'Download SVG').click(),
+  ]);
+  expect(readFileSync(await download.path(), 'utf8')).toMatch(/&lt;a&gt;.*Browser.*SQS/);
 });
 
 it('adds and connects boxes by tapping on a phone', async () => {

@@ -57,7 +57,7 @@ export const formatOutline = (shape: BoxShape, w: number, h: number): string =>
     queue: `M0,0H${w}V${h}H0ZM6,0V${h}M12,0V${h}M${w - 6},0V${h}M${w - 12},0V${h}`,
   })[shape];
 
-const LINE_HEIGHT = { name: 18, label: 16 };
+export const LINE_HEIGHT = { name: 18, label: 16 };
 /** Where its arrow passes a label, as shares of the label's size: through it, below, above, and on either side. */
 const LABEL_ANCHORS = [
   [0.5, 0.5],
