@@ -309,6 +309,8 @@ export type ButtonRole =
   | 'done'
   /** It does the same, and takes the place of the room's Send button, so that an answer takes one press. */
   | 'send'
+  /** It is like `send`, but with an empty message box it would skip the question. */
+  | 'send-or-skip'
   /** The room shows it only to interviewers. */
   | 'interviewer-only'
   /** It pauses or ends the interview. The room pins its own buttons for that. */

@@ -90,7 +90,11 @@ export function MessageBlock({ block, message }: BlockProps) {
               disabled={disabled}
               onActivate={async () => {
                 // Finishing without the answer would reveal the strong one too early.
-                if ((role === 'done' || role === 'send') && (await actions?.sendDraft?.()) === false) return;
+                if (
+                  (role === 'done' || role === 'send' || role === 'send-or-skip') &&
+                  (await actions?.sendDraft?.()) === false
+                )
+                  return;
                 return actions?.activate(message, action);
               }}
             >

@@ -1,6 +1,8 @@
 /** The interview's thread, without what the room shows elsewhere. */
+
 import { memo } from 'react';
 import type { ConversationRef, WebChatMessage } from '../../adapters/web/wire.ts';
+import type { ButtonRole } from '../../src/chat/index.ts';
 import type { InterviewClock, InterviewRoom } from '../../src/features/interview/api.ts';
 import { parseTypedControl } from '../../src/features/interview/browser.ts';
 import type { SendAction } from '../chat/Composer.tsx';
@@ -49,34 +51,31 @@ export const Transcript = memo(function Transcript({
         renderControls={(messages) =>
           !isOver && <Controls {...seat} message={messages.findLast(hasControls)} />
         }
-        findSendAction={
-          isAnswering ? (messages, actions) => findSendAction(messages, actions, seat) : undefined
-        }
+        findSendAction={isAnswering ? findSendAction : undefined}
       />
     </MessageBlockOverride>
   );
 });
 
-const findSendButton = (message: WebChatMessage) => listButtons(message).find(({ role }) => role === 'send');
+const findSendButton = (message: WebChatMessage) =>
+  listButtons(message).find(({ role }) => role === 'send' || role === 'send-or-skip');
 
 /**
  * With an empty box, a design interview's Done would skip a question, so a press out of habit must do nothing. Moving on
  * gets a button of its own.
  */
-const canSkipQuestion = ({ role, label }: { role?: string; label: string }, interviewId?: number) =>
-  interviewId !== undefined && role === 'send' && label === 'Done';
+const canSkipQuestion = ({ role }: { readonly role?: ButtonRole }) => role === 'send-or-skip';
 
 function findSendAction(
   messages: readonly WebChatMessage[],
   actions: MessageActions,
-  { interviewId }: Seat,
 ): SendAction | undefined {
   const message = messages.findLast(hasControls);
   const button = message && findSendButton(message);
   return (
     button && {
       label: button.label,
-      needsDraft: canSkipQuestion(button, interviewId),
+      needsDraft: canSkipQuestion(button),
       async onSent(text) {
         const isAnswer = !text.startsWith('/') && !parseTypedControl(text);
         if (isAnswer) await actions.activate(message, button.action);
@@ -94,8 +93,8 @@ function Controls({ interviewId, role, status, message }: Seat & { readonly mess
   // One way to skip is enough, until More has listed every control.
   const hasSkip = ['turn', 'more'].every((wanted) => offered.some((button) => button.role === wanted));
   const buttons = offered
-    .filter((button) => !(hasSkip && canSkipQuestion(button, interviewId)))
-    .map((button) => (canSkipQuestion(button, interviewId) ? { ...button, label: 'Nothing to add' } : button))
+    .filter((button) => !(hasSkip && canSkipQuestion(button)))
+    .map((button) => (canSkipQuestion(button) ? { ...button, label: 'Nothing to add' } : button))
     .filter((button) => role === 'interviewer' || button.role !== 'interviewer-only')
     .filter(
       (button) =>

@@ -7,7 +7,13 @@ import { listButtons } from '../chat/MessageBlock.tsx';
 type Role = BlockRole | ButtonRole | undefined;
 
 /** These are pinned by the message box, or shown elsewhere in the room. */
-const RELOCATED_ROLES: readonly Role[] = ['chat-only', 'interview-controls', 'send', 'debrief'];
+const RELOCATED_ROLES: readonly Role[] = [
+  'chat-only',
+  'interview-controls',
+  'send',
+  'send-or-skip',
+  'debrief',
+];
 /** These belong to one turn, and are removed once it is past. */
 const TURN_ROLES: readonly Role[] = ['turn', 'done', 'stop', 'assessment'];
 

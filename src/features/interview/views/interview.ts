@@ -231,7 +231,7 @@ const createDoneButton = ({ id, state }: InterviewRecord): Button => ({
   label: 'Done',
   style: 'primary',
   // In Requirements, most messages are questions, which must not end the topic.
-  role: getPosition(state) === 'clarify' ? 'done' : 'send',
+  role: getPosition(state) === 'clarify' ? 'done' : 'send-or-skip',
 });
 
 const isAnswerExpected = ({ step, design }: InterviewState): boolean =>
@@ -262,7 +262,7 @@ export function buildInterviewControls(
   const needsSkip =
     record.channelRef.platform === 'page' &&
     done &&
-    done.role === 'send' &&
+    done.role === 'send-or-skip' &&
     state.step.kind === 'question' &&
     getDiscussion(state).answer === '';
   const showsNext = needsDone ? !isPredicting && (showsAll || needsSkip) : !needsTick;
