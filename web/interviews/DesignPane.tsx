@@ -137,6 +137,8 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
 
   /** Someone who goes back and forth is asked again only once they have drawn another box. */
   function offerNewBoxes() {
+    // A translation has already taken the drawing into account, and the dialog would cover its verdict.
+    if (submission?.origin === 'translated') return;
     const ids = draft.drawing.boxes.map(({ id }) => id);
     setIsImporting(ids.some((id) => !offeredBoxIds.includes(id)));
     setOfferedBoxIds(ids);

@@ -35,6 +35,7 @@ import {
 import { parseTypedControl, type TypedControl } from '../conversation/typed-controls.ts';
 import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
+import { postRejectionTrace } from '../design/trace.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
 import { buildFeedbackPrompt, prepareFeedbackForms } from '../feedback/form.ts';
 import { buildInterviewerGuide, createGuideReply } from '../guide/guide.ts';
@@ -84,6 +85,7 @@ async function presentTurn(result: TurnResult, context: InterviewContext, isDraf
     await refreshFormDraft(learner, getInterviewDraftName(id), context);
   if (isTeamInterview(state)) {
     if (isInterviewOver(state)) await prepareFeedbackForms(record, context);
+    if (effects.some(({ type }) => type === 'show-verdict')) await postRejectionTrace(record, context);
     const unposted = await syncCard(createInterviewCardSource(id, context), context);
     return isDraft || effects.some(({ type }) => type === 'show-mistakes')
       ? privateReply(...(await showEffects(result, context)), buttons(createDesignButton(record, problem)))

@@ -3,9 +3,9 @@
 import { formatOpening } from '@quorum/judge/report';
 import type { MessageBlock } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
-import { buildCounterexampleBlocks, buildJudgeText, judgeListedDesign } from '../../design/index.ts';
-import { formatList } from '../conversation/facts.ts';
+import { buildJudgeText, judgeListedDesign } from '../../design/index.ts';
 import type { InterviewContext } from '../services.ts';
+import { buildTraceBlocks } from './trace.ts';
 
 /**
  * Builds the finding, with the diagram of a race or the arithmetic of a bottleneck. Nothing is stored. The design's text
@@ -19,11 +19,8 @@ export async function buildReviewTrace(
 ): Promise<MessageBlock[]> {
   if (!rubric.designReview) return [];
   const verdict = await judgeListedDesign(id, rubric.designReview.design, context);
-  const diagram = await buildCounterexampleBlocks(verdict, context);
-  const lines = [
-    '**The judge ran your colleague’s design**',
-    formatOpening(verdict),
-    diagram.length === 0 && formatList(verdict.counterexample.map(({ text }) => text)),
+  return [
+    buildJudgeText(`**The judge ran your colleague’s design**\n${formatOpening(verdict)}`),
+    ...(await buildTraceBlocks(verdict, context)),
   ];
-  return [buildJudgeText(lines.filter(Boolean).join('\n')), ...diagram];
 }

@@ -78,9 +78,8 @@ async function showEffect(
         verdict.verdict === 'rejected'
           ? await buildRejectionBlocks(submission, context)
           : [buildJudgeText(summarizeVerdict(verdict))];
-      // The room's Verdict panel has the diagram, which would push the next question out of view.
       return [
-        ...result.map((block) => (block.kind === 'image' ? markChatOnly(block) : block)),
+        ...result,
         buttons(...createResizeButtons(id, submission), create('verdict', 'Design and verdict')),
       ];
     }
