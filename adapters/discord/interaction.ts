@@ -36,6 +36,7 @@ import { rejectInteraction } from './overload.ts';
 import { DISCORD_REFUSAL_NOTICE } from './refusal.ts';
 import { isDiscordCallOutcomeUnknown } from './rest-clients.ts';
 import type { DiscordReplyDestination, DiscordServices } from './services.ts';
+import { runWithTypingIndicator } from './typing.ts';
 
 /** An interaction in progress. How it was acknowledged determines how its reply is displayed. */
 interface ActiveInteraction {
@@ -111,7 +112,9 @@ export function createInteractionHandler(services: DiscordServices) {
           event.kind === 'command' || event.kind === 'submit'
             ? { ...event, files: openAttachments(decoded.files) }
             : event;
-        return handle(active, eventWithFiles, releaseTurn);
+        const run = () => handle(active, eventWithFiles, releaseTurn);
+        // A new message has a placeholder that says the bot is thinking, but a deferred edit shows nothing.
+        return responseMode === 'update' ? runWithTypingIndicator(api, event.channelRef, run) : run();
       });
       await displayQueue(getConversationKey(event), '', async () =>
         show(await getActiveInteraction(), reply),

@@ -79,6 +79,8 @@ export const DISCORD_LIMITS = {
   acknowledgeMs: 10_000,
   /** Our own timeout for the typing indicator, which would otherwise linger after the reply. */
   typingTimeoutMs: 900,
+  /** The typing indicator expires after ten seconds, so it is renewed this often. */
+  typingIntervalMs: 8_000,
   /** Autocomplete gives up after this long, to stay within the three-second deadline. */
   completionMs: 2_500,
   /** Our own limit on how long to wait for the gateway to echo a message whose HTTP response was lost. */

@@ -11,6 +11,7 @@ import { hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import { DISCORD_ERROR_CODES } from './limits.ts';
 import { DISCORD_REFUSAL_NOTICE, isDiscordRefusal } from './refusal.ts';
 import type { DiscordMessageRef, DiscordServices } from './services.ts';
+import { runWithTypingIndicator } from './typing.ts';
 
 /**
  * Creates a handler for mentions and direct messages. They have no webhook, so replies are ordinary messages.
@@ -26,7 +27,7 @@ export function createDiscordMessageHandler({
   async function handleMention(raw: DiscordMessageRef, event: ChatEvent): Promise<void> {
     const ackMode = bot.getAckMode(event);
     const overheard = event.kind === 'message' && event.overheard;
-    // Most thread messages without a mention get no reply, so they get no typing indicator.
+    // Most thread messages without a mention get no reply, so only a model's turn gives them a typing indicator.
     if (!overheard) void api.showTyping(raw.channel_id);
     let notice: Promise<APIMessage | undefined> | undefined;
     /** Announces slow work in a separate message, which is deleted once the reply is posted. */
@@ -42,10 +43,12 @@ export function createDiscordMessageHandler({
     const reply = await enqueue(event, ackMode, async (releaseTurn) =>
       ackMode.type === 'form'
         ? createOpenFormButtonReply(ackMode.form)
-        : bot.handle({ ...event, ...files }, (interim) => {
-            releaseTurn();
-            if (interim.blocks.length > 0) showNotice(interim);
-          }),
+        : runWithTypingIndicator(api, event.channelRef, () =>
+            bot.handle({ ...event, ...files }, (interim) => {
+              releaseTurn();
+              if (interim.blocks.length > 0) showNotice(interim);
+            }),
+          ),
     );
     if (!reply) return;
     try {

@@ -1,6 +1,7 @@
-import type { AppLogger, Bot } from '../../src/chat/adapter.ts';
+import type { AppLogger, Bot, InterimReply } from '../../src/chat/adapter.ts';
 import { type AckMode, describeUnsavedReply, EMPTY_REPLY, type Reply } from '../../src/chat/index.ts';
 import { createConversationQueue, createKeyedQueue, getConversationKey } from '../../src/chat/ordering.ts';
+import { runWithModelTurnListener } from '../../src/chat/request-context.ts';
 import { replyHasFiles } from './answer.ts';
 import type { DecodedSlackPayload } from './decode.ts';
 import { toSlackErrorLogFields } from './refusal.ts';
@@ -38,7 +39,7 @@ export function createSlackPayloadProcessor({
     const isEphemeral = ackMode.type === 'reply' && ackMode.private && !event.channelRef.isDirect;
     let queueNotice: Promise<void> | undefined;
     let hasShownPlace = false;
-    const reply = await bot.handle(enriched.event, (notice) => {
+    const showNotice = (notice: InterimReply) => {
       // An ephemeral notice can't be edited, and edits of the others would use up the rate limit that replies need.
       if (notice.isQueueNotice && hasShownPlace) return;
       hasShownPlace ||= notice.isQueueNotice === true;
@@ -46,7 +47,10 @@ export function createSlackPayloadProcessor({
       status.update(notice.progress || queueNotice ? EMPTY_REPLY : notice);
       if (notice.progress) progress.update(notice);
       releaseTurn();
-    });
+    };
+    const reply = await runWithModelTurnListener(status.showModelTurn, () =>
+      bot.handle(enriched.event, showNotice),
+    );
     const alreadyShown = {
       enriched,
       status,

@@ -20,7 +20,7 @@ const NOTE_DELAY_MS = 4000;
 export const SLOW_REPLY_NOTE = 'This is taking a little longer than usual.';
 
 /**
- * Tells the user, and nobody else, that a reply is being prepared. In a direct conversation, a new reply gets a
+ * Tells the user that a reply is being prepared. In a direct conversation, a new reply gets a
  * temporary message, and a message that will be edited gets a status line. In a channel, the user gets an ephemeral
  * note, which stays: chat.delete does not support those, and a command's response_url cannot replace messages
  * (https://github.com/slackapi/bolt-js/issues/2287).
@@ -31,10 +31,22 @@ export interface SlackBusyIndicator {
    * empty reply stops the indicator from appearing.
    */
   update(notice: Reply): void;
+  /**
+   * Says that a language model is taking a turn. Slack gives bots no typing indicator, so a public reply in a thread gets
+   * a temporary message there. An interview has dozens of turns, and a note for each would pile up.
+   */
+  showModelTurn(): void;
   /** Call this just before sending the reply. It cancels the indicator and deletes the temporary message. */
   beforeSend(): Promise<void>;
   /** Removes the indicator. `wasReplaced` is true if the reply has already overwritten the status line. */
   end(wasReplaced: boolean): Promise<void>;
+}
+
+type Indicator = Omit<SlackBusyIndicator, 'showModelTurn'>;
+
+interface IndicatorServices {
+  readonly outbox: SlackOutbox;
+  readonly log: AppLogger;
 }
 
 interface VisibleStatus {
@@ -47,9 +59,36 @@ interface VisibleStatus {
 export function createSlackBusyIndicator(
   ackMode: AckMode,
   delivery: DecodedSlackPayload,
-  { outbox, log }: { readonly outbox: SlackOutbox; readonly log: AppLogger },
+  services: IndicatorServices,
   sendNote: (note: Reply) => Promise<void>,
 ): SlackBusyIndicator {
+  const { event, surface } = delivery;
+  const { thread, isDirect } = event.channelRef;
+  const isPublicInThread =
+    thread !== undefined && !isDirect && !surface.ephemeral && ackMode.type === 'reply' && !ackMode.private;
+  let indicator = chooseIndicator(ackMode, delivery, services, sendNote);
+  return {
+    update: (notice) => indicator.update(notice),
+    beforeSend: () => indicator.beforeSend(),
+    end: (wasReplaced) => indicator.end(wasReplaced),
+    showModelTurn() {
+      if (!isPublicInThread) return indicator.update(reply(footnote(STATUS_TEXT)));
+      void indicator.end(false);
+      indicator = createRemovableIndicator(
+        () => postTemporaryMessage(event, services.outbox),
+        { delayMs: STATUS_DELAY_MS, mayExist: Boolean(event.crashedAttemptCount) },
+        services.log,
+      );
+    },
+  };
+}
+
+function chooseIndicator(
+  ackMode: AckMode,
+  delivery: DecodedSlackPayload,
+  { outbox, log }: IndicatorServices,
+  sendNote: (note: Reply) => Promise<void>,
+): Indicator {
   const { event, surface } = delivery;
   const { channelRef, user, crashedAttemptCount = 0 } = event;
   // A user who did not address the bot is not waiting for a reply.
@@ -76,12 +115,9 @@ export function createSlackBusyIndicator(
   return createRemovableIndicator(show, { delayMs: NOTE_DELAY_MS, mayExist: crashedAttemptCount > 1 }, log);
 }
 
-const NO_INDICATOR: SlackBusyIndicator = { update() {}, async beforeSend() {}, async end() {} };
+const NO_INDICATOR: Indicator = { update() {}, async beforeSend() {}, async end() {} };
 
-function createNoteIndicator(
-  sendNote: (note: Reply) => Promise<void>,
-  defaultNote: Reply,
-): SlackBusyIndicator {
+function createNoteIndicator(sendNote: (note: Reply) => Promise<void>, defaultNote: Reply): Indicator {
   const dueAt = performance.now() + NOTE_DELAY_MS;
   let timer: NodeJS.Timeout | undefined;
   let sending = Promise.resolve();
@@ -104,7 +140,7 @@ function createRemovableIndicator(
   show: () => Promise<VisibleStatus | undefined>,
   { delayMs, mayExist }: { readonly delayMs: number; readonly mayExist: boolean },
   log: AppLogger,
-): SlackBusyIndicator {
+): Indicator {
   let visible: Promise<VisibleStatus | undefined> | undefined;
   const logFailure = (error: unknown) => {
     log.info({ err: error }, 'failed to set or clear a status');

@@ -14,6 +14,7 @@ import { listMentions } from '../../src/chat/mentions.ts';
 import type { ConversationQueue } from '../../src/chat/ordering.ts';
 import { retryOnDatabaseOutage } from '../../src/chat/outage.ts';
 import type { ReplySeriesTracker } from '../../src/chat/reply-series.ts';
+import { runWithModelTurnListener } from '../../src/chat/request-context.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
 import type { SerializedAttachments } from './files.ts';
 import type { EventStreamHub } from './hub.ts';
@@ -42,6 +43,8 @@ export interface WebReplyServices extends WebServices {
   readonly messageWriter: WebMessageWriter;
   readonly series: ReplySeriesTracker<string>;
   readonly enqueue: ConversationQueue;
+  /** Clears the busy indicator of a message that is waiting for more of an answer, by its user and conversation. */
+  readonly waitingIndicators: Map<string, () => void>;
   /** Aborts when the web app has shut down and can no longer display anything. */
   readonly closeSignal: AbortSignal;
 }
@@ -52,29 +55,58 @@ export interface WebReplyServices extends WebServices {
  */
 export async function answerWebEvent(services: WebReplyServices, request: PendingWebEvent): Promise<void> {
   const { chatEvent, ackMode } = request;
-  const { channel, thread } = chatEvent.channelRef;
-  const userId = chatEvent.user.id;
-  const clearBusy = services.hub.showBusy(
-    { id: chatEvent.id, channel, thread, person: userId, message: getEditedMessageId(request) },
-    { channel, ...((isPrivate(ackMode) || request.isPrivate) && { to: userId }) },
-  );
+  const busy = showBusyIndicator(services, request);
   const notice = createProgressNotice(services, request);
   // Display the reply before releasing the turn, because a reply with an image takes longer to store and
   // could be overtaken.
   const handleAndShow = async (releaseTurn: () => void) => {
-    const reply = await services.bot.handle(chatEvent, (interim) => {
-      releaseTurn();
-      if (interim.blocks.length > 0) notice.update(interim);
-      else clearBusy();
-    });
+    const reply = await runWithModelTurnListener(busy.showModelTurn, () =>
+      services.bot.handle(chatEvent, (interim) => {
+        releaseTurn();
+        if (interim.blocks.length > 0) notice.update(interim);
+        else busy.markWaiting();
+      }),
+    );
     await notice.end();
     services.closeSignal.throwIfAborted();
     if (!reply || reply.blocks.length === 0) return;
+    busy.clearWaiting();
     await retryOnDatabaseOutage(async () => showReply(services, request, reply, await notice.id())).catch(
       (error) => reportDisplayFailure(services, request, error),
     );
   };
-  await services.enqueue(chatEvent, ackMode, handleAndShow).finally(clearBusy);
+  await services.enqueue(chatEvent, ackMode, handleAndShow).finally(busy.clear);
+}
+
+/**
+ * The indicator stays while the bot waits for more of an answer, because a reply is coming either way. A later event,
+ * such as a press of Done, may bring that reply before the wait is over.
+ */
+function showBusyIndicator({ hub, waitingIndicators }: WebReplyServices, request: PendingWebEvent) {
+  const { id, user, channelRef } = request.chatEvent;
+  const { channel, thread } = channelRef;
+  const busy = { id, channel, thread, person: user.id };
+  const audience = { channel, ...((isPrivate(request.ackMode) || request.isPrivate) && { to: user.id }) };
+  const key = `${user.id} ${channel} ${thread}`;
+  const clearBusy = hub.showBusy({ ...busy, message: getEditedMessageId(request) }, audience);
+  const clearWaiting = () => waitingIndicators.get(key)?.();
+  let clearModelTurn: (() => void) | undefined;
+  return {
+    clearWaiting,
+    markWaiting() {
+      clearWaiting();
+      waitingIndicators.set(key, clearBusy);
+    },
+    showModelTurn() {
+      // The first indicator may be gone, and for an edit it only dims the message's buttons.
+      clearModelTurn = hub.showBusy({ ...busy, id: `${id} model` }, audience);
+    },
+    clear() {
+      if (waitingIndicators.get(key) === clearBusy) waitingIndicators.delete(key);
+      clearBusy();
+      clearModelTurn?.();
+    },
+  };
 }
 
 const isPrivate = (ackMode: AckMode) => ackMode.type === 'reply' && ackMode.private;

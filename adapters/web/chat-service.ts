@@ -66,6 +66,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
     hub,
     messageWriter,
     enqueue: createConversationQueue(),
+    waitingIndicators: new Map(),
     series: new ReplySeriesTracker(),
     closeSignal: closing.signal,
   };

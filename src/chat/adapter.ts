@@ -123,7 +123,7 @@ export interface Bot {
    *
    * @param onProgress Receives a placeholder if the reply takes a while, typically with a cancel button.
    *   `EMPTY_REPLY` means that the bot is waiting in case the user keeps typing, so other events may proceed
-   *   and no busy indicator should appear.
+   *   and nothing should be posted.
    * @returns The reply, or undefined if the event is a duplicate or its acknowledgment mode was `form` or
    *   `nothing`.
    */

@@ -2,7 +2,9 @@
  * Implicit per-request state: the event being handled, the claim that entitles this process to handle it, and
  * the requester whom the work is charged to.
  */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { once } from 'es-toolkit/function';
 import type { LivenessLease } from './cluster.ts';
 import type { ChatEvent, MessageBlock } from './index.ts';
 
@@ -11,6 +13,7 @@ interface RequestContext {
   readonly claim?: WorkClaim;
   readonly requester?: Requester;
   readonly onParked?: () => void;
+  readonly onModelTurn?: () => void;
   readonly onPlayable?: (playable: object) => void;
 }
 
@@ -80,6 +83,14 @@ export const getCurrentRequester = (): Requester => storage.getStore()?.requeste
 export const runWithParkingListener = <T>(onParked: () => void, work: () => T): T =>
   runWithContext({ onParked }, work);
 export const getParkingListener = (): (() => void) | undefined => storage.getStore()?.onParked;
+
+/**
+ * Runs the answer to an event so that `onModelTurn` hears, once, when it starts to wait for a language model. The adapter
+ * then shows that a reply is coming. Unlike an interim reply, this doesn't let the conversation's later events go ahead.
+ */
+export const runWithModelTurnListener = <T>(onModelTurn: () => void, work: () => T): T =>
+  runWithContext({ onModelTurn: once(onModelTurn) }, work);
+export const reportModelTurn = (): void => storage.getStore()?.onModelTurn?.();
 
 /** Runs the answer to a request so that `onPlayable` hears of anything in it that an embedded view can play. */
 export const runWithPlayableListener = <T>(onPlayable: (playable: object) => void, work: () => T): T =>

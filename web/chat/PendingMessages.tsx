@@ -46,7 +46,7 @@ export function PendingMessages({ conversation, onEdit }: PendingMessagesProps) 
           </div>
         );
       })}
-      <div role="status">
+      <div role="status" className="reply-status">
         {isBotWorking && (
           <p className="working">
             <Avatar id="quorum" name="Quorum" bot />

@@ -3,8 +3,10 @@
  * Quorum runs the tool loop itself, so that each request is reserved against the token caps and a bug in a tool reaches
  * the caller.
  */
+
 import type { AssistantModelMessage, JSONSchema7, ModelMessage } from 'ai';
 import { recordMeasurement } from '../../chat/metrics.ts';
+import { reportModelTurn } from '../../chat/request-context.ts';
 import { createCacheKey, markCacheBreakpoints } from './prompt-cache.ts';
 import {
   type ChatCompletionBody,
@@ -99,6 +101,7 @@ export function createModelClient(endpoint: LanguageModelEndpoint, budget: Token
         recordMeasurement({ type: 'model-request', outcome: 'over_budget', tokens: 0 });
         return 'over-budget';
       }
+      reportModelTurn();
       const charge = async (outcome: 'answered' | 'failed', tokens: number) => {
         recordMeasurement({ type: 'model-request', outcome, tokens });
         // If this write fails, the reservation stands, and the reply that it paid for is still used.

@@ -339,18 +339,24 @@ describe('the web app', () => {
   });
 
   it('shows a progress indicator and labels its controls for screen readers', async () => {
-    const indicatorIsShown = Promise.withResolvers<void>();
+    const wait = Promise.withResolvers<undefined>();
     const server = await browserSession.serve({
       ...createEchoBot(),
-      handle: () => indicatorIsShown.promise.then(() => ({ blocks: [text('took my time')] })),
+      async handle(event, onProgress) {
+        if (event.kind === 'message' && event.text === 'done') return { blocks: [text('took my time')] };
+        // The first message is still waiting for more when the second gets the reply.
+        onProgress?.({ blocks: [] });
+        return wait.promise;
+      },
     });
     const ana = await openUserPage(browserSession.browser, server.url, 'Ana');
     await sendComposerMessage(ana, '@quorum slow');
     await ana.getByText('Quorum is working on it').waitFor();
-    indicatorIsShown.resolve();
+    await sendComposerMessage(ana, '@quorum done');
     await locateMessage(ana, 'took my time').waitFor();
     // The server removes the indicator in a separate event, after the reply.
     await ana.getByText('Quorum is working on it').waitFor({ state: 'detached' });
+    wait.resolve(undefined);
     for (const role of ['log', 'navigation', 'main', 'combobox', 'status'] as const)
       expect(await ana.getByRole(role).count(), role).toBeGreaterThan(0);
     const unlabeledElements = await ana

@@ -25,6 +25,7 @@ import {
 import { createTestApp } from '../../../support/app/test-app.ts';
 import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
+import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
 import { signInAsGuest } from './guests.ts';
@@ -68,6 +69,8 @@ async function startOnDiscord(messageContent = true) {
     getId,
     main: { platform: 'discord', workspaceId: guildId, channel: server.channelId } as ChannelRef,
     mainUrl: `https://discord.com/channels/${guildId}/${server.channelId}`,
+    isShownWorking: (thread: string) =>
+      server.requests.some(({ path }) => path.endsWith(`/${thread}/typing`)),
     leave: (name: string) => void world.home.members.delete(getId(name)),
     createPrivatePlace(names: readonly string[]) {
       const thread = world.privateThread('panel', names);
@@ -93,6 +96,8 @@ async function startOnSlack(scopes = manifestScopes) {
     getId: (name: string) => world.user(name).id,
     main: { platform: 'slack', workspaceId: world.team.id, channel: MAIN_SLACK_CHANNEL_ID } as ChannelRef,
     mainUrl: `https://slack.com/app_redirect?team=${world.team.id}&channel=${MAIN_SLACK_CHANNEL_ID}`,
+    isShownWorking: (thread: string) =>
+      world.messages.some((one) => one.thread === thread && one.text.includes('Working on it')),
     leave: (name: string) => void Object.assign(world.user(name), { deactivated: true }),
     createPrivatePlace(names: readonly string[]) {
       const { id, members } = world.channels.get('G0SECRET001')!;
@@ -168,6 +173,23 @@ describe.each([
     await waitForMatch(ada, /I can’t read that attachment/, 2);
     await waitForMatch(ada, /I don’t read edits/);
     expect(await loadCandidateMessages(platform)).toEqual([requirement.question, 'Here is my design.']);
+  });
+
+  it('shows that a model is taking its turn, and leaves no trace of that', { tags: 'slow' }, async () => {
+    const { site, person, isShownWorking } = await start();
+    const silentModel = await startScriptedModelServer(() => undefined);
+    onTestFinished(silentModel.close);
+    Object.assign(site.services, { interviewerModel: createFakeInterviewerModel(silentModel) });
+    const ada = person('Ada');
+    await ada.command(START);
+    await startFromLobby(ada, 'Ada');
+    const { thread = '' } = await waitForMatch(ada, OPENING);
+    expect(isShownWorking(thread)).toBe(false);
+    await ada.writeInThread(requirement.question, thread);
+    await vi.waitUntil(() => isShownWorking(thread), { timeout: 20_000 });
+    silentModel.close();
+    await waitForMatch(ada, /didn’t answer/);
+    await waitForMatch(ada, /Working on it/, 0);
   });
 
   it('puts an attached drawing on the whiteboard, and gives both people its picture and a link to a photo', async () => {
@@ -372,6 +394,7 @@ describe.each([
         await ada.submit({ text: await getListedDesign('ticket-sales', 'rejected'), next: 'submit' });
         await bo.press(await see(/Can you still promise.*This is question/s), 'Show result');
         card = await see(/Rejected: wrong answer/);
+        expect((await see(/what the judge found/)).images).toHaveLength(1);
       }
       // A panel that ends within ten minutes is also told why it didn't count.
       if (topic === 'operations') platform.clock.offsetMs += 10 * 60_000;
