@@ -6,7 +6,7 @@ import type { BlockRole, ButtonRole } from '../../src/chat/index.ts';
 type Role = BlockRole | ButtonRole | undefined;
 
 /** These are pinned by the message box, or shown elsewhere in the room. */
-const RELOCATED_ROLES: readonly Role[] = ['chat-only', 'interview-controls', 'send'];
+const RELOCATED_ROLES: readonly Role[] = ['chat-only', 'interview-controls', 'send', 'send-or-skip'];
 /** These belong to one turn, and are removed once it is past. */
 const TURN_ROLES: readonly Role[] = ['turn', 'done', 'stop', 'assessment'];
 

@@ -9,13 +9,13 @@ import type { Problem } from '../../../content/problems/index.ts';
 import {
   assertNotInterviewedOn,
   breakLinks,
-  buildCounterexampleBlocks,
   encodeCounterexample,
   judgeListedDesign,
 } from '../../design/index.ts';
 import { loadFinishedInterview, requireInterviewProblem } from '../access.ts';
 import { formatList } from '../conversation/facts.ts';
 import type { InterviewContext } from '../services.ts';
+import { buildTraceBlocks } from './trace.ts';
 
 /**
  * Builds the finding, with the diagram of a race or the arithmetic of a bottleneck. Nothing is stored. The design's text
@@ -29,8 +29,7 @@ export async function buildReviewTrace(
 ): Promise<MessageBlock[]> {
   if (!rubric.designReview) return [];
   const verdict = await judgeListedDesign(id, rubric.designReview.design, context);
-  const diagram = await buildCounterexampleBlocks(verdict, context);
-  return [text(formatFinding(verdict, diagram.length > 0)), ...diagram];
+  return [text(formatFinding(verdict)), ...(await buildTraceBlocks(verdict, context))];
 }
 
 /** Does for the browser what `buildReviewTrace` does for chat. */
@@ -38,17 +37,12 @@ export async function describeReviewTrace({ id, rubric }: Problem, context: Inte
   const { design } = requireDefined(rubric.designReview, 'the design review');
   const verdict = await judgeListedDesign(id, design, context);
   const diagram = await encodeCounterexample(verdict, context);
-  return { text: formatFinding(verdict, diagram !== undefined), diagram };
+  const steps = diagram ? '' : formatList(verdict.counterexample.map((step) => step.text));
+  return { text: `${formatFinding(verdict)}\n${steps}`, diagram };
 }
 
-function formatFinding(verdict: Verdict, hasDiagram: boolean): string {
-  const lines = [
-    '**The judge ran your colleague’s design**',
-    formatOpening(verdict),
-    !hasDiagram && formatList(verdict.counterexample.map(({ text }) => text)),
-  ];
-  return breakLinks(lines.filter(Boolean).join('\n'));
-}
+const formatFinding = (verdict: Verdict): string =>
+  breakLinks(`**The judge ran your colleague’s design**\n${formatOpening(verdict)}`);
 
 /** @throws UserError unless the interview is over and has a design to review, or while the problem is being taken again. */
 export async function loadReviewedProblem(interviewId: number, context: InterviewContext): Promise<Problem> {
