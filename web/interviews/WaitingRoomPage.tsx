@@ -143,11 +143,7 @@ function Controls({ lobbyId, room, refresh }: ControlsProps) {
           </button>
         )}
         {role !== 'onlooker' && (
-          <button
-            type="button"
-            className="ghost"
-            onClick={() => (isOwner ? setAsked('leave') : run('leave'))}
-          >
+          <button type="button" onClick={() => (isOwner ? setAsked('leave') : run('leave'))}>
             {isOwner ? 'Close invitation' : 'Leave'}
           </button>
         )}

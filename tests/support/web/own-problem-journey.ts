@@ -104,12 +104,7 @@ export async function reviseProblem(page: Page): Promise<void> {
   await click(page, 'Delete problem');
   await expect
     .poll(async () =>
-      (
-        await page
-          .getByRole('list', { name: 'Your problems' })
-          .getByRole('link')
-          .allTextContents()
-      ).sort(),
+      (await page.getByRole('list', { name: 'Your problems' }).getByRole('link').allTextContents()).sort(),
     )
     .toEqual(['Seat holds', 'Untitled problem']);
   expect.soft(await auditView(page, 'own-problems')).toEqual([]);

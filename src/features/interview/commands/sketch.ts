@@ -10,6 +10,7 @@ import {
   type ChatUser,
   code,
   type Form,
+  footnote,
   heading,
   type MessageBlock,
   privateReply,
@@ -144,7 +145,12 @@ async function drawNotes(
     );
   } catch (error) {
     if (!(error instanceof UserError || error instanceof InvalidInputError)) throw error;
-    return [buildJudgeText(`Your notes are saved, but I couldn’t draw their diagram. ${error.message}`)];
+    return [
+      buildJudgeText(`Your notes are saved, but I couldn’t draw their diagram. ${error.message}`),
+      footnote(
+        'If your notes also have sentences, put a line of three backticks above and below the diagram.',
+      ),
+    ];
   }
 }
 

@@ -5,6 +5,7 @@ import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getProblem, startMockInterview } from '../../../support/app/interviews.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { GUEST_PLATFORMS, press, run } from '../../../support/platforms/guest-bot.ts';
 
 const problem = getProblem('web-crawler');
 
@@ -38,6 +39,13 @@ it('shows every page of the model answer, with its figures and the verdicts of i
     const { title } = findListedDesign(problem.id, designPath)!;
     expect(ana.form('Edit a copy').fields[0]).toMatchObject({ value: expect.stringContaining(title) });
   }
+});
+
+it.for(GUEST_PLATFORMS)('turns the pages in place on %s', { tags: 'slow' }, async ([, start]) => {
+  const { member } = await start(site.services);
+  const first = await run(member, '/mock problems chat', /page 1 of/);
+  const second = await press(member, first, 'Next: Requirements', /page 2 of/);
+  expect(second).toMatchObject({ id: first.id, private: true });
 });
 
 it('records a look at the solution, but not at the requirements and estimates', async () => {

@@ -75,7 +75,11 @@ export async function startFromWaitingRoom(
   input: InterviewApi['mock/lobby-start']['input'],
   context: InterviewContext,
 ) {
-  const response = await startFromLobby({ ...input, usesWaitingRoom: true }, false, await enterLobby(input, context));
+  const response = await startFromLobby(
+    { ...input, usesWaitingRoom: true },
+    false,
+    await enterLobby(input, context),
+  );
   if (isOpenStage(await loadLobby(input.lobbyId, context))) throw toRefusal(response);
   return {};
 }
