@@ -506,6 +506,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'Give feedback').click();
   await interviewer.getByRole('radio', { name: 'Hire', exact: true }).check();
   await interviewer.getByLabel('What worked').fill('Clear keys.');
+  await interviewer.getByLabel('What to change').fill('Bring up crashes yourself.');
   await getButton(interviewer, 'Send').click();
   await getDebrief(candidate).getByText('Clear keys.').waitFor();
   expect(await interviewer.getByText('Practice next').count()).toBe(0);

@@ -19,6 +19,7 @@ import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { MY_STORIES_BUTTON } from '../stories/actions.ts';
+import { PRAISE_LABEL } from '../feedback/view.ts';
 import type { DebriefLink, DebriefRow, NextStep, Opinion } from './api.ts';
 import { findCostliestGap, rankPointResults } from './gaps.ts';
 
@@ -33,20 +34,20 @@ interface DesignOutcome {
   readonly hasCounted: boolean;
 }
 
+/** Praise alone leaves nothing to practice. */
+const hasAdvice = ({ summary, passages }: Opinion): boolean => summary !== undefined || passages.some(({ label }) => label !== PRAISE_LABEL);
+
 /** An interviewer's advice comes first, then a bug that the judge found, and only then what the ticks suggest. */
 export async function chooseNextStep(outcome: DesignOutcome, context: InterviewContext): Promise<NextStep> {
   const { record, problem, opinions, lastSubmission } = outcome;
   const modelAdvice = getModelReview(record.state)?.nextStep;
   const written = modelAdvice
     ? breakLinks(modelAdvice)
-    : opinions.length > 0 && 'Answer the key questions again, and apply the feedback above.';
-  if (lastSubmission?.verdict.verdict === 'rejected')
-    return {
-      advice: written || 'Repair your design in writing, and see whether the judge accepts it.',
-      link: createProblemLink(problem),
-    };
+    : opinions.some(hasAdvice) && 'Answer the key questions again, and apply the feedback above.';
   // Written advice may be about anything, so no lesson is linked to it.
   if (written) return { advice: written, link: await createPracticeLink(outcome, context) };
+  if (lastSubmission?.verdict.verdict === 'rejected')
+    return { advice: 'Repair the design that the judge rejected, and submit it again.', link: createProblemLink(problem) };
   const gap = findCostliestGap(record.state, problem);
   if (!gap) return chooseStepWithoutGap(outcome, context);
   return {
@@ -105,7 +106,7 @@ export function chooseStoryStep(
   const findRow = (wanted: string) =>
     rows.find(({ points }) => points.some(({ outcome }) => outcome === wanted));
   const link = { ...MY_STORIES_BUTTON, target: { path: '/stories' } };
-  if (opinions.length > 0)
+  if (opinions.some(hasAdvice))
     return { advice: 'Revise your stories with the feedback above, and practice them.', link };
   const [unassessed, lacking] = [findRow('unassessed'), findRow('missed')];
   if (unassessed)

@@ -8,7 +8,7 @@ import { breakLinks } from '../../design/index.ts';
 import { toSafeLine } from '../behavioral/feedback.ts';
 import { listToldStories } from '../behavioral/round.ts';
 import { formatList } from '../conversation/facts.ts';
-import { listFeedbackOpinions, quoteFeedback } from '../feedback/view.ts';
+import { listFeedbackOpinions, PRAISE_LABEL, quoteFeedback } from '../feedback/view.ts';
 import { getModelReview, type InterviewState } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
@@ -56,7 +56,7 @@ function findModelOpinion(state: InterviewState): Opinion | undefined {
   return {
     title: `The opinion of ${nameAssessor(state, 'model')}`,
     summary: breakLinks(review.summary),
-    passages: compact([createPassage('What worked', strengths)]),
+    passages: compact([createPassage(PRAISE_LABEL, strengths)]),
     corrections: createPassage('What cost you', errors),
   };
 }
@@ -74,7 +74,7 @@ function findModelStoryOpinion({ state }: BehavioralRound): Opinion | undefined 
   return {
     title: `The opinion of a language model (${author}) on your stories`,
     passages: compact([
-      createPassage('What worked', listFirstNotes('strength')),
+      createPassage(PRAISE_LABEL, listFirstNotes('strength')),
       createPassage('What to change', listFirstNotes('gap')),
     ]),
   };
@@ -95,7 +95,7 @@ export function computeHeadline(
   const assessors = uniq(summaries.flatMap((one) => one.assessors));
   if (assessors.length === 0)
     return {
-      title: 'Nothing has been assessed yet',
+      title: 'Your answers haven’t been assessed yet',
       summary:
         'Quorum can’t judge what you said. Once points are ticked, this shows what worked and what to change.',
       passages: [],
@@ -104,7 +104,7 @@ export function computeHeadline(
     title: `Assessed by ${joinWithAnd(assessors)}`,
     passages: compact([
       createPassage(
-        'What worked',
+        PRAISE_LABEL,
         summaries.flatMap(({ strengths }) => strengths),
       ),
       createPassage(

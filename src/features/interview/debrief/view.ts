@@ -40,8 +40,8 @@ export function buildDebriefBlocks(ref: DebriefRef, debrief: Debrief): MessageBl
   return [
     { ...heading(`Debrief: ${title}`), role: 'debrief' },
     ...opinions.flatMap(buildOpinionBlocks),
-    text(`**Practice next**\n${nextStep.advice}`),
     ...buildSection('Verified by Quorum', verified),
+    text(`**Practice next:** ${nextStep.advice}`),
     ...(notes.length > 0 ? [footnote(notes.join(' '))] : []),
     ...(rows.length > 0 ? [buildRowMenu(ref, rows)] : []),
     buttons(

@@ -12,6 +12,8 @@ import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterviewDisplayNames } from '../views/display-names.ts';
 
+export const PRAISE_LABEL = 'What worked';
+
 /** Returns what the requester may read, in plain text. */
 async function loadFeedback(record: InterviewRecord, context: InterviewContext) {
   // Feedback from someone who left early could give away the answers.
@@ -20,7 +22,7 @@ async function loadFeedback(record: InterviewRecord, context: InterviewContext) 
   return listReadableFeedback(participants, { candidate: record.learner, reader: context.learner.id }).map(
     ({ name, role, feedback: { hire, worked, change, comment } }) => ({
       title: `Feedback from ${name}${role === 'observer' ? ' (observer)' : ''}: ${hire ? 'Hire' : 'No hire'}`,
-      parts: Object.entries({ 'What worked': worked, 'What to change': change, Comment: comment }).flatMap(
+      parts: Object.entries({ [PRAISE_LABEL]: worked, 'What to change': change, Comment: comment }).flatMap(
         ([label, words]) => (words ? { label, words } : []),
       ),
     }),
