@@ -1,0 +1,131 @@
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import type { SavedStory, StoryInventory } from '../../../../src/features/interview/api.ts';
+import { getPrinciples } from '../../../../src/features/interview/behavioral/question-bank.ts';
+import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { linkAccounts, play, startInterview } from '../../../support/group/steps.ts';
+import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+import { fill, GUEST_PLATFORMS, press, run } from '../../../support/platforms/guest-bot.ts';
+
+const STORY = {
+  title: 'The firewall rule',
+  text: 'People in Brazil couldn’t pay. I read the raw logs, and had a rule rolled back.',
+  principles: ['Ownership', 'Dive Deep'],
+};
+
+let group: TestGroup;
+let ana: Member;
+beforeEach(async () => {
+  group = await openSampleGroup();
+  ana = group.join('Ana');
+});
+
+async function write(member: Member, story = STORY): Promise<string> {
+  await member.run('/mock stories');
+  return member.fill('Write a story', story);
+}
+const loadInventory = () => ana.callEndpoint<StoryInventory>('mock/stories');
+const loadStory = () => ana.callEndpoint<SavedStory>('mock/story', { id: 1 });
+
+it('saves a told story once, with its follow-ups and what it lacks, and counts stories told or saved', async () => {
+  const readProgress = async () =>
+    (await ana.callEndpoint<ProgressOverview>('progress/overview')).details.at(-1)?.text;
+  await startInterview(ana, 'behavioral principle=frugality');
+  await ana.say('Our logs cost too much.');
+  await ana.press('Done');
+  await ana.say('They cost $9,000 a month.');
+  await play(ana, '/mock end', 'Assess my stories');
+  await ana.choose(/^Choose all/, 'situation');
+  expect(await readProgress()).toContain('1 Leadership Principle: Frugality.');
+
+  expect(await ana.press('Save to My stories')).toMatch(
+    /too much.*Follow-up: .*\$9,000.*lacked:\*\*\n- The steps/s,
+  );
+  await ana.fill('Edit', { title: 'Log sampling' });
+  await ana.press('Save to My stories');
+  expect(await loadInventory()).toMatchObject({ saved: [{ title: 'Log sampling' }], unsaved: [] });
+  await write(ana);
+  expect(await readProgress()).toContain('3 Leadership Principles');
+  expect(await play(ana, 'Delete', 'Delete story')).toContain('No story yet (15)');
+});
+
+it('edits a story that is too long for a form one part at a time, and never overwrites a newer text', async () => {
+  const text = getPrinciples()
+    .slice(0, 8)
+    .flatMap(({ example }) => Object.values(example))
+    .join('\n\n');
+  await ana.callEndpoint('mock/write-story', { ...STORY, text });
+  await ana.run('/mock stories');
+  await ana.choose('Open a story', STORY.title);
+  await play(ana, 'Next part', 'Edit this part');
+  const shown = String(ana.form.fields[1]!.value);
+  await ana.submit({ text: 'It saved $$.' });
+  const edited = await loadStory();
+  expect(edited.text).toBe(text.split(shown).join('It saved $$.'));
+
+  await ana.press('Edit this part');
+  await ana.callEndpoint('mock/edit-story', { ...edited, text: 'From the browser.' });
+  await expect(ana.submit({ text: 'From chat.' })).rejects.toThrow(/changed somewhere else.*From chat/s);
+  await ana.fill('Edit this part', { title: 'Renamed' });
+  expect(await loadStory()).toMatchObject({ title: 'Renamed', text: 'From the browser.' });
+});
+
+it('practices in private, and shows a model only what is told', async () => {
+  const server = await startScriptedModelServer(() => 'Which logs?');
+  onTestFinished(server.close);
+  Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(server) });
+  await write(ana);
+  expect(await ana.press('Practice this story')).toMatch(/language model.*1 of 1: (Ownership|Dive Deep)/s);
+  await ana.openDirectMessages().say('I found a fault. May I go on?');
+  expect(JSON.stringify(server.requests[0])).not.toMatch(/Brazil|firewall/);
+
+  expect(await play(ana, 'Practice this story', 'Tell it as written')).toContain('Which logs?');
+  expect(JSON.stringify(server.requests[1])).toContain('Brazil');
+  await expect(ana.press('Tell it as written')).rejects.toThrow('already told');
+  await play(ana, 'More', 'Finish', 'See my feedback');
+  await ana.choose(/^Choose all/, 'situation');
+  expect(await loadInventory()).toMatchObject({
+    saved: [{ assessment: { summary: expect.stringContaining('lacked') } }],
+    unsaved: [],
+  });
+  expect(group.join('Ben').read()).toEqual([]);
+  expect((await ana.callEndpoint<ProgressOverview>('progress/overview')).percent).toBe(0);
+});
+
+it('merges, exports and erases stories, and keeps them from an assistant', async () => {
+  const elsewhere = group.join('Ana', {}, { platform: 'discord' });
+  const assistant = group.join('Ana', {}, { platform: 'mcp', channel: 'assistant', isDirect: true });
+  await linkAccounts(assistant, ana);
+  for (const member of [ana, elsewhere]) await write(member);
+  await linkAccounts(elsewhere, ana);
+  await expect(assistant.run('/mock stories')).rejects.toThrow('private');
+  await expect(
+    assistant.press({ ...ana.findControl('Edit'), message: assistant.messages[0]! }),
+  ).rejects.toThrow('private');
+
+  const id = await ana.getLearnerId();
+  expect((await group.store.learners.exportData(id)).savedStories).toMatchObject([STORY, STORY]);
+  await play(ana, '/privacy erase', /^Erase|^Yes/);
+  expect(await group.store.savedStories.listByLearner(id)).toEqual([]);
+  await expect(ana.press('Edit')).rejects.toThrow('deleted');
+});
+
+it.each(GUEST_PLATFORMS)(
+  'writes, edits and practices a story in %s',
+  { tags: 'slow' },
+  async (_name, start) => {
+    const { member } = await start(group.services);
+    const list = await run(member, '/mock stories', /No story yet \(16\)/);
+    const fields = { ...STORY, principles: STORY.principles.join() };
+    const saved = await fill(member, list, 'Write a story', fields, /Brazil/);
+    const edited = await fill(
+      member,
+      saved,
+      'Edit',
+      { text: 'People in Chile couldn’t pay.' },
+      /Dive Deep.*Chile/s,
+    );
+    await press(member, edited, 'Practice this story', /has started/);
+    await press(member, edited, 'All stories', /No story yet \(14\)/);
+  },
+);
