@@ -19,7 +19,6 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
-import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { SavedStory } from '../api.ts';
 import { confirmJoin, createCardThread } from '../card/invitation.ts';
@@ -41,19 +40,16 @@ import { getTargetLevel } from '../preparation/level.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
-  createRoundNotFoundError,
   getRoundRole,
   joinRoundPolicy,
   loadRound,
   roundAnswerPolicy,
   roundControlPolicy,
   roundPartnerPolicy,
-  selfAssessmentPolicy,
   storyFeedbackPolicy,
 } from './access.ts';
 import { behavioralActions } from './actions.ts';
 import { listPastRounds } from './history.ts';
-import { findModel, requestFeedback } from './model.ts';
 import { moveRoundToPrivate } from './private-place.ts';
 import { type Principle, searchPrinciples, toPrincipleSlug } from './question-bank.ts';
 import {
@@ -62,16 +58,8 @@ import {
   formatBehavioralRoomId,
   formatThreadSubject,
   isRoundOver,
-  listToldStories,
   nameRound,
 } from './round.ts';
-import {
-  buildFeedbackBlocks,
-  buildPageLinks,
-  buildSelfAssessmentBlocks,
-  formatSelfAssessment,
-  recordSelfAssessment,
-} from './self-assessment.ts';
 import { describeEnd, formatCurrentPrompt } from './state-machine.ts';
 import { closeRound } from './timekeeper.ts';
 import { askToEndRound, leaveRound, playRoundMove } from './turn.ts';
@@ -277,7 +265,11 @@ const withRound =
   async (interaction: ActionInteraction<{ readonly roundId: number }>, context: InterviewContext) =>
     run(await loadRound(interaction, context), context);
 
-export const behavioralHandlers: ActionHandlers<typeof behavioralActions, InterviewServices> = {
+/** A round shares its debrief with the other interviews, so `commands/debrief.ts` handles those buttons. */
+export const behavioralHandlers: ActionHandlers<
+  Omit<typeof behavioralActions, 'star-summary' | 'star-assess' | 'star-ask'>,
+  InterviewServices
+> = {
   'star-answer': {
     policy: roundAnswerPolicy,
     ackMode: 'form',
@@ -334,49 +326,6 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
       return privateReply(
         text('Your feedback is saved, and only the candidate can read it.'),
         ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
-      );
-    },
-  },
-  'star-summary': {
-    policy: selfAssessmentPolicy,
-    ackMode: 'private',
-    async run(interaction, context) {
-      const { page, view } = interaction.args;
-      // The room finds the first page by this role, and overwrites it on the next visit.
-      const reply: typeof privateReply = (...blocks) =>
-        privateReply(
-          ...blocks.map((block, i) =>
-            i === 0 && page === 0 && !view ? { ...block, role: 'debrief' as const } : block,
-          ),
-        );
-      const round = await loadRound(interaction, context);
-      const assessed = !view && (await requestFeedback(round, page, context));
-      if (assessed === 'over-budget')
-        return reply(
-          text(`*${USAGE_LIMIT_TEXT}, so assess the story yourself.*`),
-          ...buildSelfAssessmentBlocks(round, page),
-        );
-      const feedback = assessed && buildFeedbackBlocks(assessed, page);
-      if (feedback) return reply(...feedback);
-      const hasFailed = !view && findModel(round, context) && listToldStories(round.state)[page];
-      const notice = text(
-        '*The language model gave no feedback. Assess the story yourself, or try again later.*',
-      );
-      return reply(...(hasFailed ? [notice] : []), ...buildSelfAssessmentBlocks(round, page));
-    },
-  },
-  'star-assess': {
-    policy: selfAssessmentPolicy,
-    ackMode: 'private',
-    async run({ args: { roundId, page }, selectedValues }, context) {
-      const updated = await context.store.behavioralRounds.update(roundId, ({ state }) => ({
-        state: recordSelfAssessment(state, page, selectedValues),
-      }));
-      if (!updated) throw createRoundNotFoundError();
-      const { round } = updated;
-      return privateReply(
-        text(formatSelfAssessment(getElementOrThrow(listToldStories(round.state), page))),
-        ...buildPageLinks(round, page),
       );
     },
   },

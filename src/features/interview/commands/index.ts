@@ -10,6 +10,7 @@ import { CORRECTION_PROMPT } from '../../design/index.ts';
 import {
   debriefOwnerPolicy,
   feedbackPolicy,
+  getDebriefInterviewId,
   interviewAnswerPolicy,
   interviewCandidatePolicy,
   interviewCuePolicy,
@@ -27,11 +28,13 @@ import {
 } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { selfAssessmentPolicy } from '../behavioral/access.ts';
 import { behavioralHandlers, completePrinciple, showBehavioralStatus } from '../behavioral/commands.ts';
 import { tickBehavioralRounds } from '../behavioral/timekeeper.ts';
 import { showLatestVerdict } from '../card/details.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
+import { formatStoryRowId } from '../debrief/rows.ts';
 import { followUpOnFeedback } from '../feedback/follow-up.ts';
 import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../feedback/form.ts';
 import { lobbyInterviewerPolicy } from '../lobby/access.ts';
@@ -48,11 +51,14 @@ import type { InterviewServices } from '../services.ts';
 import { guardForms, recordPresses } from './activity.ts';
 import {
   assessFromDebrief,
+  createAskHandler,
   exportInterviewTranscript,
   saveInterviewStarRating,
   showColleagueDesign,
   showDebrief,
-  showTopicReview,
+  showDebriefDetails,
+  showRow,
+  showStoryDebrief,
 } from './debrief.ts';
 import {
   compareInterviewDrawing,
@@ -61,6 +67,7 @@ import {
   testSketchDrawing,
 } from './drawing.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
+import { debriefEndpoints } from './endpoints/debrief.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
 import { storyEndpoints } from './endpoints/stories.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
@@ -215,6 +222,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   },
   endpoints: {
     ...interviewEndpoints,
+    ...debriefEndpoints,
     ...storyEndpoints,
     'mock/interviewer': assistantInterviewerEndpoint,
     'mock/translate': translateEndpoint,
@@ -355,7 +363,13 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: ({ args }, context) => askBeforeEnding(args.interviewId, context),
     },
     quit: { ...createMoveHandler('end'), replacesMessage: true },
-    card: { policy: debriefOwnerPolicy, ackMode: 'private', run: showDebrief },
+    card: {
+      policy: debriefOwnerPolicy,
+      ackMode: 'private',
+      run: (press, context) => showDebrief({ interviewId: getDebriefInterviewId(press) }, context),
+    },
+    details: { policy: interviewCandidatePolicy, ackMode: 'private', run: showDebriefDetails },
+    'ask-about': createAskHandler(interviewCandidatePolicy),
     reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
     section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
     'answer-page': { policy: allowAll, ackMode: 'update', run: showModelAnswerSection },
@@ -370,9 +384,27 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     'compare-sketch': { policy: allowAll, ackMode: 'private', run: showSketchComparison },
     'sketch-points': { policy: allowAll, ackMode: 'private', run: showSketchPoints },
     sketched: { policy: allowAll, ackMode: 'private', run: tickSketchPoints },
-    review: { policy: interviewCandidatePolicy, ackMode: 'private', run: showTopicReview },
+    review: {
+      policy: interviewCandidatePolicy,
+      ackMode: 'private',
+      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
+        showRow({ interviewId }, selectedValues[0] ?? topic, context),
+    },
     colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: showColleagueDesign },
-    reassess: { policy: interviewCandidatePolicy, ackMode: 'update', run: assessFromDebrief },
+    reassess: {
+      policy: interviewCandidatePolicy,
+      ackMode: 'update',
+      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
+        assessFromDebrief({ interviewId }, topic, selectedValues, context),
+    },
+    'star-summary': { policy: selfAssessmentPolicy, ackMode: 'private', run: showStoryDebrief },
+    'star-assess': {
+      policy: selfAssessmentPolicy,
+      ackMode: 'update',
+      run: ({ args: { roundId, page }, selectedValues }, context) =>
+        assessFromDebrief({ roundId }, formatStoryRowId(page), selectedValues, context),
+    },
+    'star-ask': createAskHandler<{ roundId: number }>(selfAssessmentPolicy),
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
     whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: showWhiteboard },
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: compareInterviewDrawing },

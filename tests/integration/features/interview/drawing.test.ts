@@ -121,7 +121,8 @@ it('keeps the drawing of an abandoned interview for both people, and later saves
   expect(await loadDrawing(ben)).toEqual(DRAWING);
   expect(await ben.press('Whiteboard')).toContain(NOTE);
   expect(await ben.press('My debrief')).toContain('private to the candidate');
-  expect(await ana.press('My debrief')).toContain(NOTE);
+  await ana.press('My debrief');
+  expect(await ana.press('Details')).toContain(NOTE);
 });
 
 it('shows a team the picture of a file, and says only what applies', async () => {
@@ -170,6 +171,46 @@ it('replaces an earlier file, and keeps what was drawn by hand', async () => {
   ]);
   expect(revised.notes).toEqual(DRAWING.notes);
   expect(await listVersions(getInterviewDraftName(1))).toHaveLength(1);
+});
+
+it('has each box and arrow once after a revision, with the edits that it got by hand', async () => {
+  await startMockInterview(ana, 'chat');
+  await attach(ana, 'one.mmd', 'flowchart LR\n  Client --> API --> Orders');
+  const {
+    boxes: [client, api, orders],
+    arrows: [request, write],
+  } = await loadDrawing();
+  await draw({
+    boxes: [client!, { ...api!, name: 'Shop' }, { ...orders!, shape: 'store' }, createBox('Seats')],
+    arrows: [
+      { ...request!, from: api!.id, to: client!.id },
+      { ...write!, label: 'insert' },
+    ],
+    notes: [],
+  });
+  for (const revision of [
+    'Client --> API --> Orders & Cache & Seats',
+    'Shop --> Orders & Cache & Seats\nClient --> Shop',
+  ]) {
+    await attach(ana, 'two.mmd', `flowchart LR\n${revision}`);
+    expect(
+      describeDrawing(await loadDrawing())
+        .match(/^".*/gm)
+        ?.sort(),
+    ).toEqual([
+      '"Cache" (cache)',
+      '"Client" (client)',
+      '"Orders" (store)',
+      '"Seats" (store)',
+      '"Shop" (service)',
+      '"Shop" -> "Cache"',
+      '"Shop" -> "Client"',
+      '"Shop" -> "Orders": "insert"',
+      '"Shop" -> "Seats"',
+    ]);
+  }
+  await attach(ana, 'three.mmd', 'flowchart LR\n  Client --> Shop');
+  expect((await loadDrawing()).boxes.map(({ name }) => name)).toEqual(['Orders', 'Seats', 'Client', 'Shop']);
 });
 
 it('keeps the words around pasted Mermaid, and those sent with a file that it can’t read', async () => {
@@ -236,6 +277,7 @@ it('reveals the answer’s diagram only on request, and adds the boxes to an exi
   expect(await ben.sendEvent({ kind: 'press', action: 'mock:whiteboard:1' })).toContain('someone else’s');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
+  await ana.press('Details');
   const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
   expect([listImages(ana), await listViewed()]).toEqual([['drawing.png'], []]);
   expect(await ana.press('Compare with the answer')).toContain('1. A fan joins');
