@@ -81,7 +81,7 @@ export function buildOpeningBlocks(
   const request =
     savedStoryId === undefined
       ? `I’ll ask for ${plan.length} true stories from your work. For each, describe`
-      : 'Tell your story from memory, or press *Tell it as written*. If the question doesn’t fit, press *Another question*. Describe';
+      : 'Tell your story from memory, or press *Tell it as written*. Describe';
   const introduction = [
     markChatOnly(heading(nameRound(round.state).title)),
     text(describeReaders(round.channelRef, offer)),

@@ -3,13 +3,14 @@
 import { hash } from 'node:crypto';
 import { UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { type Reply, text } from '../../../chat/index.ts';
+import { buttons, type Reply, text } from '../../../chat/index.ts';
 import { saveNewRound } from '../behavioral/commands.ts';
 import { openPrivatePlace, postPrivateOpening } from '../behavioral/private-place.ts';
 import { formatThreadSubject, getCurrentStory, isRoundOver } from '../behavioral/round.ts';
 import { playRoundMove } from '../behavioral/turn.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { MY_STORIES_BUTTON } from './actions.ts';
 import { loadOwnStory } from './library.ts';
 
 const hasHandled = ({ state }: BehavioralRound, { eventKey }: InterviewContext): boolean =>
@@ -28,14 +29,14 @@ export async function practiceStory(storyId: number, context: InterviewContext):
     throw new UserError('You have a round in progress. Finish it before you practice a story.');
 
   const greeting = {
-    blocks: [text('Your practice round starts here.')],
+    blocks: [text('Your practice round starts here.'), buttons(MY_STORIES_BUTTON)],
     dedupeKey: `practice-${hash('sha256', eventKey).slice(0, 12)}`,
   };
   const channelRef = await openPrivatePlace(greeting, context);
   const { round, notice } = await saveNewRound({ savedStory }, { ...context, channelRef });
   const subject = formatThreadSubject(round.id);
   await store.threads.assign(channelRef, { command: 'mock', subject, learner: learner.id, at: now() });
-  const title = text(`You’re practicing this story: **${escapeDisplayName(savedStory.title)}**`);
+  const title = text(`Your story: **${escapeDisplayName(savedStory.title)}**`);
   await postPrivateOpening(round, context, [...notice, title]);
   return round;
 }
