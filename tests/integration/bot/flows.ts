@@ -44,7 +44,8 @@ export const listShownControls = (...members: Member[]): ShownControl[] =>
           const fields = mode.form.fields.map((one) => [
             one.name,
             // A refused form is echoed to its sender, so sending the marker would look like reading it.
-(String(one.value).includes(PRIVATE_MARKER) ? undefined : one.value) ?? ('options' in one ? [one.options[0]!.value] : '1'),
+            (String(one.value).includes(PRIVATE_MARKER) ? undefined : one.value) ??
+              ('options' in one ? [one.options[0]!.value] : '1'),
           ]);
           return [control, { kind: 'submit', action: mode.form.action, fields: Object.fromEntries(fields) }];
         }),

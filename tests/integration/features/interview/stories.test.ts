@@ -34,8 +34,9 @@ it('saves a told story once, with its follow-ups and what it lacks, and counts s
   await ana.say('Our logs cost too much.');
   await ana.press('Done');
   await ana.say('They cost $9,000 a month.');
-  await play(ana, '/mock end', 'Assess my stories');
-  await ana.choose(/^Choose all/, 'situation');
+  await play(ana, '/mock end', 'My debrief');
+  await ana.choose('Review an answer', /./);
+  await ana.choose(/^Tick/, 'situation');
   expect(await readProgress()).toContain('1 Leadership Principle: Frugality.');
 
   expect(await ana.press('Save to My stories')).toMatch(
@@ -82,8 +83,9 @@ it('practices in private, and shows a model only what is told', async () => {
   expect(await play(ana, 'Practice this story', 'Tell it as written')).toContain('Which logs?');
   expect(JSON.stringify(server.requests[1])).toContain('Brazil');
   await expect(ana.press('Tell it as written')).rejects.toThrow('already told');
-  await play(ana, 'More', 'Finish', 'See my feedback');
-  await ana.choose(/^Choose all/, 'situation');
+  await play(ana, 'More', 'Finish', 'My debrief');
+  await ana.choose('Review an answer', /./);
+  await ana.choose(/^Tick/, 'situation');
   expect(await loadInventory()).toMatchObject({
     saved: [{ assessment: { summary: expect.stringContaining('lacked') } }],
     unsaved: [],
