@@ -39,6 +39,7 @@ it('saves a told story once, with its follow-ups and what it lacks, and counts s
   await ana.choose(/^Tick/, 'situation');
   expect(await readProgress()).toContain('1 Leadership Principle: Frugality.');
 
+  await ana.choose('Review an answer', /./);
   expect(await ana.press('Save to My stories')).toMatch(
     /too much.*Follow-up: .*\$9,000.*lacked:\*\*\n- The steps/s,
   );
