@@ -48,7 +48,7 @@ it.each(sampleSweep(getProblemCatalog().problems, 6))(
     await reader.runCommand(`/mock problems ${id}`);
     const pages = Object.values(modelAnswer).flat();
     for (const [i, { above, below, designPath }] of pages.entries()) {
-      if (i > 0) await reader.press(reader.buttons[0]!.label);
+      if (i > 0) await reader.press(reader.buttons.find(({ style }) => style === 'primary')!.label);
       const { blocks } = reader.reply!;
       const footer = `page ${i + 1} of ${pages.length}`;
 
