@@ -1,8 +1,8 @@
 import './room.css';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
 import { Redirect, useParams, useSearchParams } from 'wouter';
-import type { DebriefRef, InterviewRoom, InterviewVenue } from '../../src/features/interview/api.ts';
+import type { DebriefRef, InterviewRoom } from '../../src/features/interview/api.ts';
 import { useChatStore } from '../chat/store.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
@@ -19,7 +19,7 @@ import { Debrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
 import { GuidePane } from './GuidePane.tsx';
 import { CompareDrawingButton, InterviewDrawing } from './InterviewDrawing.tsx';
-import { NextInterview } from './RoomLink.tsx';
+import { NextTurn } from './RoomLink.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
 import type { Seat } from './Transcript.tsx';
 
@@ -70,24 +70,18 @@ function ViewSwitch({ seat }: { readonly seat: Seat }) {
 
 interface EndBarProps {
   readonly round: DebriefRef;
-  readonly venue: InterviewVenue;
   readonly seat: Seat;
+  readonly children?: ReactNode;
 }
 
-function EndBar({ round, venue, seat }: EndBarProps) {
+function EndBar({ round, seat, children }: EndBarProps) {
   const wantsTranscript = useWantsTranscript();
   const isCandidate = seat.role === 'candidate';
   return (
     <footer className="continue-bar toolbar">
       <ContinueLink isSecondary={isCandidate} />
       {isCandidate && wantsTranscript && <AskAboutInterview round={round} />}
-      {'channel' in venue && (
-        <NextInterview
-          conversation={venue}
-          interviewId={seat.interviewId}
-          showsThread={!isCandidate || wantsTranscript}
-        />
-      )}
+      {children}
     </footer>
   );
 }
@@ -172,14 +166,19 @@ function DesignRoom({ id }: { readonly id: number }) {
       ) : (
         <Tabs label="Interview room" tabs={panes} selectedId={tab} onSelect={setTab} />
       )}
-      {isOver && role !== 'onlooker' && <EndBar round={{ interviewId: id }} venue={room.venue} seat={seat} />}
+      {isOver && role !== 'onlooker' && (
+        <EndBar round={{ interviewId: id }} seat={seat}>
+          {'channel' in room.venue && <NextTurn room={room} conversation={room.venue} />}
+        </EndBar>
+      )}
     </div>
   );
 }
 
 /** Returns 0 once nothing can change anymore, which stops the polling. */
-function choosePollInterval({ clock, venue }: InterviewRoom): number {
-  if (clock.status === 'over') return 0;
+function choosePollInterval({ clock, venue, format }: InterviewRoom): number {
+  // A team may still swap roles.
+  if (clock.status === 'over') return format !== 'solo' && 'channel' in venue ? REMOTE_POLL_INTERVAL_MS : 0;
   return 'channel' in venue ? POLL_INTERVAL_MS : REMOTE_POLL_INTERVAL_MS;
 }
 
@@ -218,7 +217,7 @@ function BehavioralRoom({ id }: { readonly id: number }) {
           </section>
         </div>
       )}
-      {progress.isOver && <EndBar round={{ roundId: id }} venue={venue} seat={seat} />}
+      {progress.isOver && <EndBar round={{ roundId: id }} seat={seat} />}
     </div>
   );
 }

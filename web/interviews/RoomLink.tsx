@@ -1,13 +1,13 @@
 import './room.css';
 import { Presentation } from 'lucide-react';
-import { useEffect, useRef } from 'react';
-import { Link, Redirect, useParams, useSearchParams } from 'wouter';
+import { useEffect } from 'react';
+import { Link, useSearchParams } from 'wouter';
 import type { ConversationRef } from '../../adapters/web/wire.ts';
+import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { ActionButton, listButtons } from '../chat/MessageBlock.tsx';
 import { sendControlEvent } from '../chat/outbox.ts';
 import { useMessages } from '../chat/useMessages.ts';
 import { interviewApi } from './api.ts';
-import { hasControls } from './messages.ts';
 
 /** Returns the room of the thread's latest interview. One that starts later, as a booked one does, posts a message. */
 function useThreadRoomId(conversation: ConversationRef): string | undefined {
@@ -30,37 +30,29 @@ export function RoomLink({ conversation }: { readonly conversation: Conversation
   );
 }
 
-interface NextInterviewProps {
+interface NextTurnProps {
+  readonly room: InterviewRoom;
   readonly conversation: ConversationRef;
-  readonly interviewId?: number;
-  /** The thread has Swap roles itself, and shows what comes of it. */
-  readonly showsThread: boolean;
 }
 
 /** Leads from a finished interview to the one in which its people swap roles. */
-export function NextInterview({ conversation, interviewId, showsThread }: NextInterviewProps) {
-  const roomId = useThreadRoomId(conversation);
-  const { interview } = useParams();
-  const [, setParams] = useSearchParams();
-  const { messages, history } = useMessages(conversation);
-  const seenSeq = useRef<number>(undefined);
-  if (history) seenSeq.current ??= messages.at(-1)?.seq;
-  if (roomId && roomId !== interview) {
-    const href = `/interviews/${roomId}`;
-    // Whoever watches it start goes along, but nobody is taken away from a debrief.
-    const hasJustStarted = messages.some(
-      (one) => one.seq > (seenSeq.current ?? Infinity) && hasControls(one),
-    );
-    if (showsThread && hasJustStarted) return <Redirect href={href} />;
+export function NextTurn({ room: { id, role, nextLobbyId }, conversation }: NextTurnProps) {
+  const roomId = useThreadRoomId(conversation) ?? String(id);
+  const [params, setParams] = useSearchParams();
+  const { messages } = useMessages(conversation);
+  if (nextLobbyId || roomId !== String(id))
     return (
-      <Link className="button primary" href={href}>
+      <Link
+        className="button primary"
+        href={nextLobbyId ? `/invitations/${nextLobbyId}` : `/interviews/${roomId}`}
+      >
         Open the next interview
       </Link>
     );
-  }
-  const action = `mock:swap-roles:${interviewId}`;
+  const action = `mock:swap-roles:${id}`;
   const card = messages.findLast((one) => listButtons(one).some((button) => button.action === action));
-  if (showsThread || !card) return null;
+  // The transcript has this button itself, and shows any refusal.
+  if (!card || role !== 'candidate' || params.has('view')) return null;
   return (
     <ActionButton
       onActivate={() => sendControlEvent(card, action).then(() => setParams({ view: 'transcript' }))}

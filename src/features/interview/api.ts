@@ -140,6 +140,8 @@ export interface InterviewRoom {
   readonly section: string;
   readonly checklist: readonly ChecklistItem[];
   readonly clock: InterviewClock;
+  /** The waiting room of the turn that follows a finished interview, as when its people swap roles. */
+  readonly nextLobbyId?: number;
   /** Whether a language model would lead this, if the operator had set one up. */
   readonly lacksModel: boolean;
   readonly draft: DesignDraft;

@@ -510,7 +510,9 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'Send').click();
   await getDebrief(candidate).getByText('Clear keys.').waitFor();
   expect(await interviewer.getByText('Practice next').count()).toBe(0);
-  await getButton(candidate, 'Show transcript').click();
+  await getButton(candidate, 'Swap roles').click();
+  await interviewer.getByRole('link', { name: 'Open the next interview' }).click();
+  await getButton(interviewer, 'Start').waitFor();
   await candidate.getByRole('log').waitFor();
   expect(await candidate.getByText('That’s the end of the interview.').count()).toBe(1);
   await getButton(candidate, 'Show debrief').click();

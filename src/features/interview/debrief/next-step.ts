@@ -13,13 +13,13 @@ import { formatDeepDiveCardId } from '../../practice/index.ts';
 import { simulateAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { PRAISE_LABEL } from '../feedback/view.ts';
 import { getModelReview, isTeamInterview, wasDiscussed } from '../running/interview.ts';
 import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { MY_STORIES_BUTTON } from '../stories/actions.ts';
-import { PRAISE_LABEL } from '../feedback/view.ts';
 import type { DebriefLink, DebriefRow, NextStep, Opinion } from './api.ts';
 import { findCostliestGap, rankPointResults } from './gaps.ts';
 
@@ -35,7 +35,8 @@ interface DesignOutcome {
 }
 
 /** Praise alone leaves nothing to practice. */
-const hasAdvice = ({ summary, passages }: Opinion): boolean => summary !== undefined || passages.some(({ label }) => label !== PRAISE_LABEL);
+const hasAdvice = ({ summary, passages }: Opinion): boolean =>
+  summary !== undefined || passages.some(({ label }) => label !== PRAISE_LABEL);
 
 /** An interviewer's advice comes first, then a bug that the judge found, and only then what the ticks suggest. */
 export async function chooseNextStep(outcome: DesignOutcome, context: InterviewContext): Promise<NextStep> {
@@ -47,7 +48,10 @@ export async function chooseNextStep(outcome: DesignOutcome, context: InterviewC
   // Written advice may be about anything, so no lesson is linked to it.
   if (written) return { advice: written, link: await createPracticeLink(outcome, context) };
   if (lastSubmission?.verdict.verdict === 'rejected')
-    return { advice: 'Repair the design that the judge rejected, and submit it again.', link: createProblemLink(problem) };
+    return {
+      advice: 'Repair the design that the judge rejected, and submit it again.',
+      link: createProblemLink(problem),
+    };
   const gap = findCostliestGap(record.state, problem);
   if (!gap) return chooseStepWithoutGap(outcome, context);
   return {

@@ -8,8 +8,10 @@ import { getRoundRole } from '../../behavioral/access.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, nameRound } from '../../behavioral/round.ts';
 import { describeStoryTime } from '../../behavioral/views.ts';
+import { getRoundKey } from '../../credit/round.ts';
 import { loadDesignDraft } from '../../design/draft.ts';
 import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../design/task.ts';
+import { isLobbyOpen } from '../../lobby/lifecycle.ts';
 import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../preparation/agenda.ts';
 import { listChecklist } from '../../running/checklist.ts';
 import { getElapsedMs } from '../../running/clock.ts';
@@ -52,6 +54,7 @@ export async function describeRoom(
       totalMs: state.clock.totalMs,
     },
     lacksModel: !context.interviewerModel && state.interviewer.kind === 'quorum',
+    nextLobbyId: await findNextLobbyId(record, context),
     draft,
     drawingVersion: isInterviewOver(state) ? 'final' : version,
     brief,
@@ -60,6 +63,11 @@ export async function describeRoom(
     isVerdictHeld: isVerdictHeld(state),
     submission: await describeSubmission(record, context),
   };
+}
+
+async function findNextLobbyId(record: InterviewRecord, { store, now }: InterviewContext) {
+  const lobby = isInterviewOver(record.state) && (await store.lobbies.findByRound(getRoundKey(record)));
+  return lobby && isLobbyOpen(lobby, now()) ? lobby.id : undefined;
 }
 
 async function describeSubmission(
