@@ -102,10 +102,10 @@ describe('the board', () => {
   });
 
   it('answers an old button for a day and a topic with the week in that channel', async () => {
-    await sketch(ana);
-    await earnPoints(ana.visit({ channel: 'random' }));
+    await earnPoints(ana);
+    await sketch(ana.visit({ channel: 'random' }));
     expect(await ana.forgePress('leaderboard:period:yesterday:channel:clocks')).toMatch(
-      /this week in this channel.*Ana · 10/s,
+      /this week in this channel.*Ana · 2 points/s,
     );
   });
 
