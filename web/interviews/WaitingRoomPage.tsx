@@ -33,12 +33,17 @@ const CONFIRMATIONS = {
 /** Gathers the people of an invitation, and takes them all to the room once the candidate starts. */
 export default function WaitingRoomPage() {
   const lobbyId = Number(useParams().lobby);
-  const query = interviewApi.useQuery('mock/lobby', { lobbyId }, pollEvery(POLL_INTERVAL_MS));
+  const [isFresh, setFresh] = useState(false);
+  const query = interviewApi.useQuery(
+    'mock/lobby',
+    { lobbyId },
+    { ...pollEvery(POLL_INTERVAL_MS), onSuccess: () => setFresh(true) },
+  );
   const room = query.data;
   if (query.error && !isTransientError(query.error))
     return <Closed reason="It was canceled, has expired or is private." />;
   // A pair's second turn reuses the lobby, so a cached answer may name the room of their first.
-  if (!room || (room.roomId && query.isValidating)) return <PendingPage query={query} />;
+  if (!room || !isFresh) return <PendingPage query={query} />;
   if (room.roomId) return <Redirect replace href={`/interviews/${room.roomId}`} />;
   if (room.hasStarted) return <Closed reason={`${room.candidate} started with Quorum as the interviewer.`} />;
   const { title, details, question, role, startsAt, conversation } = room;

@@ -164,7 +164,7 @@ describe('after the upgrade', () => {
     expect(await sendAndRead(user, '/mock history')).toContain('didn’t count');
     await user.choose('mock:card', '2');
     await waitForReplies();
-    await pressAndWait(user, 'mock:transcript:2');
+    for (const action of ['mock:details:2', 'mock:transcript:2']) await pressAndWait(user, action);
     expect(await readAll(user)).toContain('Debrief:');
     expect(await readAll(user)).not.toMatch(/NaN|undefined/);
     expect(await user.call('mock/debrief', { interviewId: 2 })).toMatchObject({
