@@ -103,6 +103,14 @@ describe('after the upgrade', () => {
       ),
     ).toEqual(['right']);
     await pressAndWait(candidate, 'mock:card:');
+    const { ownInterviews } = (await candidate.call('mock/interviews', {})) as {
+      ownInterviews: { roomId: string }[];
+    };
+    expect(
+      await candidate.call('mock/debrief', { interviewId: Number(ownInterviews[0]!.roomId) }),
+    ).toMatchObject({
+      rows: expect.arrayContaining([expect.objectContaining({ title: 'Requirements' })]),
+    });
     expect(await readAll(candidate)).not.toMatch(/NaN|undefined/);
   });
 
@@ -167,9 +175,6 @@ describe('after the upgrade', () => {
     for (const action of ['mock:details:2', 'mock:transcript:2']) await pressAndWait(user, action);
     expect(await readAll(user)).toContain('Debrief:');
     expect(await readAll(user)).not.toMatch(/NaN|undefined/);
-    expect(await user.call('mock/debrief', { interviewId: 2 })).toMatchObject({
-      rows: expect.arrayContaining([expect.objectContaining({ title: 'Requirements' })]),
-    });
     expect(await user.call('mock/room', { interviewId: 2 })).toMatchObject({
       draft: { text: 'An unfinished design' },
     });

@@ -385,7 +385,7 @@ async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: key
     await see(candidate, 'Debrief:');
     await press(candidate, 'Details');
     const { text } = await see(candidate, '✓ Made');
-    expect(text).toMatch(new RegExp(`Assessed by ${ASSESSORS[kind]}\\b`));
+    expect(text).toMatch(new RegExp(`Assessed by ${ASSESSORS[kind]}(?![a-z])`));
     expect(text).toMatch(new RegExp(`✓[^✗]*${madePoint.term}`));
     expect(await list(partner, 'Debrief:')).toEqual([]);
     // A partner's guide is private, and any other interviewer pushes back exactly once.

@@ -517,7 +517,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   expect(await candidate.getByText('That’s the end of the interview.').count()).toBe(1);
   await getButton(candidate, 'Show debrief').click();
   await getButton(candidate, 'Practice now').click();
-  await candidate.locator('.quiz-page').getByText(question).waitFor();
+  await candidate.locator('.quiz-page').getByText(getTopic(problem, 'design').pushback!).waitFor();
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);
 

@@ -101,7 +101,7 @@ export const createDismissButtons = (
   }));
 
 /** Builds the list in which a candidate ticks their points during the interview. */
-export const buildTickControls = (interviewId: number, { id: topic, points }: Topic): MessageBlock[] =>
+const buildTickControls = (interviewId: number, { id: topic, points }: Topic): MessageBlock[] =>
   points.length === 0
     ? []
     : [
