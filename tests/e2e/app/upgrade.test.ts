@@ -103,14 +103,9 @@ describe('after the upgrade', () => {
       ),
     ).toEqual(['right']);
     await pressAndWait(candidate, 'mock:card:');
-    const { ownInterviews } = (await candidate.call('mock/interviews', {})) as {
-      ownInterviews: { roomId: string }[];
-    };
-    expect(
-      await candidate.call('mock/debrief', { interviewId: Number(ownInterviews[0]!.roomId) }),
-    ).toMatchObject({
-      rows: expect.arrayContaining([expect.objectContaining({ title: 'Requirements' })]),
-    });
+    expect(JSON.stringify(await candidate.call('mock/debrief', { interviewId: 1 }))).toMatch(
+      /Estimated correctly.*About 40 writes per second.*A strong answer/,
+    );
     expect(await readAll(candidate)).not.toMatch(/NaN|undefined/);
   });
 

@@ -660,9 +660,12 @@ it.each(Object.keys(platformStarters))('plays and assesses a story on %s', { tag
   await ada.press(await waitFor('round is in progress'), 'End round');
   await confirmEnd(ada, 'End this round?');
   await ada.press(await waitFor('end of the behavioral round'), 'My debrief');
+  await ada.press(await waitFor('Practice next'), 'Assess my story');
   await waitFor('A strong example (fictional)');
-  await ada.choose(await waitFor('there is no score. The example'), ['situation', 'action']);
-  expect((await waitFor('still needs')).text).not.toContain('One real occasion');
+  await ada.choose(await waitFor('Tick one only if'), ['situation', 'action']);
+  expect((await waitFor('still needs')).text).toMatch(
+    inOrder('What worked', 'One real occasion', 'What to change'),
+  );
 
   // The web driver reads only the channel and its threads.
   if (name === 'the web app') return;

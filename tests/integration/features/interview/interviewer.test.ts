@@ -433,7 +433,7 @@ describe('an interview that an MCP assistant conducts', () => {
     const end = (quote: string) => act('end', { ...REVIEW, points: [{ id: point.id, isMade: true, quote }] });
     expect(await end('How do you sell a seat?')).not.toContain('Debrief');
     expect(await act('resume')).toContain('Status: Design');
-    expect(await end(CLAIM)).toMatch(inOrder('accepted', 'your assistant', point.term, REVIEW.nextStep));
+    expect(await end(CLAIM)).toMatch(inOrder('your assistant', 'accepted', REVIEW.nextStep, point.term));
   });
 
   it('counts no deep dive as recalled if none of the level’s points was rated', async () => {
