@@ -1,7 +1,7 @@
 import type { AppLogger, Bot, InterimReply } from '../../src/chat/adapter.ts';
 import { type AckMode, describeUnsavedReply, EMPTY_REPLY, type Reply } from '../../src/chat/index.ts';
 import { createConversationQueue, createKeyedQueue, getConversationKey } from '../../src/chat/ordering.ts';
-import { runSpeculatively, runWithRenderingListener } from '../../src/chat/request-context.ts';
+import { runSpeculatively, runWithModelTurnListener, runWithRenderingListener } from '../../src/chat/request-context.ts';
 import type { DecodedSlackPayload } from './decode.ts';
 import { SLACK_LIMITS } from './limits.ts';
 import { toSlackErrorLogFields } from './refusal.ts';
@@ -53,7 +53,7 @@ export function createSlackPayloadProcessor({
     };
     const reply = await runWithRenderingListener(
       () => canAnnounceImage && status.expectImage(),
-      () => bot.handle(event, showNotice),
+      () => runWithModelTurnListener(status.showModelTurn, () => bot.handle(event, showNotice)),
     );
     canAnnounceImage = false;
     const alreadyShown = {

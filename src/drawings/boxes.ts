@@ -1,6 +1,14 @@
-/** Proposes a name and a kind for one box of a sketch. */
-import { type SketchArrow, type SketchBox, splitLabelIntoLines } from './sketch.ts';
-import { findProductTerm, isStorage, recognizeTerm, refineTerm, type Term } from './vocabulary.ts';
+/** Proposes a name, a kind and a shape for one box of a parsed diagram. */
+import type { BoxShape } from '../lib/drawing.ts';
+import { type ParsedArrow, type ParsedBox, splitLabelIntoLines } from './parsed-diagram.ts';
+import {
+  type BoxKind,
+  findProductTerm,
+  isStorage,
+  recognizeTerm,
+  refineTerm,
+  type Term,
+} from './vocabulary.ts';
 
 /** A line that only finishes the name above it, as in `Metadata<br>Service`. */
 const NAME_ENDING =
@@ -9,7 +17,7 @@ const COPY_COUNT = /\s+\(?(?:[x×]\s?\d+|\d+\s?[x×])\)?$/i;
 const MAX_NAME_LENGTH = 40;
 
 /** Splits the text in a box into a name, and captions such as `Redis`. */
-export function splitBoxText({ id, text }: SketchBox): { name: string; captions: string[] } {
+export function splitBoxText({ id, text }: ParsedBox): { name: string; captions: string[] } {
   const [first = '', second = '', ...others] = text.length > 0 ? text : splitLabelIntoLines(id);
   const isWrapped =
     (NAME_ENDING.test(second) && !/\)$/.test(first) && !first.toLowerCase().includes(second.toLowerCase())) ||
@@ -29,10 +37,10 @@ export function splitBoxText({ id, text }: SketchBox): { name: string; captions:
 /**
  * The name counts first, followed by the shape and the first caption.
  *
- * @param arrows All of the sketch's arrows. `Web App` is a client if some leave it and none arrives.
+ * @param arrows All of the diagram's arrows. `Web App` is a client if some leave it and none arrives.
  * @returns The term, or `undefined` if nothing says what the box is.
  */
-export function classifyBox(box: SketchBox, arrows: readonly SketchArrow[]): Term | undefined {
+export function classifyBox(box: ParsedBox, arrows: readonly ParsedArrow[]): Term | undefined {
   const { stereotype, suggestedKind } = box;
   const { name, captions } = splitBoxText(box);
   if (stereotype === 'person') return { kind: 'client' };
@@ -46,6 +54,29 @@ export function classifyBox(box: SketchBox, arrows: readonly SketchArrow[]): Ter
   const term = named ? refineTerm(named, product) : recognizeTerm(captions[0] ?? '');
   const isEntrance = arrows.some(({ from }) => from === box.id) && !arrows.some(({ to }) => to === box.id);
   return term?.role === 'frontend' && isEntrance ? { kind: 'client' } : term;
+}
+
+/** Every other kind is drawn as a service. */
+const SHAPES_BY_KIND: Readonly<Partial<Record<BoxKind, BoxShape>>> = {
+  client: 'client',
+  postgres: 'store',
+  dynamodb: 'store',
+  cassandra: 'store',
+  opensearch: 'store',
+  s3: 'store',
+  redis: 'cache',
+  cdn: 'cache',
+  queue: 'queue',
+  stream: 'queue',
+};
+
+export const chooseShape = (box: ParsedBox, arrows: readonly ParsedArrow[]): BoxShape =>
+  SHAPES_BY_KIND[classifyBox(box, arrows)?.kind ?? 'service'] ?? 'service';
+
+/** Chooses the shape that a box on the whiteboard would get if it were imported with this name. */
+export function chooseShapeByName(id: string, name: string, arrows: readonly ParsedArrow[]): BoxShape {
+  const text = splitLabelIntoLines(name);
+  return text.length > 0 ? chooseShape({ id, text }, arrows) : 'service';
 }
 
 /** Removes a leading bullet or step number, and cuts a long name between words. */

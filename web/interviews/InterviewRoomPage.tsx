@@ -1,8 +1,8 @@
 import './room.css';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
 import { Redirect, useParams, useSearchParams } from 'wouter';
-import type { InterviewRoom } from '../../src/features/interview/api.ts';
+import type { DebriefRef, InterviewRoom } from '../../src/features/interview/api.ts';
 import { useChatStore } from '../chat/store.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
@@ -12,12 +12,14 @@ import { pollEvery } from '../lib/api.ts';
 import { ApiResponseError, isTransientError } from '../lib/http.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { Agenda } from './Agenda.tsx';
+import { AskAboutInterview } from './AskAboutInterview.tsx';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { Clock } from './Clock.tsx';
-import { Debrief, nameDebrief } from './Debrief.tsx';
+import { Debrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
 import { GuidePane } from './GuidePane.tsx';
-import { InterviewDrawing } from './InterviewDrawing.tsx';
+import { CompareDrawingButton, InterviewDrawing } from './InterviewDrawing.tsx';
+import { NextTurn } from './RoomLink.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
 import type { Seat } from './Transcript.tsx';
 
@@ -52,16 +54,35 @@ function PendingRoom({ error, retry }: { readonly error: unknown; retry(): unkno
   return <PendingPage query={{ error: shown, mutate: retry }} />;
 }
 
-/** A finished interview opens on its debrief. The choice of the transcript is in the address, so a reload keeps it. */
+/** A candidate's finished interview opens on its debrief. The choice of the transcript is in the address, so a reload keeps it. */
 const useWantsTranscript = (): boolean => useSearchParams()[0].get('view') === 'transcript';
 
 function ViewSwitch({ seat }: { readonly seat: Seat }) {
   const [, setParams] = useSearchParams();
   const wantsTranscript = useWantsTranscript();
+  if (seat.role !== 'candidate') return null;
   return (
     <button type="button" onClick={() => setParams(wantsTranscript ? {} : { view: 'transcript' })}>
-      Show {wantsTranscript ? nameDebrief(seat).toLowerCase() : 'transcript'}
+      Show {wantsTranscript ? 'debrief' : 'transcript'}
     </button>
+  );
+}
+
+interface EndBarProps {
+  readonly round: DebriefRef;
+  readonly seat: Seat;
+  readonly children?: ReactNode;
+}
+
+function EndBar({ round, seat, children }: EndBarProps) {
+  const wantsTranscript = useWantsTranscript();
+  const isCandidate = seat.role === 'candidate';
+  return (
+    <footer className="continue-bar toolbar">
+      <ContinueLink isSecondary={isCandidate} />
+      {isCandidate && wantsTranscript && <AskAboutInterview round={round} />}
+      {children}
+    </footer>
   );
 }
 
@@ -87,8 +108,8 @@ function DesignRoom({ id }: { readonly id: number }) {
   if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
 
   const { room, receivedAt } = query.data;
-  const { role, debriefAction, lacksModel } = room;
-  const seat = { interviewId: id, role, status: room.clock.status, debriefAction, lacksModel };
+  const { role, lacksModel } = room;
+  const seat = { interviewId: id, role, status: room.clock.status, lacksModel };
   const isOver = seat.status === 'over';
   const hasGuide = room.role !== 'candidate' && room.role !== 'onlooker';
   const panes = [
@@ -126,11 +147,12 @@ function DesignRoom({ id }: { readonly id: number }) {
         details={[FORMAT_NAMES[room.format], room.levelName, ...people].join(' · ')}
       >
         {isOver ? <ViewSwitch seat={seat} /> : <Agenda room={room} refresh={() => query.mutate()} />}
+        {isOver && role !== 'candidate' && <CompareDrawingButton room={room} />}
         <Clock clock={room.clock} receivedAt={receivedAt} />
       </RoomHeader>
       {query.error && <ErrorMessage error={query.error} />}
-      {isOver && !wantsTranscript ? (
-        <Debrief venue={room.venue} roomRef={{ interviewId: id }} seat={seat}>
+      {isOver && role === 'candidate' && !wantsTranscript ? (
+        <Debrief round={{ interviewId: id }}>
           <InterviewDrawing room={room} />
         </Debrief>
       ) : isWide ? (
@@ -145,17 +167,18 @@ function DesignRoom({ id }: { readonly id: number }) {
         <Tabs label="Interview room" tabs={panes} selectedId={tab} onSelect={setTab} />
       )}
       {isOver && role !== 'onlooker' && (
-        <footer className="continue-bar">
-          <ContinueLink />
-        </footer>
+        <EndBar round={{ interviewId: id }} seat={seat}>
+          {'channel' in room.venue && <NextTurn room={room} conversation={room.venue} />}
+        </EndBar>
       )}
     </div>
   );
 }
 
 /** Returns 0 once nothing can change anymore, which stops the polling. */
-function choosePollInterval({ clock, venue }: InterviewRoom): number {
-  if (clock.status === 'over') return 0;
+function choosePollInterval({ clock, venue, format }: InterviewRoom): number {
+  // A team may still swap roles.
+  if (clock.status === 'over') return format !== 'solo' && 'channel' in venue ? REMOTE_POLL_INTERVAL_MS : 0;
   return 'channel' in venue ? POLL_INTERVAL_MS : REMOTE_POLL_INTERVAL_MS;
 }
 
@@ -177,16 +200,16 @@ function BehavioralRoom({ id }: { readonly id: number }) {
     [mutate],
   );
   if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
-  const { venue, title, timeText, interviewId, role, debriefAction, lacksModel, ...progress } = query.data;
-  const seat: Seat = { role, debriefAction, lacksModel, status: progress.isOver ? 'over' : 'running' };
+  const { venue, title, timeText, interviewId, role, lacksModel, ...progress } = query.data;
+  const seat: Seat = { role, lacksModel, status: progress.isOver ? 'over' : 'running' };
   if (interviewId !== undefined) return <Redirect href={`/interviews/${interviewId}`} replace />;
   return (
     <div className="interview-room behavioral">
       <RoomHeader title={title} details={progress.isOver ? 'Ended' : timeText}>
         {progress.isOver ? <ViewSwitch seat={seat} /> : <StoryProgress {...progress} />}
       </RoomHeader>
-      {progress.isOver && !wantsTranscript ? (
-        <Debrief venue={venue} roomRef={{ roundId: id }} seat={seat} />
+      {progress.isOver && role === 'candidate' && !wantsTranscript ? (
+        <Debrief round={{ roundId: id }} />
       ) : (
         <div className="room-panes">
           <section aria-label="Conversation">
@@ -194,11 +217,7 @@ function BehavioralRoom({ id }: { readonly id: number }) {
           </section>
         </div>
       )}
-      {progress.isOver && (
-        <footer className="continue-bar">
-          <ContinueLink />
-        </footer>
-      )}
+      {progress.isOver && <EndBar round={{ roundId: id }} seat={seat} />}
     </div>
   );
 }

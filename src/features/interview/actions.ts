@@ -6,16 +6,17 @@ import {
   starRatingArg,
   uniquenessTagArg,
 } from '../../bot/action-id.ts';
-import { crossFeatureActions } from '../../bot/links.ts';
+import { answerPageArgs, crossFeatureActions } from '../../bot/links.ts';
 import { behavioralActionSchemas } from './behavioral/actions.ts';
 import { lobbyActions } from './lobby/actions.ts';
+import { storyActionSchemas } from './stories/actions.ts';
 
 const interviewArgs = z.object({ interviewId: integerArg });
 export type InterviewIdArgs = z.output<typeof interviewArgs>;
 
 /** `position` is the question that the button leaves. See `getPosition`. Buttons from earlier versions have none. */
 const nextArgs = interviewArgs.extend({ position: z.string().optional() });
-/** A select supplies the positions of the ticked points, and a button none. */
+/** A select supplies the ticked points, and a button none. */
 const assessArgs = interviewArgs.extend({ topic: z.string(), tag: uniquenessTagArg });
 
 const dismissArgs = interviewArgs.extend({
@@ -82,6 +83,9 @@ const ownActions = defineActions('mock', {
   quit: interviewArgs,
   /** Shows the debrief. A select supplies the interview as its value instead. */
   card: interviewArgs.partial(),
+  /** `details` shows what the debrief's first message leaves out, and `ask-about` asks the language model about it. */
+  details: interviewArgs,
+  'ask-about': interviewArgs,
   reference: interviewArgs,
   /** A select supplies the topic as its value instead. */
   review: interviewArgs.extend({ topic: z.string().optional(), tag: uniquenessTagArg }),
@@ -135,12 +139,17 @@ const ownActions = defineActions('mock', {
   /** `notes` opens the form for a sketch, and `noted` saves it. `draftHash` identifies the notes that it opened with. */
   notes: z.object({ problemId: z.string() }),
   noted: z.object({ problemId: z.string(), draftHash: z.string().optional() }),
+  /** Shows the answer's summary and both diagrams. Until it is `confirmed`, it asks first if the problem is reserved. */
+  'compare-sketch': z.object({ problemId: z.string(), step: z.literal('confirmed').optional() }),
+  /** Works like `section`, but replaces the page that is showing. */
+  'answer-page': answerPageArgs,
   /** Shows the points to tick. */
   'sketch-points': z.object({ problemId: z.string() }),
   /** A select supplies the ids of the ticked points, and a button none. */
   sketched: z.object({ problemId: z.string(), tag: uniquenessTagArg }),
 
   ...behavioralActionSchemas,
+  ...storyActionSchemas,
 });
 
 export const mockInterviewActions = { ...crossFeatureActions.mock, ...ownActions, ...lobbyActions };

@@ -103,16 +103,22 @@ describe('after the upgrade', () => {
       ),
     ).toEqual(['right']);
     await pressAndWait(candidate, 'mock:card:');
+    expect(JSON.stringify(await candidate.call('mock/debrief', { interviewId: 1 }))).toMatch(
+      /Estimated correctly.*About 40 writes per second.*A strong answer/,
+    );
     expect(await readAll(candidate)).not.toMatch(/NaN|undefined/);
   });
 
-  it('continues the behavioral round', async () => {
+  it('continues the behavioral round, and saves its story', async () => {
     await pressAndWait(signIn('storyteller'), 'mock:star-answer:', {
       words: 'Deployments had failed 4 times a week.',
     });
     expect(
       selectColumn("select json_array_length(state, '$.stories[0].messages') from behavioral_rounds"),
     ).toEqual([2]);
+    expect(await signIn('storyteller').call('mock/save-told-story', { roundId: 1, page: 0 })).toMatchObject({
+      text: expect.stringMatching(/.\n.*failed 4 times/s),
+    });
   });
 
   it('continues the exam and keeps its first answer', async () => {
@@ -161,7 +167,7 @@ describe('after the upgrade', () => {
     expect(await sendAndRead(user, '/mock history')).toContain('didn’t count');
     await user.choose('mock:card', '2');
     await waitForReplies();
-    await pressAndWait(user, 'mock:transcript:2');
+    for (const action of ['mock:details:2', 'mock:transcript:2']) await pressAndWait(user, action);
     expect(await readAll(user)).toContain('Debrief:');
     expect(await readAll(user)).not.toMatch(/NaN|undefined/);
     expect(await user.call('mock/room', { interviewId: 2 })).toMatchObject({

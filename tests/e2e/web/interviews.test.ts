@@ -100,7 +100,7 @@ const readListedDesign = (name: string) =>
 
 it('solves a problem from its starter through two rejections, and keeps the text after bad input', async () => {
   const page = await workspace.openPage('Eva', '/practice?kind=problem');
-  await waitForText(page, 'Write a design, and the judge');
+  await waitForText(page, 'Design problems');
   expect(await auditView(page, 'problems')).toEqual([]);
   await page.getByRole('link', { name: /^1\. / }).click();
   await getEditor(page).waitFor();
@@ -246,23 +246,23 @@ it('reads a model answer, and changes one of its rejected options', async () => 
   await page.context().close();
 }, 120_000);
 
-it('sketches a problem from Learn, keeps the notes through a reload, and ticks the answer’s points', async () => {
-  const page = await workspace.openPage('Sam', '/learn');
-  await page.getByRole('link', { name: 'Model answers' }).click();
-  await page.getByRole('link', { name: problem.title }).click();
+it('sketches a problem from Practice, keeps the notes through a reload, and ticks the answer’s points', async () => {
+  const page = await workspace.openPage('Sam', '/practice');
+  await page.getByRole('link', { name: `Sketch: ${problem.title}` }).click();
   await page.getByLabel('Your notes').fill('One key for each charge');
   await waitForText(page, 'Draft saved');
   await page.reload();
   await page.getByLabel('Your notes').waitFor();
   expect(await auditView(page, 'sketch')).toEqual([]);
   await page.getByRole('link', { name: 'Read the model answer' }).click();
+  await getButton(page, 'Check my sketch').click();
   await page.getByRole('checkbox').first().check();
   await waitForText(page, 'One key for each charge');
   await getButton(page, 'Finish').click();
   await waitForText(page, 'You had 1 of');
   await waitForText(page, 'You earned 10 points.');
-  await page.getByRole('link', { name: 'More model answers' }).click();
-  await page.getByRole('listitem').getByText('Sketched and read').waitFor();
+  await page.getByRole('link', { name: 'More problems' }).click();
+  await page.getByRole('listitem').getByText('Sketched').waitFor();
   await page.context().close();
 }, 120_000);
 
@@ -389,7 +389,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getDiagramNode(page, 'Never charge twice').waitFor();
 
   // The debrief opens without a press, and only once.
-  const made = getDebrief(page).getByText(`✓ Made: ${getTopic(problem, 'api').points[0]!.term}`);
+  const made = getDebrief(page).getByText(`✓ ${getTopic(problem, 'api').points[0]!.term}`);
   await made.waitFor();
   await page.reload();
   await made.waitFor();
@@ -398,16 +398,17 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await auditView(page, 'solo-room-debrief')).toEqual([]);
   await getButton(page, 'Show transcript').click();
   await waitForText(page, 'A retry gets the stored result.');
-  expect(await page.getByRole('log').textContent()).not.toMatch(/<!--|✓ Made|\/mock/);
+  expect(await page.getByRole('log').textContent()).not.toMatch(/<!--|Practice next|\/mock/);
   await getButton(page, 'Show debrief').click();
-  await getDebrief(page).getByRole('combobox').selectOption('api');
-  await getButton(page, 'Submit').click();
-  expect(await page.getByRole('checkbox').first().isChecked()).toBe(true);
-  await getButton(page, 'Save').click();
+  await made.click();
+  await waitForText(page, 'A retry gets the stored result.');
+  await page.getByRole('checkbox').first().uncheck();
+  await made.waitFor({ state: 'detached' });
   await getButton(page, 'Optional quiz').click();
-  await getButton(page, 'A').click();
-  await getButton(page, 'Back to the debrief').click();
-  await getButton(page, 'Open the problem').click();
+  await page.getByRole('button', { name: /^A\. / }).click();
+  await waitForText(page, /Correct\.|Not quite\./);
+  await getButton(page, 'Close').click();
+  await page.getByRole('link', { name: 'Open the problem' }).click();
   await page.waitForURL(`**/problems/${PROBLEM_ID}`);
 
   await page.goto('/quiz?mode=review');
@@ -427,13 +428,12 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(candidate, 'Invite others').click();
   await waitForText(interviewer, 'Ben is the candidate');
   expect(await auditView(interviewer, 'interviews')).toEqual([]);
-  await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
-  await interviewer.getByRole('button', { name: 'Join', exact: true }).click();
-  await waitForText(candidate, 'will interview');
+  await interviewer.goto(await candidate.getByLabel('Send this link').inputValue());
+  await getButton(interviewer, 'Join').click();
+  await candidate.getByRole('listitem').getByText('Cem').waitFor();
+  expect(await auditView(candidate, 'waiting-room')).toEqual([]);
   await getButton(candidate, 'Start').click();
-  await candidate.getByRole('link', { name: 'Open room' }).click();
-  await interviewer.goto('/interviews');
-  await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
+  for (const page of [candidate, interviewer]) await page.waitForURL(/interviews\/\d+$/);
   await waitForText(interviewer, requirement.answer);
   expect(await candidate.getByText(requirement.answer).count()).toBe(0);
   const guide = interviewer.getByRole('region', { name: 'Guide' });
@@ -500,20 +500,24 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'End').click();
   await getButton(interviewer, 'End interview').click();
   await getButton(interviewer, 'Give feedback').first().waitFor();
-  await waitForText(candidate, '✓ Made');
+  for (const { term } of points.slice(0, 2)) await waitForText(candidate, `✓ ${term}`);
   expect(await getButton(candidate, 'Give feedback').count()).toBe(0);
-  const made = /✓ Made: .*/.exec(await getDebrief(candidate).innerText())?.[0];
-  for (const { term } of points.slice(0, 2)) expect(made).toContain(term);
   expect(await auditView(interviewer, 'pair-wrap-up')).toEqual([]);
   await getButton(interviewer, 'Give feedback').click();
   await interviewer.getByRole('radio', { name: 'Hire', exact: true }).check();
   await interviewer.getByLabel('What worked').fill('Clear keys.');
+  await interviewer.getByLabel('What to change').fill('Bring up crashes yourself.');
   await getButton(interviewer, 'Send').click();
   await getDebrief(candidate).getByText('Clear keys.').waitFor();
-  expect(await interviewer.getByText('✓ Made').count()).toBe(0);
-  await getButton(candidate, 'Show transcript').click();
+  expect(await interviewer.getByText('Practice next').count()).toBe(0);
+  await getButton(candidate, 'Swap roles').click();
+  await interviewer.getByRole('link', { name: 'Open the next interview' }).click();
+  await getButton(interviewer, 'Start').waitFor();
   await candidate.getByRole('log').waitFor();
   expect(await candidate.getByText('That’s the end of the interview.').count()).toBe(1);
+  await getButton(candidate, 'Show debrief').click();
+  await getButton(candidate, 'Practice now').click();
+  await candidate.locator('.quiz-page').getByText(getTopic(problem, 'design').pushback!).waitFor();
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);
 
@@ -554,15 +558,17 @@ it('takes a story in one press for each answer, asks in a dialog before ending, 
   await getButton(page, 'End round').click();
   await page.getByRole('dialog').getByRole('button', { name: 'End now' }).click();
   const checkboxes = getDebrief(page).getByRole('checkbox');
-  await checkboxes.first().check();
+  for (const index of [0, 1, 2, 3]) await checkboxes.nth(index).check();
   expect(await checkboxes.count()).toBe(8);
   expect(await auditView(page, 'behavioral-debrief')).toEqual([]);
-  await getButton(page, 'Save').click();
-  await waitForText(page, 'this story still needs');
+  await getDebrief(page).getByText('Saved', { exact: true }).waitFor();
+  await getButton(page, 'Save to My stories').click();
+  await page.getByRole('link', { name: 'Edit in My stories' }).waitFor();
 
   await page.goto('/interviews');
   await page.getByRole('link', { name: 'Debrief' }).click();
-  expect(await checkboxes.first().isChecked()).toBe(true);
+  await checkboxes.first().waitFor();
+  expect(await getDebrief(page).getByRole('checkbox', { checked: true }).count()).toBe(4);
   expect(await page.getByText('The scope that your level calls for').count()).toBe(1);
   await page.context().close();
 }, 120_000);
@@ -577,5 +583,40 @@ it('opens the debrief of a round that was ended by starting another', async () =
   await getButton(page, 'Done').waitFor();
   await page.goto(address);
   await getDebrief(page).getByText('Checkout timed out.').waitFor();
+  await page.context().close();
+}, 120_000);
+
+it('writes a story through a reload, practices it, and revises it beside what it lacks', async () => {
+  const page = await workspace.openPage('Ida', '/interviews');
+  await page.getByRole('link', { name: 'My stories' }).click();
+  await page.getByRole('link', { name: 'Dive Deep' }).click();
+  await page.getByLabel('Title').fill('The firewall rule');
+  await page.getByLabel('Your story').fill('People in Brazil couldn’t pay, so I read the raw logs.');
+  await page.reload();
+  await page.getByLabel('Ownership').check();
+  await getButton(page, 'Save').click();
+  await waitForText(page, 'No story yet (14)');
+
+  await getButton(page, 'Practice this story').click();
+  await getButton(page, 'Tell it as written').click();
+  await waitForText(page, 'People in Brazil');
+  await openMore(page);
+  await getButton(page, 'Finish').click();
+  for (const index of [0, 1, 2, 3, 4]) await getDebrief(page).getByRole('checkbox').nth(index).check();
+  await getDebrief(page).getByText('Saved', { exact: true }).waitFor();
+
+  await page.goto('/stories');
+  const section = page.getByRole('list', { name: 'Ownership' });
+  await section.getByText('The scope that your level calls for').waitFor();
+  expect(await auditView(page, 'stories')).toEqual([]);
+  await section.getByRole('link', { name: 'Edit' }).click();
+  await page.getByLabel('Title').fill('Payments in Brazil');
+  expect(await auditView(page, 'story-editor')).toEqual([]);
+  await getButton(page, 'Save').click();
+  await section.getByText('Payments in Brazil').waitFor();
+  await section.getByRole('link', { name: 'Edit' }).click();
+  await getButton(page, 'Delete').click();
+  await getButton(page, 'Delete story').click();
+  await waitForText(page, 'No story yet (16)');
   await page.context().close();
 }, 120_000);

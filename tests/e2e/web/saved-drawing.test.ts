@@ -74,7 +74,10 @@ it('keeps a sketch through a reload, a restart and a conflict with a second devi
   await getNode(laptop, 'Archive').waitFor();
 
   await laptop.getByRole('link', { name: 'Read the model answer' }).click();
-  await laptop.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
+  const theirs = (await laptop.locator('.drawing-comparison img').boundingBox())!;
+  const own = (await laptop.locator('.drawing-comparison .frame').boundingBox())!;
+  expect(own.x + own.width).toBeLessThan(theirs.x);
+  for (const { y, height } of [own, theirs]) expect(y + height).toBeLessThan(laptop.viewportSize()!.height);
   await getNode(laptop, 'Archive').waitFor();
   expect(await auditView(laptop, 'sketch-comparison')).toEqual([]);
   await laptop.getByRole('link', { name: 'Test it with the judge' }).click();
@@ -90,7 +93,7 @@ it('follows the plan from a sketch through its answer to Solved, with no repeat 
   await click(page, 'Create my plan');
   await page.getByRole('heading', { name: 'Week 1 of 4' }).waitFor();
   const planUrl = page.url();
-  await page.locator('a[href$="/answers/url-shortener"]').first().click();
+  await page.locator('a[href$="/url-shortener/sketch"]').first().click();
   await addBox(page, 'cache', 'Hot links');
   await page.getByRole('link', { name: 'Read the model answer' }).click();
   await page.getByRole('link', { name: 'Test it with the judge' }).click();
@@ -126,10 +129,9 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await candidate.getByLabel('Interviewer').selectOption('general');
   await click(candidate, 'Invite others');
   await click(partner, 'Join');
-  await candidate.getByText('will interview').first().waitFor();
+  await candidate.getByRole('listitem').getByText('Cem').waitFor();
   await click(candidate, 'Start');
-  await candidate.getByRole('link', { name: 'Open room' }).click();
-  await partner.goto(candidate.url());
+  await partner.waitForURL(/interviews\/\d+$/);
 
   // The open board picks up a save from elsewhere, which here has the format of version 3.0.
   await candidate.getByRole('button', { name: 'Add a note' }).waitFor();
@@ -181,15 +183,17 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await click(candidate, 'End interview');
   await candidate.locator('.drawing-comparison img').waitFor();
   await partner.goto('/interviews');
-  await partner.getByRole('link', { name: 'Ben was the candidate' }).click();
+  await partner.getByRole('listitem').filter({ hasText: 'Ben was the candidate' }).click();
   for (const name of ['Never charge twice', 'Receipts', 'Fraud', 'Ledger'])
     await getNode(partner, name).waitFor();
+  await click(partner, 'Compare drawing');
+  await partner.locator('.drawing-comparison img').waitFor();
   await candidate.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
   expect(await auditView(candidate, 'interview-comparison')).toEqual([]);
   for (const page of [candidate, partner]) await page.context().close();
 }, 180_000);
 
-it('keeps a drawing that was dropped on an own question, and one debrief however often it is opened', async () => {
+it('keeps a drawing that was dropped on an own question, and shows it in the debrief', async () => {
   const page = await workspace.openPage('Dee', '/interviews');
   await page.locator('select[name=problem]').selectOption('my-question');
   await page.locator('textarea[name=question]').fill('Design online chess');
@@ -197,18 +201,12 @@ it('keeps a drawing that was dropped on an own question, and one debrief however
   await transferDrawing(page, 'drop', 'Matchmaker');
   await click(page, 'End');
   await click(page, 'End interview');
-  const heading = page.getByRole('heading', { name: /^Debrief: / });
-  const debrief = page.locator('.debrief .conversation > article');
+  const debrief = page.getByRole('heading', { name: 'Practice next' });
   await debrief.waitFor();
   await page.reload();
   await debrief.waitFor();
   await getNode(page, 'Matchmaker').waitFor();
   expect(await page.locator('.drawing-comparison').innerText()).not.toMatch(/model answer|judge/);
-  const [response] = await Promise.all([page.waitForResponse('**/mock/room'), page.reload()]);
-  const { channel, thread } = (await response.json()).venue;
-  await page.goto(`/chat/${channel}/${thread}`);
-  await heading.first().waitFor();
-  expect(await heading.count()).toBe(1);
   await page.goto('/interviews/999');
   await page.getByText('private or no longer available').waitFor();
   await page.context().close();

@@ -52,7 +52,7 @@ beforeEach(async () => {
  * one user or group, and which of those other channel members may use.
  */
 const RESTRICTED_ACTIONS =
-  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answers|sketch|sketch-points|sketched|test-sketch|notes|noted|run)$))/;
+  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answer-page|answers|compare-sketch|sketch|sketch-points|sketched|test-sketch|story-list|story-write|notes|noted|run)$))/;
 const DAILY_ACTIONS =
   /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play|previous|ask|say|answers|answer-page|delete-answer)$/;
 const CHANNEL_ACTIONS = /^mock:(join|lobby-join|lobby-more|more|star-join|reference|whiteboard)$/;
@@ -262,7 +262,14 @@ it('does not grant one role in an interview or lobby the rights of another [AUTH
   await play(ana, 'More', 'End interview');
   await ana.press('End now');
   expect(await getRefusalText(ben, 'mock:card:1')).toContain('private to the candidate');
-  for (const action of ['colleague:1', 'review:1', 'reassess:1:clarify', 'quiz:1'])
+  for (const action of [
+    'details:1',
+    'ask-about:1',
+    'colleague:1',
+    'review:1',
+    'reassess:1:clarify',
+    'quiz:1',
+  ])
     expect(await getRefusalText(ben, `mock:${action}`)).toContain('someone else’s');
 });
 

@@ -43,7 +43,9 @@ export const listShownControls = (...members: Member[]): ShownControl[] =>
           if (mode.type !== 'form') return [control];
           const fields = mode.form.fields.map((one) => [
             one.name,
-            one.value ?? ('options' in one ? [one.options[0]!.value] : '1'),
+            // A refused form is echoed to its sender, so sending the marker would look like reading it.
+            (String(one.value).includes(PRIVATE_MARKER) ? undefined : one.value) ??
+              ('options' in one ? [one.options[0]!.value] : '1'),
           ]);
           return [control, { kind: 'submit', action: mode.form.action, fields: Object.fromEntries(fields) }];
         }),
@@ -99,9 +101,9 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await play(ana, 'Done', 'More', 'Doesn’t apply', 'None of these', 'More', 'Design brief');
     await ana.fill('Write it down');
     await play(ana, 'End interview', 'End now', 'My debrief');
-    await ana.choose('Compare an answer with a strong one', /./);
+    await ana.choose('Review an answer', /./);
     await ana.press('None of these');
-    await ana.press(ana.controls.find(({ action }) => action.startsWith('mock:quiz'))!);
+    await play(ana, 'Details', 'Optional quiz');
     await ana.run('/mock history');
   },
   async 'a panel'(group, ana, ben) {
@@ -119,9 +121,13 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await ana.fill('Answer', writtenAnswer);
     await ana.run('/mock end');
     await ben.fill('Give feedback', { feedback: PRIVATE_MARKER });
-    await ana.press('Assess my stories');
-    await ana.choose('Choose all that your story shows', /./);
+    await ana.press('My debrief');
+    await ana.choose('Review an answer', /./);
+    await ana.choose('Tick the points that you made', /./);
     await ana.run('/mock history');
+    await ana.press('My stories');
+    await ana.choose('Save a story that you told', /./);
+    await play(ana, 'Practice this story', 'Delete', 'Keep it');
   },
   async 'a booked interview'(group, ana, ben) {
     await ana.run('/mock start payments');

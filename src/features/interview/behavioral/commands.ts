@@ -19,8 +19,8 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
-import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
+import type { SavedStory } from '../api.ts';
 import { confirmJoin, createCardThread } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
@@ -40,19 +40,16 @@ import { getTargetLevel } from '../preparation/level.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
-  createRoundNotFoundError,
   getRoundRole,
   joinRoundPolicy,
   loadRound,
   roundAnswerPolicy,
   roundControlPolicy,
   roundPartnerPolicy,
-  selfAssessmentPolicy,
   storyFeedbackPolicy,
 } from './access.ts';
 import { behavioralActions } from './actions.ts';
-import { formatStoryCoverage, listPastRounds } from './history.ts';
-import { findModel, requestFeedback } from './model.ts';
+import { listPastRounds } from './history.ts';
 import { moveRoundToPrivate } from './private-place.ts';
 import { type Principle, searchPrinciples, toPrincipleSlug } from './question-bank.ts';
 import {
@@ -61,16 +58,8 @@ import {
   formatBehavioralRoomId,
   formatThreadSubject,
   isRoundOver,
-  listToldStories,
   nameRound,
 } from './round.ts';
-import {
-  buildFeedbackBlocks,
-  buildPageLinks,
-  buildSelfAssessmentBlocks,
-  formatSelfAssessment,
-  recordSelfAssessment,
-} from './self-assessment.ts';
 import { describeEnd, formatCurrentPrompt } from './state-machine.ts';
 import { closeRound } from './timekeeper.ts';
 import { askToEndRound, leaveRound, playRoundMove } from './turn.ts';
@@ -88,6 +77,7 @@ import {
 
 interface BehavioralStartOptions {
   readonly principle?: string | undefined;
+  readonly savedStory?: SavedStory;
   /** The learner id of the person who asks the questions. */
   readonly partner?: number | undefined;
   readonly level?: number | undefined;
@@ -97,11 +87,8 @@ interface BehavioralStartOptions {
   readonly otherInterviewers?: readonly number[];
 }
 
-/** Starts a round. An unfinished earlier round is ended, so an abandoned one is never in the way. */
-export async function startBehavioralRound(
-  options: BehavioralStartOptions,
-  context: InterviewContext,
-): Promise<Reply> {
+/** Stores a new round. An unfinished earlier one is ended, so that it is never in the way, and `notice` then says so. */
+export async function saveNewRound(options: BehavioralStartOptions, context: InterviewContext) {
   const { store, learner, channelRef, eventKey, random } = context;
   const principle = options.principle === undefined ? undefined : requirePrinciple(options.principle);
   await assertThreadIsFree(learner.id, context);
@@ -113,7 +100,7 @@ export async function startBehavioralRound(
   )
     throw new UserError('Your system design interview is still running here. Press *End interview* first.');
 
-  const { partner, problem, question, otherInterviewers } = options;
+  const { partner, problem, question, otherInterviewers, savedStory } = options;
   const listeningLimit = await findListeningLimit(context);
   const now = context.now();
   const past = await listPastRounds(context);
@@ -124,7 +111,7 @@ export async function startBehavioralRound(
     ? countDaysBetween(getLearnerStudyDate(learner, now), learner.interviewDate)
     : undefined;
   const state = createRound(
-    { level, principle, pastRounds, daysUntilInterview, modelNotice, problem, question, random },
+    { level, principle, savedStory, pastRounds, daysUntilInterview, modelNotice, problem, question, random },
     eventKey,
     now,
   );
@@ -152,12 +139,23 @@ export async function startBehavioralRound(
   if (previous?.state.cardPosts) await syncCard(createRoundCardSource(previous.id, context), context);
   const notice =
     previous && !isRoundOver(previous.state, now)
-      ? [text('The previous one has ended, and you can assess its stories in `/mock history`.')]
+      ? [text('Your previous round has ended, and you can assess its stories in `/mock history`.')]
       : [];
+  return { round, notice };
+}
+
+/** Starts a round where it was requested. */
+export async function startBehavioralRound(
+  options: BehavioralStartOptions,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { round, notice } = await saveNewRound(options, context);
+  const { state } = round;
+  const { cardPosts, listeningLimit } = state;
   const thread = {
     title: nameRound(state).title,
     subject: formatThreadSubject(round.id),
-    saveChannel: (opened: ChannelRef) => store.behavioralRounds.setChannel(round.id, opened),
+    saveChannel: (opened: ChannelRef) => context.store.behavioralRounds.setChannel(round.id, opened),
   };
   return {
     ...reply(text(`**${formatRequesterName(context)}** started ${nameRound(state).withArticle}.`), ...notice),
@@ -267,7 +265,11 @@ const withRound =
   async (interaction: ActionInteraction<{ readonly roundId: number }>, context: InterviewContext) =>
     run(await loadRound(interaction, context), context);
 
-export const behavioralHandlers: ActionHandlers<typeof behavioralActions, InterviewServices> = {
+/** A round shares its debrief with the other interviews, so `commands/debrief.ts` handles those buttons. */
+export const behavioralHandlers: ActionHandlers<
+  Omit<typeof behavioralActions, 'star-summary' | 'star-assess' | 'star-ask'>,
+  InterviewServices
+> = {
   'star-answer': {
     policy: roundAnswerPolicy,
     ackMode: 'form',
@@ -324,50 +326,6 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
       return privateReply(
         text('Your feedback is saved, and only the candidate can read it.'),
         ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
-      );
-    },
-  },
-  'star-summary': {
-    policy: selfAssessmentPolicy,
-    ackMode: 'private',
-    async run(interaction, context) {
-      const { page, view } = interaction.args;
-      // The room finds the first page by this role, and overwrites it on the next visit.
-      const reply: typeof privateReply = (...blocks) =>
-        privateReply(
-          ...blocks.map((block, i) =>
-            i === 0 && page === 0 && !view ? { ...block, role: 'debrief' as const } : block,
-          ),
-        );
-      const round = await loadRound(interaction, context);
-      const assessed = !view && (await requestFeedback(round, page, context));
-      if (assessed === 'over-budget')
-        return reply(
-          text(`*${USAGE_LIMIT_TEXT}, so assess the story yourself.*`),
-          ...buildSelfAssessmentBlocks(round, page),
-        );
-      const feedback = assessed && buildFeedbackBlocks(assessed, page);
-      if (feedback) return reply(...feedback);
-      const hasFailed = !view && findModel(round, context) && listToldStories(round.state)[page];
-      const notice = text(
-        '*The language model gave no feedback. Assess the story yourself, or try again later.*',
-      );
-      return reply(...(hasFailed ? [notice] : []), ...buildSelfAssessmentBlocks(round, page));
-    },
-  },
-  'star-assess': {
-    policy: selfAssessmentPolicy,
-    ackMode: 'private',
-    async run({ args: { roundId, page }, selectedValues }, context) {
-      const updated = await context.store.behavioralRounds.update(roundId, ({ state }) => ({
-        state: recordSelfAssessment(state, page, selectedValues),
-      }));
-      if (!updated) throw createRoundNotFoundError();
-      const { round } = updated;
-      return privateReply(
-        text(formatSelfAssessment(getElementOrThrow(listToldStories(round.state), page))),
-        text(formatStoryCoverage(await listPastRounds(context))),
-        ...buildPageLinks(round, page),
       );
     },
   },

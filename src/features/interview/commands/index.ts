@@ -3,12 +3,14 @@ import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
+import { privateReply } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { settleAll } from '../../../lib/settle.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
 import {
   debriefOwnerPolicy,
   feedbackPolicy,
+  getDebriefInterviewId,
   interviewAnswerPolicy,
   interviewCandidatePolicy,
   interviewCuePolicy,
@@ -26,11 +28,13 @@ import {
 } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { selfAssessmentPolicy } from '../behavioral/access.ts';
 import { behavioralHandlers, completePrinciple, showBehavioralStatus } from '../behavioral/commands.ts';
 import { tickBehavioralRounds } from '../behavioral/timekeeper.ts';
 import { showLatestVerdict } from '../card/details.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
+import { formatStoryRowId } from '../debrief/rows.ts';
 import { followUpOnFeedback } from '../feedback/follow-up.ts';
 import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../feedback/form.ts';
 import { lobbyInterviewerPolicy } from '../lobby/access.ts';
@@ -47,11 +51,14 @@ import type { InterviewServices } from '../services.ts';
 import { guardForms, recordPresses } from './activity.ts';
 import {
   assessFromDebrief,
+  createAskHandler,
   exportInterviewTranscript,
   saveInterviewStarRating,
   showColleagueDesign,
   showDebrief,
-  showTopicReview,
+  showDebriefDetails,
+  showRow,
+  showStoryDebrief,
 } from './debrief.ts';
 import {
   compareInterviewDrawing,
@@ -60,7 +67,9 @@ import {
   testSketchDrawing,
 } from './drawing.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
+import { debriefEndpoints } from './endpoints/debrief.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
+import { storyEndpoints } from './endpoints/stories.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
 import {
   applyAdvisedSizes,
@@ -95,8 +104,16 @@ import {
 } from './moves.ts';
 import { continueAlone, handleJoinInterview, leaveInterview } from './participants.ts';
 import { showInterviewSheet, showLobbySheet } from './sheet.ts';
-import { buildNotesForm, saveNotes, showSketchPoints, showSketchTask, tickSketchPoints } from './sketch.ts';
+import {
+  buildNotesForm,
+  saveNotes,
+  showSketchComparison,
+  showSketchPoints,
+  showSketchTask,
+  tickSketchPoints,
+} from './sketch.ts';
 import { showInterviewHistory, showInterviewStatus } from './status.ts';
+import { presentInventory, storyHandlers } from './stories.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
 const defineProblemOption = (description: string) =>
@@ -116,7 +133,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   isGroupActivity: true,
   summary: 'Take a mock system design or behavioral interview and get detailed feedback.',
   defaultSubcommand: 'start',
-  pickerSubcommands: ['start', 'problems', 'history'],
+  pickerSubcommands: ['start', 'problems', 'history', 'stories'],
   examples: [
     '/mock start problem=ticket-sales',
     '/mock start level=4',
@@ -195,9 +212,18 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       input: z.object({}),
       run: (_input, context) => showInterviewHistory(context),
     }),
+    stories: defineSubcommand({
+      summary: 'Write, edit and practice your own stories for the Leadership Principles',
+      private: true,
+      policy: allowAll,
+      input: z.object({}),
+      run: async (_input, context) => privateReply(...(await presentInventory(context))),
+    }),
   },
   endpoints: {
     ...interviewEndpoints,
+    ...debriefEndpoints,
+    ...storyEndpoints,
     'mock/interviewer': assistantInterviewerEndpoint,
     'mock/translate': translateEndpoint,
   },
@@ -231,6 +257,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     ...lobbyHandlers,
     ...problemChoiceHandlers,
     ...behavioralHandlers,
+    ...storyHandlers,
     /** `answer` opens the form, and `said` handles its submission. */
     answer: {
       policy: interviewAnswerPolicy,
@@ -336,9 +363,16 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: ({ args }, context) => askBeforeEnding(args.interviewId, context),
     },
     quit: { ...createMoveHandler('end'), replacesMessage: true },
-    card: { policy: debriefOwnerPolicy, ackMode: 'private', run: showDebrief },
+    card: {
+      policy: debriefOwnerPolicy,
+      ackMode: 'private',
+      run: (press, context) => showDebrief({ interviewId: getDebriefInterviewId(press) }, context),
+    },
+    details: { policy: interviewCandidatePolicy, ackMode: 'private', run: showDebriefDetails },
+    'ask-about': createAskHandler(interviewCandidatePolicy),
     reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
     section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
+    'answer-page': { policy: allowAll, ackMode: 'update', run: showModelAnswerSection },
     answers: {
       policy: allowAll,
       ackMode: 'private',
@@ -347,11 +381,30 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     sketch: { policy: allowAll, ackMode: 'private', run: showSketchTask },
     notes: { policy: allowAll, ackMode: 'form', form: buildNotesForm, run: showSketchTask },
     noted: { policy: allowAll, ackMode: 'private', run: saveNotes },
+    'compare-sketch': { policy: allowAll, ackMode: 'private', run: showSketchComparison },
     'sketch-points': { policy: allowAll, ackMode: 'private', run: showSketchPoints },
     sketched: { policy: allowAll, ackMode: 'private', run: tickSketchPoints },
-    review: { policy: interviewCandidatePolicy, ackMode: 'private', run: showTopicReview },
+    review: {
+      policy: interviewCandidatePolicy,
+      ackMode: 'private',
+      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
+        showRow({ interviewId }, selectedValues[0] ?? topic, context),
+    },
     colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: showColleagueDesign },
-    reassess: { policy: interviewCandidatePolicy, ackMode: 'update', run: assessFromDebrief },
+    reassess: {
+      policy: interviewCandidatePolicy,
+      ackMode: 'update',
+      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
+        assessFromDebrief({ interviewId }, topic, selectedValues, context),
+    },
+    'star-summary': { policy: selfAssessmentPolicy, ackMode: 'private', run: showStoryDebrief },
+    'star-assess': {
+      policy: selfAssessmentPolicy,
+      ackMode: 'update',
+      run: ({ args: { roundId, page }, selectedValues }, context) =>
+        assessFromDebrief({ roundId }, formatStoryRowId(page), selectedValues, context),
+    },
+    'star-ask': createAskHandler<{ roundId: number }>(selfAssessmentPolicy),
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
     whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: showWhiteboard },
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: compareInterviewDrawing },

@@ -18,7 +18,6 @@ import type { Problem } from '../../../content/problems/index.ts';
 import { drawingRenderJob } from '../../../infra/render/jobs.ts';
 import { type Drawing, describeDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildFigureBlock } from '../../course/index.ts';
-import { mockInterviewActions } from '../actions.ts';
 import { revealModelAnswer } from '../preparation/sketch.ts';
 import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
@@ -57,7 +56,7 @@ export const buildAttachmentLinks = (urls: readonly string[]): MessageBlock[] =>
     ? [text(`**Pictures and files:** ${urls.map((url, i) => `[Attachment ${i + 1}](${url})`).join(', ')}`)]
     : [];
 
-const createTestButtons = (action: string, { boxes }: Drawing, problem: Problem): Button[] =>
+export const createTestButtons = (action: string, { boxes }: Drawing, problem: Problem): Button[] =>
   hasDesignTask(problem) && boxes.length > 0 ? [{ action, label: 'Test it with the judge' }] : [];
 
 /** The model answer's diagram takes another press, because it and its legend would crowd the debrief. */
@@ -71,14 +70,7 @@ export async function buildDebriefDrawingBlocks(
   if (!problem.general)
     blocks.push(
       ...(blocks.length === 0 ? [text('If you drew a diagram, compare it with the model answer’s.')] : []),
-      buttons(
-        createButtonFactory(record.id)('compare', 'Compare with the answer'),
-        ...createTestButtons(
-          mockInterviewActions['test-drawing'].id({ interviewId: record.id }),
-          drawing,
-          problem,
-        ),
-      ),
+      buttons(createButtonFactory(record.id)('compare', 'Compare with the answer')),
     );
   return [...blocks.map(markChatOnly), ...buildAttachmentLinks(attachmentUrls)];
 }

@@ -1,14 +1,18 @@
 /** Shows interviewers' feedback, always in full and only in private. */
 
+import { compact } from 'es-toolkit';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import type { MessageBlock } from '../../../chat/index.ts';
-import { buildJudgeText } from '../../design/index.ts';
+import { type MessageBlock, text } from '../../../chat/index.ts';
+import { breakLinks } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
+import type { Opinion } from '../debrief/api.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import { listReadableFeedback } from '../running/participants.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterviewDisplayNames } from '../views/display-names.ts';
+
+export const PRAISE_LABEL = 'What worked';
 
 /** Returns what the requester may read, in plain text. */
 async function loadFeedback(record: InterviewRecord, context: InterviewContext) {
@@ -18,23 +22,30 @@ async function loadFeedback(record: InterviewRecord, context: InterviewContext) 
   return listReadableFeedback(participants, { candidate: record.learner, reader: context.learner.id }).map(
     ({ name, role, feedback: { hire, worked, change, comment } }) => ({
       title: `Feedback from ${name}${role === 'observer' ? ' (observer)' : ''}: ${hire ? 'Hire' : 'No hire'}`,
-      parts: Object.entries({ 'What worked': worked, 'What to change': change, Comment: comment }).flatMap(
+      parts: Object.entries({ [PRAISE_LABEL]: worked, 'What to change': change, Comment: comment }).flatMap(
         ([label, words]) => (words ? { label, words } : []),
       ),
     }),
   );
 }
 
-export const buildFeedbackBlocks = async (
+/** Quoting keeps a person's words from passing for Quorum's. */
+export const quoteFeedback = (words: string): string =>
+  breakLinks(formatBlockquote(escapeDisplayName(words)));
+
+export const listFeedbackOpinions = async (
   record: InterviewRecord,
   context: InterviewContext,
-): Promise<MessageBlock[]> =>
-  (await loadFeedback(record, context))
-    .flatMap(({ title, parts }) => [
-      `**${escapeDisplayName(title)}**`,
-      ...parts.map(({ label, words }) => `*${label}*\n${formatBlockquote(escapeDisplayName(words))}`),
-    ])
-    .map(buildJudgeText);
+): Promise<Opinion[]> =>
+  (await loadFeedback(record, context)).map(({ title, parts }) => ({
+    title,
+    passages: parts.map(({ label, words }) => ({ label, text: quoteFeedback(words) })),
+  }));
+
+export const buildOpinionBlocks = ({ title, summary, passages, corrections }: Opinion): MessageBlock[] => [
+  text(compact([`**${breakLinks(escapeDisplayName(title))}**`, summary]).join('\n')),
+  ...compact([...passages, corrections]).map((passage) => text(`*${passage.label}*\n${passage.text}`)),
+];
 
 /** Returns one plain-text entry of the transcript for each author. Quoting keeps a line from passing for a speaker's. */
 export const listFeedbackEntries = async (

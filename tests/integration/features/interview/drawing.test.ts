@@ -121,7 +121,8 @@ it('keeps the drawing of an abandoned interview for both people, and later saves
   expect(await loadDrawing(ben)).toEqual(DRAWING);
   expect(await ben.press('Whiteboard')).toContain(NOTE);
   expect(await ben.press('My debrief')).toContain('private to the candidate');
-  expect(await ana.press('My debrief')).toContain(NOTE);
+  await ana.press('My debrief');
+  expect(await ana.press('Details')).toContain(NOTE);
 });
 
 it('shows a team the picture of a file, and says only what applies', async () => {
@@ -170,6 +171,46 @@ it('replaces an earlier file, and keeps what was drawn by hand', async () => {
   ]);
   expect(revised.notes).toEqual(DRAWING.notes);
   expect(await listVersions(getInterviewDraftName(1))).toHaveLength(1);
+});
+
+it('has each box and arrow once after a revision, with the edits that it got by hand', async () => {
+  await startMockInterview(ana, 'chat');
+  await attach(ana, 'one.mmd', 'flowchart LR\n  Client --> API --> Orders');
+  const {
+    boxes: [client, api, orders],
+    arrows: [request, write],
+  } = await loadDrawing();
+  await draw({
+    boxes: [client!, { ...api!, name: 'Shop' }, { ...orders!, shape: 'store' }, createBox('Seats')],
+    arrows: [
+      { ...request!, from: api!.id, to: client!.id },
+      { ...write!, label: 'insert' },
+    ],
+    notes: [],
+  });
+  for (const revision of [
+    'Client --> API --> Orders & Cache & Seats',
+    'Shop --> Orders & Cache & Seats\nClient --> Shop',
+  ]) {
+    await attach(ana, 'two.mmd', `flowchart LR\n${revision}`);
+    expect(
+      describeDrawing(await loadDrawing())
+        .match(/^".*/gm)
+        ?.sort(),
+    ).toEqual([
+      '"Cache" (cache)',
+      '"Client" (client)',
+      '"Orders" (store)',
+      '"Seats" (store)',
+      '"Shop" (service)',
+      '"Shop" -> "Cache"',
+      '"Shop" -> "Client"',
+      '"Shop" -> "Orders": "insert"',
+      '"Shop" -> "Seats"',
+    ]);
+  }
+  await attach(ana, 'three.mmd', 'flowchart LR\n  Client --> Shop');
+  expect((await loadDrawing()).boxes.map(({ name }) => name)).toEqual(['Orders', 'Seats', 'Client', 'Shop']);
 });
 
 it('keeps the words around pasted Mermaid, and those sent with a file that it can’t read', async () => {
@@ -236,6 +277,7 @@ it('reveals the answer’s diagram only on request, and adds the boxes to an exi
   expect(await ben.sendEvent({ kind: 'press', action: 'mock:whiteboard:1' })).toContain('someone else’s');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
+  await ana.press('Details');
   const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
   expect([listImages(ana), await listViewed()]).toEqual([['drawing.png'], []]);
   expect(await ana.press('Compare with the answer')).toContain('1. A fan joins');
@@ -249,9 +291,27 @@ it('shows a sketch with the answer’s diagram, and takes it to the judge', asyn
   await draw(DRAWING, 'sketch/payments');
   await ana.fill('Write notes', { notes: 'An outbox.' });
   await ana.press('Read the answer');
-  await ana.press('Check my sketch');
   expect(listImages(ana)).toEqual(['drawing.png', 'figure.png']);
   expect(await ana.press('Test it with the judge')).toContain('Seats: postgres');
+});
+
+it('draws the Mermaid in a sketch’s notes, and replaces only that when the notes change', async () => {
+  await ana.sendEvent({ kind: 'press', action: 'mock:sketch:payments' });
+  await draw(DRAWING, 'sketch/payments');
+  const { id } = await ana.learner();
+  const listAdded = async () => {
+    const versions = await site.store.drafts.listVersions(id, 'sketch/payments');
+    expect(versions).toHaveLength(1);
+    return versions[0]!.whiteboard!.boxes!.slice(DRAWING.boxes.length).map(({ name }) => name);
+  };
+  await ana.fill('Write notes', { notes: 'An outbox.\n```mermaid\nflowchart LR\nAPI --> Outbox\n```' });
+  expect([listImages(ana), await listAdded()]).toEqual([['drawing.png'], ['API', 'Outbox']]);
+  await ana.fill('Edit notes', { notes: 'flowchart LR\nAPI --> Ledger' });
+  const notes = '```mermaid\nsequenceDiagram\nA->>B: pay\n```';
+  expect(await ana.fill('Edit notes', { notes })).toMatch(/saved, but I couldn’t draw.*flowchart/);
+  expect([ana.form('Edit notes').fields[0]?.value, await listAdded()]).toEqual([notes, ['API', 'Ledger']]);
+  await ana.fill('Edit notes', { notes: 'Only words.' });
+  expect(await listAdded()).toEqual([]);
 });
 
 it('says that the account is full, and gives the text back', async () => {

@@ -5,6 +5,7 @@ import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getProblem, startMockInterview } from '../../../support/app/interviews.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { GUEST_PLATFORMS, press, run } from '../../../support/platforms/guest-bot.ts';
 
 const problem = getProblem('web-crawler');
 
@@ -38,6 +39,13 @@ it('shows every page of the model answer, with its figures and the verdicts of i
     const { title } = findListedDesign(problem.id, designPath)!;
     expect(ana.form('Edit a copy').fields[0]).toMatchObject({ value: expect.stringContaining(title) });
   }
+});
+
+it.for(GUEST_PLATFORMS)('turns the pages in place on %s', { tags: 'slow' }, async ([, start]) => {
+  const { member } = await start(site.services);
+  const first = await run(member, '/mock problems chat', /page 1 of/);
+  const second = await press(member, first, 'Next: Requirements', /page 2 of/);
+  expect(second).toMatchObject({ id: first.id, private: true });
 });
 
 it('records a look at the solution, but not at the requirements and estimates', async () => {
@@ -74,7 +82,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
   const refusal = 'You’re being interviewed on this problem';
   expect(await ana.runCommand(`/mock problems ${problem.id}`)).toContain(refusal);
   expect(await ana.sendEvent({ kind: 'press', action })).toContain(refusal);
-  for (const name of ['sketch', 'sketch-points', 'sketched', 'test-sketch'])
+  for (const name of ['sketch', 'compare-sketch', 'sketch-points', 'sketched', 'test-sketch'])
     expect(await ana.sendEvent({ kind: 'press', action: `mock:${name}:${problem.id}` })).toContain(refusal);
   await ana.sendEvent({ kind: 'press', action: 'mock:reference:1' });
   expect(ana.reply?.isRejection).toBe(true);
@@ -82,6 +90,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
   expect(await ben.sendEvent({ kind: 'press', action })).toContain('Model answer, page 2');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
+  await ana.press('Details');
   expect(await ana.press('Model answer')).toContain('Model answer, page 1');
 });
 
@@ -116,6 +125,10 @@ it('takes a sketch from its notes to its ticked points, which are exported and e
   const { action } = ana.button('Read the answer');
   expect(await ana.sendEvent({ kind: 'press', action: 'mock:sketched:chat' })).toContain('answer first');
   expect(await ana.sendEvent({ kind: 'press', action })).toContain(': Summary');
+  expect(ana.button('Check my sketch').style).toBe('primary');
+  await ana.press('Full answer');
+  expect(await ana.press('Next: Estimates')).toContain(': Estimates');
+  expect(await ana.press('Previous')).toContain(': Requirements');
   expect(await ana.press('Check my sketch')).toContain('Store first, then push.');
   const pointId = getProblem('chat').rubric.agenda.design.points[0]!;
   const values = [pointId, pointId, 'forged'];

@@ -3,14 +3,15 @@
 import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import { requireInterviewProblem } from '../../access.ts';
-import { mockInterviewActions } from '../../actions.ts';
 import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
 import { getRoundRole } from '../../behavioral/access.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, nameRound } from '../../behavioral/round.ts';
 import { describeStoryTime } from '../../behavioral/views.ts';
+import { getRoundKey } from '../../credit/round.ts';
 import { loadDesignDraft } from '../../design/draft.ts';
 import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../design/task.ts';
+import { isLobbyOpen } from '../../lobby/lifecycle.ts';
 import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../preparation/agenda.ts';
 import { listChecklist } from '../../running/checklist.ts';
 import { getElapsedMs } from '../../running/clock.ts';
@@ -52,8 +53,8 @@ export async function describeRoom(
       stageEndMs: state.clock.sectionEndMs,
       totalMs: state.clock.totalMs,
     },
-    debriefAction: mockInterviewActions.card.id({ interviewId: id }),
     lacksModel: !context.interviewerModel && state.interviewer.kind === 'quorum',
+    nextLobbyId: await findNextLobbyId(record, context),
     draft,
     drawingVersion: isInterviewOver(state) ? 'final' : version,
     brief,
@@ -62,6 +63,11 @@ export async function describeRoom(
     isVerdictHeld: isVerdictHeld(state),
     submission: await describeSubmission(record, context),
   };
+}
+
+async function findNextLobbyId(record: InterviewRecord, { store, now }: InterviewContext) {
+  const lobby = isInterviewOver(record.state) && (await store.lobbies.findByRound(getRoundKey(record)));
+  return lobby && isLobbyOpen(lobby, now()) ? lobby.id : undefined;
 }
 
 async function describeSubmission(
@@ -87,7 +93,7 @@ function describeVenue(channelRef: ChannelRef, { outbox }: InterviewContext): In
 }
 
 export function describeBehavioralRoom(round: BehavioralRound, context: InterviewContext): BehavioralRoom {
-  const { id, state, channelRef, partner } = round;
+  const { state, channelRef, partner } = round;
   const role = getRoundRole(round, context) ?? 'onlooker';
   const getTitle = (number: number) =>
     findQuestion(state.stories.findLast((story) => story.number === number)?.questionId ?? '')?.principle
@@ -95,7 +101,6 @@ export function describeBehavioralRoom(round: BehavioralRound, context: Intervie
   return {
     venue: describeVenue(channelRef, context),
     role: role === 'partner' ? 'interviewer' : role,
-    debriefAction: mockInterviewActions['star-summary'].id({ roundId: id }),
     lacksModel: !context.interviewerModel && !partner,
     title: nameRound(state).title,
     timeText: state.amazon ? describeStoryTime(state, context.now()) : 'No time limit',
