@@ -1,7 +1,11 @@
 import type { AppLogger, Bot, InterimReply } from '../../src/chat/adapter.ts';
 import { type AckMode, describeUnsavedReply, EMPTY_REPLY, type Reply } from '../../src/chat/index.ts';
 import { createConversationQueue, createKeyedQueue, getConversationKey } from '../../src/chat/ordering.ts';
-import { runSpeculatively, runWithModelTurnListener, runWithRenderingListener } from '../../src/chat/request-context.ts';
+import {
+  runSpeculatively,
+  runWithModelTurnListener,
+  runWithRenderingListener,
+} from '../../src/chat/request-context.ts';
 import type { DecodedSlackPayload } from './decode.ts';
 import { SLACK_LIMITS } from './limits.ts';
 import { toSlackErrorLogFields } from './refusal.ts';

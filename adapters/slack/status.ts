@@ -144,10 +144,7 @@ function createTimerFromNow() {
     setTimeout(act, Math.max(0, startMs + delayMs - performance.now()));
 }
 
-function createNoteIndicator(
-  sendNote: (note: Reply) => Promise<void>,
-  defaultNote: Reply,
-): Indicator {
+function createNoteIndicator(sendNote: (note: Reply) => Promise<void>, defaultNote: Reply): Indicator {
   const schedule = createTimerFromNow();
   let timer: NodeJS.Timeout | undefined;
   let imageTimer: NodeJS.Timeout | undefined;

@@ -25,7 +25,7 @@ export interface LessonSummary extends TitledItem {
   readonly sectionCount: number;
 }
 
-export interface CourseOutline {
+interface CourseOutline {
   readonly topics: readonly (TitledItem & { readonly lessons: readonly LessonSummary[] })[];
 }
 
