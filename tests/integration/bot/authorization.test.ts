@@ -377,6 +377,10 @@ const WARNINGS: Record<string, () => Promise<() => Promise<unknown>>> = {
     await studyGroupFlows['a booked interview']!(group, ana, ben);
     return () => ana.press('More').then(() => ana.press('Cancel'));
   },
+  async 'mock:story-deleted'() {
+    await studyGroupFlows['a behavioral round']!(group, ana, ben);
+    return () => ana.press('Delete');
+  },
   'privacy:erased': async () => () => ana.run('/privacy erase'),
   async 'settings:merge'() {
     const code = /\w{4}-\w{4}/.exec(await outsider.run('/settings link'));
@@ -409,10 +413,11 @@ it.each(Object.keys(WARNINGS))(
     await expectExpired(action);
     group.now -= 10 * 60_000;
     expect((await press(ana, action)).isRejection).toBeUndefined();
-    // A canceled card or a removed question refuses every press before its confirmation is looked at.
+    // A canceled card, or a removed question or story, refuses every press before its confirmation is looked at.
     const refusal = {
       'mock:lobby-cancel': 'This card has expired',
       'daily:withdrawn': 'no longer available',
+      'mock:story-deleted': 'deleted',
     }[name];
     expect(toPlainText((await press(ana, action)).blocks)).toContain(
       refusal ?? 'This confirmation has expired',

@@ -478,6 +478,6 @@ describe('exactly-once replies on Slack', () => {
     Object.assign(ana.user, { admin: true });
     server.failNext('users.info', { status: 200, error: 'internal_error' });
     await ana.command('/do');
-    expect((await seen()).at(-1)?.text).toBe('done');
+    expect((await seen()).at(-1)?.text).toMatch(/^done\n/);
   });
 });

@@ -276,7 +276,7 @@ describe('free-text questions', () => {
     ['quiz me', 'quiz:start'],
     ['quiz me on caching', 'learn:quiz:storage:caching'],
     ['give me a consensus quiz', 'learn:quiz:consensus'],
-    ['/ask show me a simulation of resharding', 'type:/simulate consistent-hashing'],
+    ['/ask show me a simulation of resharding', 'type:/simulate kinesis preset=split'],
     ['how do I delete my data?', 'type:/help privacy'],
     ['how do I change my time zone', 'type:/help settings'],
     ['how do points work?', 'type:/leaderboard'],

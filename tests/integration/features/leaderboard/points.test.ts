@@ -82,7 +82,8 @@ describe('the board', () => {
       Ben · 12 points
       Cho · 2 points
       December 14 to 20, 2026 · 3 learners with points
-      [My rank] [All time] [How points work]"
+      [My rank] [All time] [How points work]
+      Cho used \`/quorum leaderboard\`"
     `);
     expect(await ben.run('/leaderboard')).toBe(board);
     expect(await showRank(ana)).toBe(
