@@ -86,18 +86,20 @@ function measureLargestSide(run: SimulationRun<CapParams>, atUs?: number) {
 
 export function explainCapFaults(run: SimulationRun<CapParams>): string | undefined {
   const { replicas, count, hasMajority } = measureLargestSide(run);
+  const hadNoMajority = run.runConfig.interventions.some(
+    ({ atUs }) => !measureLargestSide(run, atUs).hasMajority,
+  );
+  if (count === replicas.length && hadNoMajority && run.params.mode === 'cp')
+    return 'For a while, no side has a majority, so no request can succeed.';
   if (count === replicas.length || count === 0) return undefined;
   const remaining = describeRemainingNodes(run, replicas, count, 'replicas');
   if (run.params.mode === 'ap')
     return `${remaining}. AP needs no majority, so every running replica still answers, even if its data is stale.`;
-  if (
-    hasMajority &&
-    run.runConfig.interventions.some(({ atUs }) => !measureLargestSide(run, atUs).hasMajority)
-  )
+  if (hasMajority && hadNoMajority)
     return `While no side has a majority, every request fails. ${remaining}, so they serve again.`;
   return hasMajority
     ? `${remaining}. That is still a majority, so they keep serving, while requests to any other replica fail.`
-    : `${remaining}. That is not a majority, so CP refuses every request rather than risk a stale answer.`;
+    : `${remaining}. That is not a majority, so CP refuses every request rather than risk a stale answer. A replica shows this only once it gets a request.`;
 }
 
 export function formatCapHeadline(run: CapRun): string {
@@ -119,6 +121,7 @@ export function formatCapHeadline(run: CapRun): string {
       return `CP under a partition: linearizable, ${formatCountWithNoun(refused, 'request')} rejected`;
     if (wasPartitioned) return 'CP under a partition: the majority side keeps serving';
     if (count < replicas.length) return `CP keeps serving with ${count} of ${replicas.length} replicas up`;
+    if (run.metrics.put_ms === undefined) return 'No write completes before the run ends';
     return `Even without a partition, quorum writes average ${Math.round(put_ms)} ms`;
   }
   if (siblings > 1) return `AP keeps concurrent writes: ${siblings} siblings to resolve`;

@@ -1,5 +1,11 @@
 import type { SimulationRun } from '@quorum/sim';
-import { describeDurationDistribution, getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import {
+  describeDurationDistribution,
+  getFaultEvents,
+  getViolationHeadline,
+  listNodesWithRole,
+  listStoppedNodes,
+} from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { LockMetrics } from './metrics.ts';
@@ -85,7 +91,10 @@ export function formatLockHeadline(run: SimulationRun<LockParams, LockMetrics>):
     return `Two clients both believe they hold the lock for ${formatUsAsMs(overlap.endUs - overlap.startUs)}`;
   const gap = findLongestUnheldGap(run);
   const leaders = new Set(findEvents(run, 'become leader').map((lead) => lead.node)).size;
-  if (leaders > 1 && gap) return 'Only the majority side of the partition can grant the lock';
+  if (leaders > 1 && gap)
+    return getFaultEvents(run, 'partition', 'cut').length > 0
+      ? 'Only the majority side of the partition can grant the lock'
+      : 'Another lock server takes over and grants the lock';
   if (findEvents(run, 'wait for old lease').length > 0 && gap)
     return 'The lock service recovers and waits for the old lease to expire';
   const { drift, margin } = run.params;
@@ -98,7 +107,23 @@ export function formatLockHeadline(run: SimulationRun<LockParams, LockMetrics>):
   if (gap && getFaultEvents(run, 'crash').some(({ nodes }) => nodes.includes(gap.node)))
     return `The holder crashes, and the lock is granted again ${formatUsAsMs(gap.to - gap.from)} later`;
   if (metrics.grants === 0) return 'No client acquires the lock';
+  const stopped = listStoppedNodes(run);
+  if (listNodesWithRole(run, 'server').every((id) => stopped.includes(id)))
+    return 'With no lock server running, the lock cannot be granted again';
+  if (isWaitingForLease(run))
+    return `The run ends before the ${formatUsAsMs(run.params.lease * 1000)} lease does, so nobody else gets the lock`;
   return `${formatCountWithNoun(metrics.grants ?? 0, 'lock grant')} and ${formatCountWithNoun(metrics.updates ?? 0, 'update')}, with none lost`;
+}
+
+/** Checks whether the last lease outlasts the run, although its holder has stopped or a new leader is waiting it out. */
+function isWaitingForLease(run: SimulationRun<LockParams>): boolean {
+  const grant = findEvents(run, 'grant').at(-1);
+  if (!grant || grant.at + run.params.lease * 1000 <= run.durationUs) return false;
+  if (findEvents(run, 'become leader').some(({ at, node }) => at > grant.at && node !== grant.node))
+    return true;
+  const hold = listLockHoldIntervals(run).find(({ startUs }) => startUs >= grant.at);
+  const isReleased = findEvents(run, 'release').some(({ at }) => at > grant.at);
+  return hold !== undefined && !isReleased && listStoppedNodes(run).includes(hold.node);
 }
 
 /** Checks whether a server renewed a lease after another server had replaced it as leader. */

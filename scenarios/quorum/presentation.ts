@@ -34,7 +34,8 @@ export function formatQuorumHeadline(run: SimulationRun<QuorumParams, QuorumMetr
   const isViolated = (name: string) => run.verdicts.some((v) => v.property === name && !v.holds);
   const hadPowerFailure = getFaultEvents(run, 'crash').some(({ nodes }) => nodes.length >= params.n);
   if (isViolated('no lost writes')) return 'Last write wins silently drops an acknowledged write';
-  if (metrics.fresh === undefined) return describeUnfinishedOperation(run);
+  const hasAnomalyDespiteOverlap = isViolated('linearizable') && doQuorumsOverlap(params);
+  if (metrics.fresh === undefined && !hasAnomalyDespiteOverlap) return describeUnfinishedOperation(run);
   const quorumRelation = `R + W ${params.r + params.w > params.n ? '>' : params.r + params.w === params.n ? '=' : '<'} N`;
   if (isViolated('no stale reads')) {
     if (params.sloppy && doQuorumsOverlap(params))

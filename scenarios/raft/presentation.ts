@@ -5,6 +5,7 @@ import {
   countReachableNodes,
   describeDurationDistribution,
   describeRemainingNodes,
+  getClusterStatus,
   getEventsOfKind,
   getFaultEvents,
   type HeadlineEvidence,
@@ -117,9 +118,15 @@ const isLeftInMinority = (run: SimulationRun<RaftParams>, leader: string, atUs: 
 
 export function explainRaftFaults(run: SimulationRun<RaftParams>): string | undefined {
   const { members, count, hasMajority } = measureMajority(run);
-  if (count === members.length) return undefined;
+  const hadNoMajority = run.runConfig.interventions.some(
+    ({ atUs }) => !measureMajority(run, atUs).hasMajority,
+  );
+  if (count === members.length)
+    return hadNoMajority
+      ? 'For a while, there is no majority, which Raft needs to elect a leader or commit a write.'
+      : undefined;
   const remaining = describeRemainingNodes(run, members, count, 'servers');
-  if (hasMajority && run.runConfig.interventions.some(({ atUs }) => !measureMajority(run, atUs).hasMajority))
+  if (hasMajority && hadNoMajority)
     return `While there is no majority, no leader is elected and no write commits. ${remaining}, which is a majority again.`;
   return hasMajority
     ? `${remaining}. That is still a majority, which is enough to elect a leader and commit writes.`
@@ -228,6 +235,9 @@ function summarizeLeaderLoss(
   loss: LeaderLoss,
   successor: ElectedLeader | undefined,
 ): RunSummary {
+  const isStillLeader = getClusterStatus(run, run.durationUs).roles.get(loss.node)?.startsWith('leader');
+  if (!successor && isStillLeader && measureMajority(run, run.durationUs, loss.node).hasMajority)
+    return { headline: `${loss.node} is still the leader after the ${loss.cause} ends` };
   if (!successor)
     return {
       headline:

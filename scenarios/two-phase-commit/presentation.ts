@@ -103,7 +103,7 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams, TwoPhase
     .map(({ node }) => node)
     .sort();
   if (blocked.length > 0)
-    return `The decision never reaches ${joinWithAnd(blocked)}, which ${blocked.length === 1 ? 'stays' : 'stay'} in doubt`;
+    return `No decision reaches ${joinWithAnd(blocked)}, which ${blocked.length === 1 ? 'stays' : 'stay'} in doubt`;
   const [unilateralAbort] = findEvents(run, 'abort alone');
   if (unilateralAbort) return describeUnilateralAbort(run, unilateralAbort);
   const [recovery] = findEvents(run, 'recover in doubt');
@@ -112,6 +112,8 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams, TwoPhase
   const { committed, aborted } = run.metrics;
   if (committed + aborted > 1) return `${committed} committed and ${aborted} aborted, all atomically`;
   if (noVote) return `${noVote.node} votes no, so the transaction aborts`;
+  if (aborted > 0 && hasCrashedBeforeAbort(run))
+    return 'The coordinator crashes before deciding, so the transaction aborts';
   if (aborted > 0) return 'The transaction aborts because a vote timed out';
   if (committed > 0) return 'All participants vote yes, so the transaction commits';
   return 'No transaction has been decided yet';
@@ -174,3 +176,11 @@ export function findVisibleWindow(run: SimulationRun<TwoPhaseCommitParams>) {
 
 export const formatFooter = (params: TwoPhaseCommitParams): string =>
   `Labels such as a1 are transaction IDs. Each participant stores one record, and the protocol uses presumed ${params.presume}. Forced write ${describeDurationDistribution(params.disk.text)}, one-way latency ${describeDurationDistribution(params.latency.text)}.`;
+
+/** Checks whether the coordinator crashed between asking for votes and announcing an abort. */
+function hasCrashedBeforeAbort(run: SimulationRun<TwoPhaseCommitParams>): boolean {
+  const findSendTime = (type: string) =>
+    run.events.find((e) => e.kind === 'send' && e.type === type)?.at ?? run.durationUs;
+  const crash = findCrash(run, (n) => n === COORDINATOR_NODE_ID);
+  return crash !== undefined && findSendTime('Prepare') <= crash.at && crash.at < findSendTime('Abort');
+}

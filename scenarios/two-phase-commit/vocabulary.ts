@@ -7,7 +7,7 @@ export const vocabulary: Vocabulary = {
     reader: { name: 'Reader {number}' },
   },
   terms: [
-    [/\b(?:transfer |transaction )?a(\d+)\b/g, 'transfer $1'],
+    [/\b(?:transfer |transaction |Transactions )?a(\d+)\b/g, 'transfer $1'],
     [/\bb(\d+)\b/g, 'Client 2’s transfer $1'],
   ],
 };

@@ -96,9 +96,11 @@ export function describeRemainingNodes(
 ): string {
   const stopped = listStoppedNodes(run).filter((id) => nodes.includes(id));
   if (stopped.length === nodes.length) return `In the end, none of the ${pluralNoun} is running`;
+  const { pausedNodeIds } = getClusterStatus(run, run.durationUs);
+  const byStatus = Map.groupBy(stopped, (id) => (pausedNodeIds.has(id) ? 'paused' : 'down'));
   const causes = [
-    ...(stopped.length > 0 ? [`${joinWithAnd(stopped)} down`] : []),
+    ...[...byStatus].map(([status, ids]) => `${joinWithAnd(ids)} ${status}`),
     ...(reachableCount + stopped.length < nodes.length ? ['the network split'] : []),
   ];
-  return `In the end, with ${causes.join(' and ')}, ${reachableCount} of ${nodes.length} ${pluralNoun} ${reachableCount === 1 ? 'is' : 'are'} reachable`;
+  return `In the end, with ${joinWithAnd(causes)}, ${reachableCount} of ${nodes.length} ${pluralNoun} ${reachableCount === 1 ? 'is' : 'are'} reachable`;
 }

@@ -2,13 +2,14 @@
 
 import { formatCountWithNoun, InvalidInputError, joinWithAnd, joinWithOr } from '@quorum/util';
 import { difference, isEqual, uniq } from 'es-toolkit';
+import { getClusterStatus } from './cluster-status.ts';
 import { findCanceledRepair, isReboot } from './fault-injection.ts';
 import { formatFaults } from './faults.ts';
 import { listFailedChecks } from './outcome.ts';
 import { type SimulationOptions, simulate } from './run.ts';
 import type { InjectedFault, SimulationRun } from './scenario.ts';
 import { formatVirtualTime } from './summary.ts';
-import { getEventsOfKind } from './trace-queries.ts';
+import { getEventsOfKind, getFaultEvents } from './trace-queries.ts';
 import { getNodeNames, rewordHeadline, rewordText } from './vocabulary.ts';
 
 /**
@@ -26,6 +27,7 @@ export function explainInjectedFaults(run: SimulationRun, options?: SimulationOp
   const reason = run.scenario.vocabulary?.explainFaults?.(run);
   return [
     `You ${joinWithAnd(actions)}.`,
+    describePresetCrashes(run),
     original && describeCanceledRepairs(run, original),
     reason && rewordText(run, getNodeNames(run), reason),
     original ? compareOutcomes(run, original) : 'The original run takes too long to repeat for comparison.',
@@ -78,7 +80,8 @@ function describeAction(
     case 'resume':
       return { text: 'resumed', nodes };
     case 'partition':
-      return isEqual(groups.slice(1), [['@rest']])
+      // Nodes that are cut off together still reach each other, so only a single node is called isolated.
+      return groups[0]?.length === 1 && isEqual(groups.slice(1), [['@rest']])
         ? { text: 'isolated', nodes: groups[0] }
         : { text: `separated ${groups.map(formatNodes).join(' from ')}` };
     case 'cut':
@@ -120,20 +123,42 @@ function simulateWithoutFaults({ scenario, runConfig }: SimulationRun, options?:
   }
 }
 
+/** Names the nodes that end up down because of the preset, which a learner would otherwise blame on their own fault. */
+function describePresetCrashes(run: SimulationRun): string | undefined {
+  const injected = run.runConfig.interventions.filter(({ fault }) => fault === 'crash');
+  // The trace doesn't say which crash came from a target such as `@leader`.
+  if (injected.some(({ nodes }) => nodes?.some((id) => id.startsWith('@')))) return undefined;
+  const faults = getFaultEvents(run, 'crash', 'restart');
+  const names = [...getNodeNames(run)].flatMap(([id, name]) => {
+    const history = faults.filter(({ nodes }) => nodes.includes(id));
+    const crash = history[history.findLastIndex(({ fault }) => fault === 'restart') + 1];
+    return crash && !injected.some(({ atUs, nodes }) => atUs === crash.at && nodes?.includes(id)) ? name : [];
+  });
+  return names.length > 0 ? `The preset itself crashes ${joinWithAnd(names)}.` : undefined;
+}
+
 const REPAIR_PHRASES = {
-  restart: 'restarts the nodes that it crashes',
-  resume: 'resumes the nodes that it pauses',
+  restart: 'restarts any node',
+  resume: 'resumes any node',
   heal: 'heals the network',
 };
 
-function describeCanceledRepairs({ runConfig: { interventions } }: SimulationRun, original: SimulationRun) {
+/** Leaves out a repair that the learner has since made themselves. */
+function describeCanceledRepairs(run: SimulationRun, original: SimulationRun) {
+  const { interventions } = run.runConfig;
+  const { downNodeIds, pausedNodeIds, isPartitioned } = getClusterStatus(run, run.durationUs);
+  const isNeeded: Record<string, boolean> = {
+    restart: downNodeIds.size > 0,
+    resume: pausedNodeIds.size > 0,
+    heal: isPartitioned,
+  };
   const canceled = getEventsOfKind(original, 'fault').filter(({ fault, at }) =>
     interventions.some((one) => one.atUs < at && findCanceledRepair(one, interventions) === fault),
   );
   const phrases = Object.entries(REPAIR_PHRASES).flatMap(([repair, phrase]) =>
-    canceled.some(({ fault }) => fault === repair) ? phrase : [],
+    isNeeded[repair] && canceled.some(({ fault }) => fault === repair) ? phrase : [],
   );
-  return phrases.length > 0 ? `The preset no longer ${joinWithOr(phrases)}.` : undefined;
+  return phrases.length > 0 ? `After your fault, the preset no longer ${joinWithOr(phrases)}.` : undefined;
 }
 
 function compareOutcomes(run: SimulationRun, original: SimulationRun): string {

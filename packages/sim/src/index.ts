@@ -25,6 +25,7 @@ export {
 export {
   countReachableNodes,
   describeRemainingNodes,
+  getClusterStatus,
   hasCustomFaults,
   listNodesWithRole,
   listStoppedNodes,

@@ -46,7 +46,7 @@ export function resolveNodeName(run: Cast, text: string): string {
 
 /** An ID that is also a word, such as `stock`, means its node only after one of these. */
 const BEFORE_NODE =
-  /(?:^|\{|, |\b(?:from|to|and|because|after|separates|Crash|Restart|Reboot|Pause|Resume|Isolate) )$/;
+  /(?:^|\{|[,;] |ways: |\b(?:from|to|and|because|after|separates|Crash|Restart|Reboot|Pause|Resume|Isolate) )$/;
 
 /** The event log writes the sides of a partition as sets. */
 const PARTITION_TERMS = [
@@ -57,6 +57,13 @@ const PARTITION_TERMS = [
   [/(the network) partitions into \{([^}]+)\} and \{([^}]+)\}/gi, '$1 separates $2 from $3'],
 ] as const;
 
+/** Rewords a partition with three or more sides, which a fixed replacement can't count. */
+const rewordMultiwayPartition = (text: string): string =>
+  text.replace(/partitions into \{((?:[^}]+\}, \{)+[^}]+\}, and \{[^}]+)\}/g, (_, list: string) => {
+    const sides = list.split(/\}, (?:and )?\{/);
+    return `splits ${sides.length} ways: ${sides.join('; ')}`;
+  });
+
 /** Rewording needs only a run's vocabulary, so a page can do it without the scenario's code. */
 type Subject = { readonly scenario: Pick<SimulationRun['scenario'], 'vocabulary'> };
 
@@ -64,7 +71,10 @@ type Subject = { readonly scenario: Pick<SimulationRun['scenario'], 'vocabulary'
 export function rewordText({ scenario }: Subject, names: ReadonlyMap<string, string>, text: string): string {
   const { terms = [] } = scenario.vocabulary ?? {};
   return [...PARTITION_TERMS, ...terms]
-    .reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), text)
+    .reduce(
+      (result, [pattern, replacement]) => result.replace(pattern, replacement),
+      rewordMultiwayPartition(text),
+    )
     .replace(/\w+(?:-\w+)*/g, (word, offset: number, whole: string) => {
       const name = names.get(word);
       if (name === undefined || name === upperFirst(word)) return word;

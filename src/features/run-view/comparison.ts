@@ -34,6 +34,9 @@ import {
 import { formatMetricDifferences } from './metrics.ts';
 import type { RunViewContext } from './services.ts';
 
+/** When more settings than this differ, their values would fill a phone's screen, so only their names are listed. */
+const MAX_SETTINGS_WITH_VALUES = 4;
+
 /** A comparison's text in full, and as a channel sees it. */
 interface ComparisonText {
   readonly title: string;
@@ -118,9 +121,10 @@ function formatPresetDifferences(scenario: Scenario, top: RunConfig, bottom: Run
   const differences = listSettingChanges(scenario, top, bottom)
     // Two presets may simulate different systems, and a setting of only one of them can't be compared.
     .filter(({ name }) => name === 'variant' || (name in topSettings && name in bottomSettings))
-    .map(
-      ({ name, from, to }) =>
-        `\`${name}\` (${formatSettingValue(scenario, name, from)} vs. ${formatSettingValue(scenario, name, to)})`,
+    .map(({ name, from, to }, _, all) =>
+      all.length > MAX_SETTINGS_WITH_VALUES
+        ? `\`${name}\``
+        : `\`${name}\` (${formatSettingValue(scenario, name, from)} vs. ${formatSettingValue(scenario, name, to)})`,
     );
   const listFaults = (config: RunConfig) => validateAndResolveRunConfig(scenario, config).faults;
   if (!isEqual(listFaults(top), listFaults(bottom))) differences.push('their faults');

@@ -4,11 +4,13 @@ import {
   explainInjectedFaults,
   extendRunPastReaction,
   recordPlayback,
+  rewordText,
   validateAndResolveRunConfig,
 } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
+import { explainRun } from '../../../src/infra/render/overview/story-view.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
@@ -69,16 +71,51 @@ describe('a learner’s fault', () => {
     ['quorum r2w2 crash:n1:14', /the read is fresh.*enough for a new write/],
     ['quorum r2w2 crash:n1.n2:14', /^The write commits, but the read never.*too few/],
     ['two-phase-commit abort partition:p1|@rest:63', /^p1 gets no prepare request/],
-    ['two-phase-commit coordinator-crash partition:p1|@rest:130', /^The decision never reaches p1/],
+    ['two-phase-commit coordinator-crash partition:p1|@rest:130', /^No decision reaches p1/],
     ['kafka acks-1 partition:b2|@rest:270', /loses 2 .*The outcome is the same/],
     ['kafka acks-1 crash:controller:270', /no broker takes over/],
     ['crdt oversold partition:n2|@rest:250', /^The replicas have not converged/],
+    [
+      'paxos acceptor-crash crash:a1:2',
+      /preset itself crashes Acceptor 2 and Acceptor 3.*no longer restarts/,
+    ],
+    ['raft election pause:n2:300,crash:n3:300', /n2 paused and n3 down/],
+    ['raft election pause:n1:300,resume:n1:330', /^n1 is still the leader/],
+    ['raft election partition:n1|@rest:300,heal::330', /^n1 is still the leader/],
+    ['raft election partition:n2.n3|@rest:300', /separated n2 and n3 from the rest/],
+    ['raft leader-crash crash:n1.n2:430,restart:n1.n2.n5:900', /900 ms. For a while, there is no majority/],
+    ['cap pacelc-latency crash:n1.n2:100,restart:n1.n2:600', /^No write completes.*For a while/],
+    ['quorum new-then-old crash:n2.n3:91', /^Even with R/],
+    [
+      'two-phase-commit commit crash:coordinator:66,restart:coordinator:80',
+      /^The coordinator crashes before/,
+    ],
+    ['lock holder-crash crash:l1:100', /^With no lock server running/],
     // The preset's partition omits the storage, which both clients must still reach.
     ['lock split-brain partition:l3|@rest:220', /^Split brain.*The outcome is the same/],
   ])('%s', (request, expected) => {
     const [id = '', preset = '', inject = ''] = request.split(' ');
     const run = scenarios.run(configure(id, preset, { inject }));
     expect(`${run.scenario.presentation.headline(run)}. ${explainInjectedFaults(run)}`).toMatch(expected);
+  });
+
+  test('has moments without set notation or a second crash of the same node', () => {
+    const listMoments = (id: string, preset: string, inject: string) =>
+      explainRun(scenarios.run(configure(id, preset, { inject }))).keyMoments.map(({ text }) => text);
+    expect(listMoments('cap', 'cp-partition', 'partition:n3|@rest:467')).toContain(
+      'The network splits 3 ways: Replica 1, Replica 2; Replica 3; Replica 4, Replica 5',
+    );
+    expect(
+      listMoments('paxos', 'acceptor-crash', 'crash:a1:2')
+        .join()
+        .match(/Acceptor 1 crashes/g),
+    ).toHaveLength(1);
+  });
+
+  test('does not leave an idle replica serving without a majority', () => {
+    const run = scenarios.run(configure('cap', 'cp-partition', { inject: 'partition:n3|@rest:467' }));
+    expect(explainRun(run).view.lanes.map(({ bars }) => bars.at(-1)?.tone)).not.toContain('good');
+    expect(rewordText(run, new Map(), 'serving · x=3')).toBe('up · x=3');
   });
 });
 

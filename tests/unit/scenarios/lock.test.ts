@@ -134,3 +134,8 @@ describe('the lease margin for clock drift', () => {
     expect(countOverlappingRuns(margin / 4)).toBeGreaterThan(0);
   });
 });
+
+it.each(['holder-crash', 'majority'])('says that %s ends before a long lease does', (preset) => {
+  const run = simulate(lock, createRunConfig(lock, preset, { settings: { lease: '5000' } }));
+  expect(lock.presentation.headline(run)).toMatch(/^The run ends before the .* lease does/);
+});

@@ -3,7 +3,13 @@
  * score from what the scenario already says about the run, so this works for any seed, setting or injected fault.
  */
 
-import { REPAIR_BY_FAULT, type SimulationRun, type TraceEvent, TraceNarrator } from '@quorum/sim';
+import {
+  getClusterStatus,
+  REPAIR_BY_FAULT,
+  type SimulationRun,
+  type TraceEvent,
+  TraceNarrator,
+} from '@quorum/sim';
 import { formatPercent, getElementOrThrow } from '@quorum/util';
 import { maxBy, uniq } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
@@ -259,6 +265,8 @@ function listCandidates(run: SimulationRun): Candidate[] {
     if (kind !== 'fault' && kind !== 'note' && kind !== 'return' && (kind !== 'state' || at === 0)) return [];
     // A rate of zero only ends an earlier fault.
     if (kind === 'fault' && 'rate' in event && event.rate === 0) return [];
+    // A preset may go on to crash a node that the learner has already crashed.
+    if (kind === 'fault' && event.fault === 'crash' && isAlreadyDown(run, event.nodes, at)) return [];
     const statement = statements.get(index);
     const candidate = {
       event,
@@ -269,6 +277,12 @@ function listCandidates(run: SimulationRun): Candidate[] {
     };
     return statement ? { ...candidate, pattern: statement, score: SCORES.statement } : candidate;
   });
+}
+
+function isAlreadyDown(run: SimulationRun, nodes: readonly string[], atUs: number): boolean {
+  if (run.runConfig.interventions.length === 0) return false;
+  const { downNodeIds } = getClusterStatus(run, atUs - 1);
+  return nodes.every((node) => downNodeIds.has(node));
 }
 
 const listWords = (text: string): string[] =>

@@ -243,6 +243,9 @@ describe('injecting a fault into any run', () => {
     expect(await ana.runCommand('/simulate saga against=choreographed')).toMatch(
       /`refuse` \(shipping vs. payment\).*Time to compensate: [^·]*vs. \*\*29 ms/s,
     );
+    expect(await ana.runCommand('/simulate kinesis preset=split against=shard-limits')).toMatch(
+      /The runs differ in [^(]{50,250}\./,
+    );
   });
 
   it('extends a run that would end before the cluster reacts', async () => {
