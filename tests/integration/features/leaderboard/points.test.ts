@@ -85,7 +85,7 @@ describe('the board', () => {
       [My rank] [All time] [How points work]
       Cho used \`/quorum leaderboard\`"
     `);
-    expect(await ben.run('/leaderboard')).toBe(board);
+    expect(await ben.run('/leaderboard')).toBe(board.replace('Cho used', 'Ben used'));
     expect(await showRank(ana)).toBe(
       'You’re tied for **#1** of 3 this week, with 12 points. Your streak is **2 days**.\n**You** · 12 points\nBen · 12 points\nCho · 2 points',
     );
