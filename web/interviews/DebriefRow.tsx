@@ -1,6 +1,6 @@
 /** One topic or story of a debrief: what the candidate said, the strong answer and its points. */
 import { ChevronRight } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import type { DebriefPoint, DebriefRef, DebriefRow as Row } from '../../src/features/interview/api.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
@@ -128,15 +128,17 @@ function ColleagueTrace({ interviewId }: { readonly interviewId: number }) {
   );
 }
 
+/** The rows share one queue, because each response replaces the whole debrief. */
+let tickQueue = Promise.resolve();
+
 /** Shows a tick at once, and saves ticks one request at a time, so that an earlier one can't overwrite a later one. */
 function useTicks({ round, row }: RowProps) {
   const [state, setState] = useState<{ unsavedIds?: string[]; isSaved?: boolean; error?: unknown }>({});
-  const queue = useRef(Promise.resolve());
   function save(pointIds: string[]) {
     const settle = (result: typeof state) =>
       setState((latest) => (latest.unsavedIds === pointIds ? result : latest));
     setState({ unsavedIds: pointIds });
-    queue.current = queue.current
+    tickQueue = tickQueue
       .then(() => interviewApi.call('mock/assess', { ...round, rowId: row.id, pointIds }))
       .then((debrief) => interviewApi.setQueryData('mock/debrief', round, debrief))
       .then(

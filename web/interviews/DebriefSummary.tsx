@@ -29,7 +29,8 @@ export function DebriefSummary({
         </p>
       )}
       {opinions.map((opinion, index) => (
-        <OpinionView key={opinion.title} {...opinion}>
+        // A title changes when feedback arrives, which must not discard a question to the model.
+        <OpinionView key={index} {...opinion}>
           {index === 0 && (
             <div className="practice-next stack">
               <PassageView label="Practice next" text={nextStep.advice} />

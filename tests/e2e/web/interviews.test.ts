@@ -583,6 +583,24 @@ it('opens the debrief of a round that was ended by starting another', async () =
   await getButton(page, 'Done').waitFor();
   await page.goto(address);
   await getDebrief(page).getByText('Checkout timed out.').waitFor();
+
+  // Its story can be saved from the list, and an edit that meets a newer one is kept as another story.
+  await page.goto('/stories');
+  await getButton(page, 'Save to My stories').click();
+  await page.getByRole('link', { name: 'Edit' }).click();
+  const otherBrowser = await workspace.browser.newContext({
+    storageState: await page.context().storageState(),
+  });
+  await page.getByLabel('Title').fill('Edited here');
+  const elsewhere = await otherBrowser.newPage();
+  await elsewhere.goto(page.url());
+  await elsewhere.getByLabel('Title').fill('Edited elsewhere');
+  await getButton(elsewhere, 'Save').click();
+  await elsewhere.waitForURL('**/stories');
+  await otherBrowser.close();
+  await getButton(page, 'Save').click();
+  await getButton(page, 'Save as a new story').click();
+  for (const title of ['Edited here', 'Edited elsewhere']) await waitForText(page, title);
   await page.context().close();
 }, 120_000);
 

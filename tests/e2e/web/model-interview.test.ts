@@ -1,9 +1,11 @@
 // @module-tag slow
 
 /** A language model leads an interview in the browser's room. */
+import type { Route } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { type ScriptedTurn, startScriptedModelServer } from '../../support/models/llm-server.ts';
 import { PAYMENTS_CASE } from '../../support/models/translations.ts';
+import { interceptRequests } from '../../support/web/browser.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
 it('shows a rejection with its trace, and that the model is taking a turn', async () => {
@@ -52,5 +54,32 @@ it('shows a rejection with its trace, and that the model is taking a turn', asyn
   await indicator.waitFor();
   model.close();
   await indicator.waitFor({ state: 'detached' });
+
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  for (const name of ['End', 'End interview', 'Ask about this interview']) await press(name);
+  await page.getByLabel('Your question').fill('Why an outbox?');
+  await interceptRequests(page, '**/mock/ask-about', () => undefined);
+  await press('Ask');
+  await page.getByText('The language model is answering').waitFor();
+  await press('Close');
+
+  // The answer to one row's tick is slow, and must not undo a later tick in another row.
+  const held = Promise.withResolvers<Route>();
+  await interceptRequests(page, '**/mock/assess', held.resolve, { times: 1 });
+  const rows = page.locator('.rows details:has(input:enabled)');
+  const tickRow = async (index: number) => {
+    await rows.nth(index).evaluate((row) => row.setAttribute('open', ''));
+    await rows.nth(index).getByRole('checkbox').first().check();
+  };
+  await tickRow(0);
+  const route = await held.promise;
+  const response = await route.fetch();
+  await tickRow(1);
+  await press('Ask about this interview');
+  await route.fulfill({ response });
+  await page.getByText('Saved', { exact: true }).nth(1).waitFor();
+  expect(await rows.locator('input:checked').count()).toBe(2);
+  // The ticks have changed the headline.
+  expect(await page.getByLabel('Your question').inputValue()).toBe('Why an outbox?');
   expect(workspace.pageErrors).toEqual([]);
 });

@@ -217,6 +217,8 @@ export async function handleBehavioralThreadMessage(
     // The design has taken over the thread in the meantime.
     if (round.state.amazon?.hasReachedDesign)
       throw new UserError(`${describeEnd(round.state)} I didn’t save that message.`);
+    // A candidate can go on asking questions in the thread of a round that a model led.
+    if (round.state.isEnded && round.channelRef.thread && findModel(round, context)) return undefined;
     await store.threads.release(channelRef);
     if (round.state.isEnded || isMention) return undefined;
     return reply(

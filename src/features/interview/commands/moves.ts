@@ -50,6 +50,7 @@ import {
   isTeamInterview,
 } from '../running/interview.ts';
 import { assertCanMove } from '../running/state-machine.ts';
+import { keepsThreadAfterEnd } from '../running/timekeeper.ts';
 import {
   MAX_INTERVIEW_ANSWER_LENGTH,
   type RequestedMove,
@@ -257,7 +258,7 @@ export async function handleInterviewThreadMessage(
   if (!record) return undefined;
   // After a crash, the message that ended the interview needs its reply again. Any later one is left to other handlers.
   if (isInterviewOver(record.state) && !(await wasSavedBefore(record, context))) {
-    await store.threads.release(chatEvent.channelRef);
+    if (!keepsThreadAfterEnd(record)) await store.threads.release(chatEvent.channelRef);
     return undefined;
   }
   const isTeam = isTeamInterview(record.state);

@@ -2,6 +2,7 @@
 
 import { formatThousands } from '@quorum/util';
 import { compact } from 'es-toolkit';
+import { assertSenderCan, canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import type { InterviewerModel } from '../../../infra/llm/interviewer-model.ts';
@@ -72,9 +73,11 @@ export async function requestModelReview(
 export const formatAskNotice = ({ name, destination }: InterviewerModel): string =>
   `A language model (${name}) answers you in private. Your question and this interview’s transcript, drawing and design are sent to ${destination}. What other people wrote is left out, and so is any story that you didn’t tell to this model.`;
 
-/** Returns undefined if there is no model, or nothing that it may read. */
+/** Returns undefined if the requester has no model to ask, or there is nothing that it may read. */
 export const findAskNotice = (parts: DebriefParts, context: InterviewContext): string | undefined =>
-  context.interviewerModel && (parts.design || listSharedStories(parts, context).length > 0)
+  context.interviewerModel &&
+  canSender('use-language-model', context) &&
+  (parts.design || listSharedStories(parts, context).length > 0)
     ? formatAskNotice(context.interviewerModel)
     : undefined;
 
@@ -93,6 +96,7 @@ export async function askAboutInterview(
   question: string,
   context: InterviewContext,
 ): Promise<Passage> {
+  assertSenderCan('use-language-model', context);
   const parts = await loadDebriefParts(ref, context);
   const model = context.interviewerModel;
   if (!model || !findAskNotice(parts, context))

@@ -103,7 +103,7 @@ export function suggestInterview({ channelRef }: InterviewContext, problemId?: s
 }
 
 export function chooseStoryStep(
-  { id: roundId }: BehavioralRound,
+  { id: roundId, state }: BehavioralRound,
   rows: readonly DebriefRow[],
   opinions: readonly Opinion[],
 ): NextStep {
@@ -126,6 +126,8 @@ export function chooseStoryStep(
         target: { rowId: unassessed.id },
       },
     };
+  if (lacking && state.savedStoryId !== undefined)
+    return { advice: 'Add what is missing to your saved story, and practice it again.', link };
   return {
     advice: lacking
       ? `Save **${lacking.title}** to your stories, add what it still needs, and practice it.`

@@ -22,6 +22,10 @@ import { say } from './effects.ts';
 import { isInterviewOver, isTeamInterview } from './interview.ts';
 import { applyInterviewMove } from './state-machine.ts';
 
+/** A candidate can go on asking questions in the thread of an interview that a model led. */
+export const keepsThreadAfterEnd = ({ channelRef, state }: InterviewRecord): boolean =>
+  channelRef.thread !== undefined && state.interviewer.kind === 'model';
+
 export async function tickActiveInterviews(services: InterviewServices): Promise<void> {
   const active = (await services.store.interviews.listActive()).filter(({ channelRef }) =>
     services.outbox(channelRef.platform),
@@ -54,7 +58,7 @@ async function tickInterview(
   const replyText = updated?.lines[0]?.text;
   if (!updated) return;
   const { record } = updated;
-  if (isInterviewOver(record.state)) await store.threads.release(channelRef);
+  if (isInterviewOver(record.state) && !keepsThreadAfterEnd(record)) await store.threads.release(channelRef);
   const platformOutbox = outbox(channelRef.platform);
   if (isTeamInterview(record.state)) {
     if (replyText === undefined && record.state.clock.status !== 'running') return;

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
+import type { WaitingRoom } from '../../../../src/features/interview/api.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type ChatMessage, listControls } from '../../../support/group/chat.ts';
@@ -178,6 +179,24 @@ describe('a pair', () => {
     await pairUp(group.join('Cho'));
     expect(readCard()).toContain('**Ben** and **Cho** will');
   });
+});
+
+it('takes a booked pair through both turns in the waiting room', async () => {
+  group = await TestGroup.open({ platform: 'page' });
+  [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  await pairUp(ana, ben);
+  await book();
+  const lobby = { lobbyId: 1 };
+  const loadRoom = (member: Member) => member.callEndpoint<WaitingRoom>('mock/lobby', lobby);
+  const room = await loadRoom(ben);
+  expect(room).toMatchObject({ role: 'candidate', isMutual: true, isEarly: true });
+  await expect(ben.callEndpoint('mock/lobby-start', lobby)).rejects.toThrow('booked');
+  await ben.callEndpoint('mock/lobby-start', { ...lobby, confirmedAt: room.startsAt });
+  expect(await loadRoom(ana)).toMatchObject({ role: 'interviewer', roomId: '1' });
+  await ben.run('/mock end');
+  await group.advance({ minutes: 1 });
+  await ana.callEndpoint('mock/lobby-start', lobby);
+  expect(await loadRoom(ben)).toMatchObject({ role: 'interviewer', roomId: '2' });
 });
 
 it('asks before starting long before the booked time, and then clears the calendars', async () => {

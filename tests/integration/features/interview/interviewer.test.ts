@@ -28,6 +28,8 @@ import {
 } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
+import { TestGroup } from '../../../support/group/index.ts';
+import { linkAccounts, startInterview } from '../../../support/group/steps.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
@@ -99,6 +101,31 @@ describe('a question about a finished interview', () => {
     expect(instructions!.content).toContain(requirement.answer);
     expect(record!.content).toMatch(inOrder('Go on.', question));
     expect(record!.content).toContain(CLAIM);
+  });
+
+  it.each([
+    [problem.id, 'mock:ask-about:1'],
+    ['behavioral', 'mock:star-ask:1'],
+  ])('is answered after other talk in the thread of %s, but not for an assistant', async (round, action) => {
+    const { model, server } = await startModel(() => 'Why?');
+    const group = await TestGroup.open({ platform: 'slack' });
+    Object.assign(group.services, { interviewerModel: model });
+    const ana = group.join('Ana');
+    await startInterview(ana, round);
+    await ana.say(CLAIM);
+    if (round === 'behavioral') await ana.run('/mock end');
+    else while (await group.store.interviews.findActive(1)) await group.advance({ minutes: 2 });
+    await ana.say('That was hard.');
+    const { channelRef } = ana.messages.findLast((message) => message.channelRef.thread)!;
+    const answer = await ana.forge({ kind: 'message', text: question, channelRef });
+    expect(toPlainText(answer!.blocks)).toContain('opinion of a language model');
+
+    const assistant = group.join('Ana', {}, { platform: 'mcp', channel: 'assistant', isDirect: true });
+    await linkAccounts(assistant, ana);
+    const requestCount = server.requests.length;
+    const refusal = await assistant.forge({ kind: 'submit', action, fields: { question } });
+    expect(toPlainText(refusal!.blocks)).toContain('An assistant can’t');
+    expect(server.requests).toHaveLength(requestCount);
   });
 
   it('comes only from the candidate, after a notice, and without a partner’s words', async () => {

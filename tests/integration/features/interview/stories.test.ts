@@ -86,7 +86,7 @@ it('practices in private, and shows a model only what is told', async () => {
   await expect(ana.press('Tell it as written')).rejects.toThrow('already told');
   await play(ana, 'More', 'Finish', 'My debrief');
   await ana.choose('Review an answer', /./);
-  await ana.choose(/^Tick/, 'situation');
+  expect(await ana.choose(/^Tick/, 'situation')).toContain('your saved story');
   expect(await loadInventory()).toMatchObject({
     saved: [{ assessment: { summary: expect.stringContaining('lacked') } }],
     unsaved: [],
