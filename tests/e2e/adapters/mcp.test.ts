@@ -122,7 +122,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     const misspelled = await call('command', { line: '/simulate raftt' });
     expect([misspelled.isError, getResultText(misspelled)]).toEqual([
       true,
-      expect.stringMatching(/did you mean\W+raft/i),
+      expect.stringMatching(/^Did you mean one of these\?\n- .+ · Raft$/m),
     ]);
   });
 
