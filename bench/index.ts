@@ -20,6 +20,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     ...(await import('./exam-design.ts')).benchmarkExamDesignTasks(),
     ...(await (await import('./par.ts')).benchmarkBreakItVariants()),
   ],
+  example: async () => (await import('./example.ts')).benchmarkExampleGroup(),
   fairness: async () => (await import('./fairness.ts')).benchmarkFairness(),
   'fairness-accounts': async () => (await import('./fairness.ts')).benchmarkFairnessAmongAccounts(),
   hostile: async () => (await import('./hostile.ts')).benchmarkHostileSubmissions(),

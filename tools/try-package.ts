@@ -251,6 +251,13 @@ function tryJava(): void {
   console.log('ok: compiled the Java starter, which fails as it should');
 }
 
+async function openExampleGroup(): Promise<void> {
+  assert((await fetch(`${SERVER_URL}/example/open`, { method: 'POST' })).ok);
+  const history = await fetch(`${SERVER_URL}/example/visitor/api/history?channel=general`);
+  assert.match(await history.text(), /5 played/);
+  console.log('ok: opened the example group');
+}
+
 async function playPuzzle(): Promise<void> {
   const id = requireDefined((await user.request('design/puzzles', {})).nextId, 'a puzzle');
   const puzzle = readPuzzle(id);
@@ -346,6 +353,7 @@ async function tryPackage(): Promise<void> {
     await expectSolvedProblem();
     await chat('/simulate raft', /\/images\//);
     console.log('ok: started, and solved a problem in the web app');
+    await openExampleGroup();
     await playPuzzle();
     await earnCertificate();
   });

@@ -76,3 +76,5 @@ export const MIN_PROGRESS_EDIT_INTERVAL_MS = 500;
 export const SHUTDOWN_GRACE_MS = 5000;
 /** Browsers keep a cookie for at most 400 days (RFC 6265bis, 5.5). */
 export const SESSION_MAX_AGE_SECONDS = 400 * SECONDS_PER_DAY;
+/** The example group is discarded after this long without a request. */
+export const EXAMPLE_IDLE_TIMEOUT_MS = HOUR_MS;

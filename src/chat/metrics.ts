@@ -1,5 +1,6 @@
 import { channel } from 'node:diagnostics_channel';
 import type { Platform } from './index.ts';
+import { shouldSkipMetrics } from './request-context.ts';
 
 // The values in these lists are published as labels in `/metrics`, so dashboards and alerts depend on them.
 export const MONITORED_QUEUES = ['requests', 'pictures', 'long_runs', 'grading', 'judging'] as const;
@@ -51,8 +52,9 @@ export type OperationalMeasurement =
 
 const measurements = channel('quorum.measurement');
 
-export const recordMeasurement = (measurement: OperationalMeasurement): void =>
-  measurements.publish(measurement);
+export function recordMeasurement(measurement: OperationalMeasurement): void {
+  if (!shouldSkipMetrics()) measurements.publish(measurement);
+}
 
 /** Subscribes to measurements and returns a function that unsubscribes. */
 export function subscribeToMeasurements(listener: (measurement: OperationalMeasurement) => void): () => void {

@@ -12,6 +12,7 @@ interface RequestContext {
   readonly event?: ChatEvent;
   readonly claim?: WorkClaim;
   readonly requester?: Requester;
+  readonly skipsMetrics?: boolean;
   readonly onParked?: () => void;
   readonly onRendering?: () => void;
   readonly onModelTurn?: () => void;
@@ -85,6 +86,10 @@ export const getCurrentRequester = (): Requester => storage.getStore()?.requeste
 /** Runs work whose result may never be needed. It belongs to no request, so it can outlast the one that started it. */
 export const runSpeculatively = <T>(work: () => T): T =>
   storage.run({ requester: { ...SYSTEM_REQUESTER, isSpeculative: true } }, work);
+
+/** Keeps `work` and everything that it starts out of the metrics and the health checks. */
+export const runWithoutMetrics = <T>(work: () => T): T => runWithContext({ skipsMetrics: true }, work);
+export const shouldSkipMetrics = (): boolean => storage.getStore()?.skipsMetrics ?? false;
 
 /** Runs the answer to an event so that `onRendering` hears when it starts to wait for a new image. */
 export const runWithRenderingListener = <T>(onRendering: () => void, work: () => T): T =>

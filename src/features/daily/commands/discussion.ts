@@ -216,7 +216,7 @@ export const discussionHandlers = {
 
 function buildAnswerForm(
   { args }: ActionInteraction<SayArgs>,
-  { learning }: DailyServices,
+  { learning, store }: DailyServices,
   user: ChatUser,
   event: ChatEvent,
 ): Form {
@@ -226,7 +226,7 @@ function buildAnswerForm(
   return {
     ...form,
     ...(args.kind === 'group' && {
-      about: getLoadedPrompt(args.id, event) ?? 'Answer the question that a member asked the group.',
+      about: getLoadedPrompt(args.id, event, store) ?? 'Answer the question that a member asked the group.',
     }),
     fields: [...form.fields, createAudienceField(args.editing)],
   };

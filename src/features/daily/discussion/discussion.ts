@@ -15,12 +15,23 @@ import type { DiscussionKey } from '../store/discussions.ts';
 
 const GROUP_QUESTION_OPEN_MS = 7 * DAY_MS;
 
+/** Each store has its own, because the example group's questions have the same IDs as real ones. */
+const questionCaches = new WeakMap<DailyPostingServices['store'], LRUCache<number, Discussion>>();
+
 /** A form opens with no time for a query, so it repeats a member's question only if this process has loaded that. */
-const loadedQuestions = new LRUCache<number, Discussion>({ max: 5000, ttl: GROUP_QUESTION_OPEN_MS });
+function getLoadedQuestions(store: DailyPostingServices['store']): LRUCache<number, Discussion> {
+  const cache = questionCaches.get(store) ?? new LRUCache({ max: 5000, ttl: GROUP_QUESTION_OPEN_MS });
+  questionCaches.set(store, cache);
+  return cache;
+}
 
 /** No policy guards the opening of a form, so this returns a question only for a request from its own channel. */
-export function getLoadedPrompt(id: number, request: ChatEvent): string | undefined {
-  const question = loadedQuestions.get(id);
+export function getLoadedPrompt(
+  id: number,
+  request: ChatEvent,
+  store: DailyPostingServices['store'],
+): string | undefined {
+  const question = getLoadedQuestions(store).get(id);
   return question && isRequestFromChannel(question.channelRef, request) ? question.prompt : undefined;
 }
 
@@ -50,13 +61,13 @@ export async function loadDiscussion(
   if (kind === 'group') {
     const asked = await store.discussions.findVisibleQuestion(id);
     const channelRef = asked && (await loadChannel(asked.schedule));
-    loadedQuestions.delete(id);
+    getLoadedQuestions(store).delete(id);
     if (!asked?.prompt || !channelRef) return undefined;
     const name = escapeDisplayName(disambiguateName({ id: asked.learner, name: asked.name }));
     const prompt = `**${name} asks the group:**\n${escapeMemberText(asked.prompt)}`;
     const closesAt = asked.at + GROUP_QUESTION_OPEN_MS;
     const discussion = { kind, id, channelRef, title: asked.prompt, prompt, closesAt, asker: asked.learner };
-    loadedQuestions.set(id, discussion);
+    getLoadedQuestions(store).set(id, discussion);
     return discussion;
   }
   const post = await store.dailyPosts.get(id);
