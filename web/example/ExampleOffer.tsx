@@ -18,7 +18,7 @@ export function ExampleOffer({ example }: Pick<WebBootstrapResponse, 'example'>)
   if ((example ?? session?.example) !== 'offered') return null;
   return (
     <section className="card example-offer" aria-label="Example group">
-      <p>See a study group’s week: daily questions, a leaderboard, simulations and interviews.</p>
+      <p>See the bot at work in a made-up study group. There’s nothing to set up.</p>
       <button
         type="button"
         className={session ? undefined : 'primary'}
@@ -26,7 +26,7 @@ export function ExampleOffer({ example }: Pick<WebBootstrapResponse, 'example'>)
         aria-live="polite"
         onClick={() => run()}
       >
-        <Users /> {isBusy ? 'Setting up the group…' : 'Try an example group'}
+        <Users /> {isBusy ? 'Gathering the group…' : 'Try an example group'}
       </button>
       {error !== undefined && <ErrorMessage error={error} />}
     </section>

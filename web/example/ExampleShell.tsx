@@ -3,11 +3,12 @@ import './example.css';
 import { ArrowLeftRight } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
-import { Link, Redirect, useLocation, useRouter } from 'wouter';
+import { Link, Redirect, useLocation, useRoute, useRouter } from 'wouter';
 import type { ExampleStatus } from '../../adapters/web/wire.ts';
 import { sendChatMessage } from '../chat/outbox.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Page } from '../components/Page.tsx';
+import { interviewApi } from '../interviews/api.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError, requestJson } from '../lib/http.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
@@ -139,14 +140,27 @@ function Navigation({ status }: StatusProps) {
   );
 }
 
-/** Says who and when the visitor is, with one action. `children` is that action unless they have a seat to change. */
+/** Whether the page is the waiting room, the room or the thread of any interview but the scripted, finished one. */
+function useIsInInterview(status: ExampleStatus | undefined): boolean {
+  const [isWaiting] = useRoute('/invitations/:lobby');
+  const [, room] = useRoute('/interviews/:id');
+  const [, conversation] = useRoute('/chat/:channel/:thread');
+  const { data } = useSWR(
+    conversation && { channel: conversation.channel, thread: conversation.thread },
+    (thread) => interviewApi.call('mock/find-room', {}, { conversation: thread }),
+    { refreshInterval: STATUS_INTERVAL_MS },
+  );
+  const roomId = room?.id ?? data?.roomId;
+  return isWaiting || (roomId !== undefined && roomId !== String(status?.finishedInterview.id));
+}
+
+/** Names the day or the visitor's seat, and offers one action. `children` is that action unless they have a seat to change. */
 function Situation({ status, children }: StatusProps & { readonly children: ReactNode }) {
   const { me } = useSession();
   const [path] = useLocation();
   const isVisitor = useIsVisitor();
-  const isInRoom =
-    /^\/(interviews|invitations)\/./.test(path) && path !== `/interviews/${status?.finishedInterview.id}`;
-  if (isVisitor && !isInRoom)
+  const isInInterview = useIsInInterview(status);
+  if (isVisitor && !isInInterview)
     return (
       <>
         <p>
@@ -161,14 +175,16 @@ function Situation({ status, children }: StatusProps & { readonly children: Reac
       <p>
         <strong>{isVisitor ? 'Example interview' : `You are ${me.name}`}</strong>{' '}
         <span>
-          {isInRoom ? 'You play both sides, so switch to reply.' : 'This is their view. Nothing is kept.'}
+          {isInInterview
+            ? 'You play both sides, so switch to reply.'
+            : 'This is their view. Nothing is kept.'}
         </span>
       </p>
       <a
         className="button"
-        href={getMemberUrl(isVisitor ? 'dara' : 'visitor', isInRoom ? path : QUESTION_PATH)}
+        href={getMemberUrl(isVisitor ? 'dara' : 'visitor', isInInterview ? path : QUESTION_PATH)}
       >
-        <ArrowLeftRight /> {isInRoom ? 'Switch sides' : 'Switch back'}
+        <ArrowLeftRight /> {isInInterview ? 'Switch sides' : 'Switch back'}
       </a>
     </>
   );

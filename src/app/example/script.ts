@@ -2,7 +2,9 @@
 import type { Drawing } from '../../lib/drawing.ts';
 
 export const CAST = ['ana', 'ben', 'chen', 'dara', 'emeka'] as const;
-export type CastName = (typeof CAST)[number];
+type CastName = (typeof CAST)[number];
+
+export const GREETING = 'Welcome! Answer today’s question above, then its follow-up to see what we wrote.';
 
 interface DailyAnswer {
   readonly isRight: boolean;
@@ -90,6 +92,7 @@ export interface InterviewTurn {
   readonly lines: readonly string[];
   /** The indexes of the topic's points that the interviewer ticks. */
   readonly ticks?: readonly number[];
+  readonly hasMissedRest?: boolean;
 }
 
 export const FINISHED_INTERVIEW: readonly InterviewTurn[] = [
@@ -106,9 +109,9 @@ export const FINISHED_INTERVIEW: readonly InterviewTurn[] = [
     topic: 'estimate',
     minutes: 3,
     lines: [
-      'That’s about 23 bookings and 4,600 searches per second. One database can take the bookings, but search needs its own path.',
+      'That’s about 23 bookings and 4,600 searches per second. The inventory is 900 million rows, or 45 GB. One database can take the bookings, but search needs its own path.',
     ],
-    ticks: [0, 1],
+    ticks: [0, 1, 2],
   },
   {
     topic: 'api',
@@ -143,6 +146,7 @@ export const FINISHED_INTERVIEW: readonly InterviewTurn[] = [
       'I’m not sure. They’ve paid, so I think I’d confirm it anyway.',
     ],
     ticks: [0],
+    hasMissedRest: true,
   },
   {
     topic: 'failure',

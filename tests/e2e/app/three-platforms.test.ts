@@ -94,6 +94,10 @@ describe('one process on three platforms', () => {
     for (const seen of shown) expect(seen.map((m) => m.text).join('\n')).not.toMatch(/checks passed/);
   });
 
+  it('has no example group, because it serves a real one', async () => {
+    expect((await fetch(`${quorum.url}/example/open`, { method: 'POST' })).status).toBe(404);
+  });
+
   it('privately rejects an unknown scenario and suggests the closest match', async () => {
     await runOnEveryPlatform(async (user, platform) => {
       await user.command('/simulate rfat');

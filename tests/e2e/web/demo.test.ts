@@ -121,6 +121,7 @@ describe('the static demo', () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('./');
     await page.getByRole('link', { name: 'Open in the simulator' }).waitFor();
+    expect(await page.getByText('Try an example group').count()).toBe(0);
     expect.soft(await auditView(page, 'demo')).toEqual([]);
     await page.getByRole('link', { name: 'Start an interview' }).click();
     await page.getByRole('link', { name: 'https://example.com/team/quorum' }).waitFor();
