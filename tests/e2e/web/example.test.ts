@@ -81,7 +81,7 @@ it('shows a newcomer each of the four uses within two presses, and touches nothi
   await waitForText(page, 'Visitor (you)');
   await press(page, 'Simulation');
   await waitForText(page, 'Key moment');
-  await send(page, '/ask what is a quorum?');
+  await send(page, '/ask can a Raft leader return stale data?');
   await page.locator('article').nth(3).waitFor();
 
   await press(page, 'Interview', /^Be the interviewer/);
@@ -136,7 +136,7 @@ it('opens from Today, closes on Leave, and keeps unsent text out of the real cha
 
   await page.goto('/chat/general');
   await waitForText(page, 'Welcome, Ravi');
-  await send(page, '/ask what is a quorum?');
+  await send(page, '/ask can a Raft leader return stale data?');
   await expect.poll(() => model.requests.length).toBeGreaterThan(0);
   expect(JSON.stringify(await readRealState())).not.toContain('Meant for the example');
   expect(await page.context().cookies()).toEqual(cookies);

@@ -50,7 +50,7 @@ const actAs = (member: string, channel = 'general') =>
 const readText = async (user: WebUser) => JSON.stringify(await user.readMessages());
 const readPosts = async () =>
   (await get<{ messages: WebChatMessage[] }>('visitor/api/history?channel=general')).messages.filter(
-    (message) => /\d played/.test(JSON.stringify(message)),
+    (message) => /(Closed|Play privately) · /.test(JSON.stringify(message)),
   );
 async function openRoom() {
   const response = await post('interview');
@@ -162,9 +162,8 @@ it('keeps a question to its group out of the form for a real one with the same I
   const place = { platform: 'page', workspaceId: 'page' } as const;
   const mode = core.bot.getAckMode({
     id: 'press',
-    kind: 'button',
+    kind: 'press',
     action: 'daily:say:group:1',
-    messageId: 'question',
     user: { ...place, id: real.session.id, name: 'Ravi' },
     channelRef: { ...place, channel: 'general' },
   });
