@@ -11,6 +11,7 @@
  * These operations span the tables of all other features, so no other feature may import this one.
  */
 
+export type { AccountApi } from './api.ts';
 export { createAssistantTokens } from './assistant-tokens.ts';
 export { createGuestSessions } from './guest-sessions.ts';
 export type { AccountServices } from './services.ts';

@@ -18,6 +18,7 @@
  * says who may do what, and `store/` has the tables.
  */
 
+export type { InterviewApi } from './api.ts';
 export { EXPECTED_SCOPE } from './behavioral/follow-ups.ts';
 export {
   AMAZON_ROUND,
