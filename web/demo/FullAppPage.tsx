@@ -17,8 +17,8 @@ function FullAppInstructions() {
     <>
       <p>
         This demo runs entirely in your browser, and keeps your drafts and progress only there. The full app
-        adds mock interviews, a study plan, quizzes, graded coding exercises and an exam. It also works as a
-        Discord or Slack bot, which leads your group through the course, one unit a week.
+        adds a daily question, mock interviews, a study plan, quizzes, graded coding exercises and an exam. It
+        also works as a Discord or Slack bot, which leads your group through the course, one unit a week.
       </p>
       <p>
         It is free and runs on your own computer.{' '}
@@ -32,6 +32,9 @@ function FullAppInstructions() {
         With Node.js 20.9 or later, run this in its folder, and open the address that it prints:
       </p>
       <pre>{'npm ci\nnpm start'}</pre>
+      <p>
+        To bring it to your group, press <strong>Add to Discord or Slack</strong> there.
+      </p>
     </>
   );
 }

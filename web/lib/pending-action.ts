@@ -4,17 +4,18 @@ import { useRef, useState } from 'react';
 export function usePendingAction<Action>(perform: (action: Action) => Promise<void>) {
   const isRunning = useRef(false);
   const [state, setState] = useState<{ readonly isBusy?: boolean; readonly error?: unknown }>({});
-  async function run(action: Action) {
-    if (isRunning.current) return;
+  /** Resolves to whether the action ran and succeeded. */
+  async function run(action: Action): Promise<boolean> {
+    if (isRunning.current) return false;
     isRunning.current = true;
     setState({ isBusy: true });
-    setState(
-      await perform(action).then(
-        () => ({}),
-        (error) => ({ error }),
-      ),
+    const outcome = await perform(action).then(
+      () => ({}),
+      (error) => ({ error }),
     );
+    setState(outcome);
     isRunning.current = false;
+    return !('error' in outcome);
   }
   return { ...state, run };
 }

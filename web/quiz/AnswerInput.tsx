@@ -259,7 +259,7 @@ function TextAnswer({
 
 function SelfGrading(props: OptionProps & { onEdit(): void }) {
   const { keys, setKeys, submit } = useDraftKeys(props);
-  const { text, followUp, strongAnswer } = props.view.written ?? {};
+  const { text, followUp, strongAnswer, isFinal } = props.view.written ?? {};
   return (
     <>
       <blockquote className="written">{text}</blockquote>
@@ -289,7 +289,7 @@ function SelfGrading(props: OptionProps & { onEdit(): void }) {
         >
           {strongAnswer && keys.length === 0 ? 'None of these' : 'Grade my answer'}
         </button>
-        {!strongAnswer && (
+        {!strongAnswer && !isFinal && (
           <button type="button" onClick={props.onEdit}>
             Edit answer
           </button>

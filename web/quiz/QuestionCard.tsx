@@ -1,7 +1,7 @@
 import { useTheme } from '../lib/theme.ts';
 import './quiz.css';
 import { ArrowRight, Flag, Lightbulb, Undo2 } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type {
   QuestionView,
   QuizItemRef,
@@ -23,8 +23,17 @@ import { useKeyboardShortcuts } from './shortcuts.ts';
 interface QuestionCardProps {
   /** A question of a session that `startQuiz` in `api.ts` opened. */
   readonly item: QuizItemRef;
-  /** Called with the session's next question, or with undefined after its last one. */
-  onNext(item: QuizItemRef | undefined): void;
+  /** Called with the session's next question, or with undefined after its last one. A lone question has none. */
+  onNext?(item: QuizItemRef | undefined): void;
+  onAnswered?(): void;
+  /** Called if the learner hides the question. The default goes on to the next one. */
+  onHidden?(): void;
+  /** A heading in place of the question's number. */
+  readonly title?: string;
+  /** The question, if the caller has already loaded it. */
+  readonly initialView?: QuestionView;
+  /** Appears below the result. */
+  readonly children?: ReactNode;
   /** Whether the card takes the focus when it appears, which enables its keyboard shortcuts. */
   readonly shouldFocus?: boolean;
 }
@@ -34,8 +43,17 @@ export function QuestionCard(props: QuestionCardProps) {
   return <Card key={`${props.item.sessionId}/${props.item.position}`} {...props} />;
 }
 
-function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
-  const query = quizApi.useQuery('quiz/question', item);
+function Card({
+  item,
+  onNext,
+  onAnswered,
+  onHidden,
+  title,
+  initialView,
+  shouldFocus,
+  children,
+}: QuestionCardProps) {
+  const query = quizApi.useQuery('quiz/question', item, { fallbackData: initialView });
   const view = query.data;
   const card = useRef<HTMLElement>(null);
   const [error, setError] = useState<unknown>();
@@ -83,10 +101,13 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
     });
   const respond = async (response: QuizResponse) => {
     const isAccepted = await update(() => quizApi.call('quiz/answer', { ...item, response }));
-    if (isAccepted) setResponseCount((count) => count + 1);
+    if (isAccepted) {
+      setResponseCount((count) => count + 1);
+      onAnswered?.();
+    }
     return isAccepted;
   };
-  const goNext = () => perform(async () => onNext((await quizApi.call('quiz/next', item)).item));
+  const goNext = () => perform(async () => onNext?.((await quizApi.call('quiz/next', item)).item));
   const nextButton = (
     <button type="button" className="primary" aria-keyshortcuts="Enter" onClick={goNext}>
       {item.position + 1 === view?.outcomes.length ? 'See results' : 'Next question'} <ArrowRight />
@@ -130,10 +151,10 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
       ref={card}
       className="question-card card"
       tabIndex={-1}
-      aria-label={`Question ${item.position + 1}`}
+      aria-label={title ?? `Question ${item.position + 1}`}
       aria-busy={isBusy}
     >
-      <Header view={view} position={item.position} onReport={() => setReporting(true)} />
+      <Header view={view} title={title} position={item.position} onReport={() => setReporting(true)} />
       {view.hasDiagram && !result && <RunDiagram item={item} isAnswered={false} />}
       <div className="prompt">
         <Markdown source={view.prompt} />
@@ -191,7 +212,8 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
       ) : (
         grades
       )}
-      {result && (
+      {result && children}
+      {result && onNext && (
         <footer className="toolbar">
           {nextButton}
           {!result.isUndone && (
@@ -205,7 +227,9 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
           )}
         </footer>
       )}
-      {isReporting && <ReportDialog item={item} onClose={() => setReporting(false)} onHidden={goNext} />}
+      {isReporting && (
+        <ReportDialog item={item} onClose={() => setReporting(false)} onHidden={onHidden ?? goNext} />
+      )}
     </section>
   );
 }
@@ -225,10 +249,12 @@ function revealFeedback(card: Element): void {
 
 function Header({
   view,
+  title,
   position,
   onReport,
 }: {
   readonly view: QuestionView;
+  readonly title?: string;
   readonly position: number;
   onReport(): void;
 }) {
@@ -247,9 +273,13 @@ function Header({
         </div>
       )}
       <div className="toolbar">
-        <strong>
-          Question {position + 1} of {outcomes.length}
-        </strong>
+        {title ? (
+          <h2>{title}</h2>
+        ) : (
+          <strong>
+            Question {position + 1} of {outcomes.length}
+          </strong>
+        )}
         <span className="hint">
           {topic} · Level {level}
         </span>

@@ -10,8 +10,11 @@ export function Welcome({ children }: { readonly children: ReactNode }) {
   return (
     <div className="page welcome">
       <header>
-        <h1>Find out if your system design works</h1>
-        <p>Practice for interviews with real simulations, and a judge that shows how your design fails.</p>
+        <h1>Prepare for Amazon’s Senior SDE interview</h1>
+        <p>
+          Study system design with your group in Discord or Slack, or alone here: a daily question,
+          simulations, mock interviews and a leaderboard.
+        </p>
       </header>
       <section className="sample" aria-label="A sample simulation">
         <Suspense>

@@ -50,7 +50,11 @@ export default function LeaderboardPage() {
         ))}
       </nav>
       {rows.length === 0 ? (
-        (period !== 'season' || hasSeason) && <p>No one has earned points in this period yet.</p>
+        (period !== 'season' || hasSeason) && (
+          <p>
+            No one has earned points in this period yet. <Link href="/">Answer the daily question.</Link>
+          </p>
+        )
       ) : (
         <div className="card">
           <table className="ranking">

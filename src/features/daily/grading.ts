@@ -91,7 +91,9 @@ export async function findOwnResult(
   const { store, learner } = context;
   const answer = await store.dailyPosts.findAnswer(post.id, learner.id);
   if (answer) return gradeDailyAnswer(post, question, answer, context);
-  const sessions = await store.practiceSessions.listLate(learner.id, post.at);
-  const late = sessions.find(({ filter }) => filter.shuffleSeed === getPostShuffleSeed(post.id));
+  const sessions = await store.practiceSessions.listSince(learner.id, post.at);
+  const late = sessions.find(
+    ({ filter }) => filter.isLate && filter.shuffleSeed === getPostShuffleSeed(post.id),
+  );
   return late && { session: late.id };
 }

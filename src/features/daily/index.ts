@@ -8,6 +8,7 @@
  *   builds it from `present.ts` for a question or `puzzle.ts` for a puzzle, and `announce.ts` sends what comes before it.
  *   `next-step.ts` chooses where a verdict leads, and `split.ts` tells how the group answered.
  * 4. `personal.ts` schedules private questions and reminders, and `reminder.ts` decides what a reminder says.
+ *   `own-question.ts` asks a member who has no post to play. The web app's Today shows either, through `api.ts`.
  * 5. `leadership.ts` decides which process posts, `dispatcher.ts` in which order, and `pacing.ts` how fast.
  * 6. `suspension.ts` suspends the schedules of a server that has removed the bot, and `auto-pause.ts` pauses those that nobody plays.
  *   `blocked-channel.ts` stops one whose channel is gone.

@@ -87,7 +87,7 @@ type MemberContext = Pick<RequestContext, 'user' | 'channelRef' | 'learner'> &
   Pick<DailyPostingServices, 'store' | 'learning' | 'workers' | 'now' | 'outbox'>;
 
 /** Each check is a call to the platform. */
-const MAX_CHECKED_CHANNELS = 10;
+export const MAX_CHECKED_CHANNELS = 10;
 
 /** Finds the newest open post that the member is known to be able to read. */
 export async function findReadablePost(context: MemberContext) {

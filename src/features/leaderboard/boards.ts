@@ -2,7 +2,7 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
-import { crossFeatureActions } from '../../bot/links.ts';
+import { createSubcommandButton } from '../../bot/command-buttons.ts';
 import { buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { toLocalTimeMs } from '../../lib/time/index.ts';
@@ -137,11 +137,10 @@ export async function buildBoardBlocks(
   const shown = isFallback ? await loadBoard({ ...args, period: 'last-week' }, context) : requested;
   if (shown.rows.length === 0)
     return [
-      text(`No one is on the leaderboard ${requested.phrase}.`),
-      buttons(
-        { action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz', style: 'primary' },
-        ...links,
+      text(
+        `No one is on the leaderboard ${requested.phrase}. The daily question is the quickest way to earn points.`,
       ),
+      buttons({ ...createSubcommandButton('/daily now', 'Today’s question'), style: 'primary' }, ...links),
     ];
   const ownRank = shown.week
     ? createWeekRankButton(shown.week, args.of)

@@ -84,6 +84,8 @@ export interface QuestionView {
   readonly written?: {
     readonly text: string;
     readonly rubric?: readonly QuizOption[];
+    /** An answer to a channel's question can't be edited. */
+    readonly isFinal?: boolean;
     /** Only a deep dive has one. */
     readonly strongAnswer?: string;
     readonly followUp?: string;

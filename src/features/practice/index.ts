@@ -30,7 +30,12 @@ export { buildAnswerFormById, buildAnswerSelectOptions, parseAnswerForm } from '
 export { scheduleCardOnceMissed } from './fsrs/index.ts';
 export { countDaysUntil } from './fsrs/learner-models.ts';
 export { findInterviewQuestion } from './interview-questions.ts';
-export { type AnsweredQuizItem, createLearningService, type LearningService } from './learning.ts';
+export {
+  type AnsweredQuizItem,
+  createLearningService,
+  type LearningService,
+  type QuizItem,
+} from './learning.ts';
 export {
   DAILY_REVIEW_LIMITS,
   getDailyReviewLimit,
@@ -49,7 +54,7 @@ export {
 } from './present.ts';
 export type { LearnerProgress } from './progress.ts';
 export { describeQuestionInput } from './question-view.ts';
-export { quizResponseSchema } from './response-schema.ts';
+export { parseQuizAnswer, quizResponseSchema } from './response-schema.ts';
 export {
   buildComparisonBlocks,
   buildSayItForm,

@@ -13,7 +13,7 @@ import {
 import type { QuestionInput, QuestionSolution, QuestionView, QuizOption } from './api.ts';
 import { toPresentedQuestion } from './asking.ts';
 import type { QuizItem } from './learning.ts';
-import { GRADE_LABELS, isFlashcard, linkifySource } from './present.ts';
+import { GRADE_LABELS, isFinalAnswer, isFlashcard, linkifySource } from './present.ts';
 import type { PracticeContext } from './services.ts';
 import { findQuestionRun } from './show.ts';
 import type { FsrsGrade } from './store/cards.ts';
@@ -98,17 +98,16 @@ export function describeQuestionInput(question: Question, displayOrder: readonly
   };
 }
 
-function describeWrittenAnswer({
-  question,
-  sessionItem: { draft },
-  review,
-}: QuizItem): QuestionView['written'] {
+function describeWrittenAnswer(item: QuizItem): QuestionView['written'] {
+  const { question, review } = item;
+  const { draft } = item.sessionItem;
   const { manualGrading } = getQuestionKindHandler(question);
   if (!manualGrading || !draft) return undefined;
   if (review) return { text: draft };
   const { parts, nextFollowUpIndex } = manualGrading.matchPoints(question, draft);
   return {
     text: draft,
+    isFinal: isFinalAnswer(item),
     strongAnswer: question.deepDive && question.explanation,
     rubric: parts.map((text, part) => ({ ...describeOption(question, part), text })),
     followUp:

@@ -1,6 +1,15 @@
 /** Validates a `QuizResponse` from the web app. */
 import * as z from 'zod';
-import { OPTION_LETTERS } from '../../content/questions/index.ts';
+import { UserError } from '../../bot/command.ts';
+import {
+  ANSWER_OPTIONS_CHANGED_MESSAGE,
+  findOptionIndexes,
+  getQuestionKindHandler,
+  OPTION_LETTERS,
+  type Question,
+  type QuestionAnswer,
+} from '../../content/questions/index.ts';
+import type { QuizResponse } from './api.ts';
 
 export const gradeSchema = z.literal([1, 2, 3, 4]);
 const keysSchema = z.array(z.string().max(20)).max(4 * OPTION_LETTERS.length);
@@ -13,3 +22,26 @@ export const quizResponseSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('recalled'), grade: gradeSchema }),
   z.object({ type: z.literal('skip') }),
 ]);
+
+/**
+ * Converts chosen options or typed text into an answer.
+ * @throws UserError if the response is invalid or doesn't fit the question.
+ */
+export function parseQuizAnswer(question: Question, response: QuizResponse): QuestionAnswer {
+  const kind = getQuestionKindHandler(question);
+  if (response.type === 'options' && kind.selectionMode !== undefined) {
+    const keys = [...new Set(response.keys)];
+    const expectedCounts = { one: 1, several: keys.length, each: kind.getParts(question).length };
+    if (keys.length === expectedCounts[kind.selectionMode]) {
+      const parts = findOptionIndexes(question, keys);
+      if (!parts) throw new UserError(ANSWER_OPTIONS_CHANGED_MESSAGE);
+      return kind.createAnswer(parts);
+    }
+  }
+  if (response.type === 'text' && kind.selectionMode === undefined) {
+    const answer = kind.parseInput(question, response.text);
+    if (typeof answer === 'string') throw new UserError(answer);
+    return answer;
+  }
+  throw new UserError('That answer doesn’t fit this question. Please reload the page.');
+}

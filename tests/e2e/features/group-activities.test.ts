@@ -219,8 +219,7 @@ describe('newcomers to a busy channel', () => {
       await expect
         .poll(async () => (await title.boundingBox())?.y, { timeout: 30_000 })
         .toSatisfy((y) => y > 0 && y < 700);
-      await page.getByRole('region', { name: 'Welcome' }).getByText('/quiz').click();
-      await page.getByText('level 1').waitFor();
+      await page.getByRole('region', { name: 'Welcome' }).getByText('/daily').click();
       await page.getByRole('button', { name: 'A', exact: true }).waitFor();
       await page.close();
     }

@@ -9,7 +9,7 @@ import { TestGroup } from '../../support/group/index.ts';
 import { answerPost, play } from '../../support/group/steps.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
-it('draws a week of seven posts as a table whose marks have names, on its page and in the chat', async () => {
+it('draws a week of seven posts as a table whose marks have names, on its page and in the chat, and adds an answer from Today', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-board-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const DATABASE_URL = `file:${join(folder, 'quorum.db')}`;
@@ -58,4 +58,13 @@ it('draws a week of seven posts as a table whose marks have names, on its page a
   await page.keyboard.press('Enter');
   await page.getByRole('rowheader', { name: '1. Estimation (current)' }).waitFor();
   expect(await auditView(page, 'progress-in-chat')).toEqual([]);
+
+  await page.goto('/');
+  const daily = page.getByRole('region', { name: 'Daily question' });
+  await daily.getByText('From #general').waitFor();
+  expect(await auditView(page, 'today-post')).toEqual([]);
+  await daily.locator('button.option').first().click();
+  await daily.locator('.verdict').waitFor();
+  await page.getByRole('link', { name: 'Leaderboard' }).click();
+  await table.getByRole('row', { name: 'Viewer' }).getByRole('cell', { name: 'Played' }).waitFor();
 });

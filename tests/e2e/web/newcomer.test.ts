@@ -68,7 +68,6 @@ describe('a newcomer', () => {
     await page.goto('/');
     await page.getByRole('link', { name: /^Interview: .* \d+:\d\d left Resume$/ }).waitFor();
     await audit('today-resume');
-    expect(await page.getByRole('link', { name: 'Leaderboard' }).count()).toBe(0);
     await page.getByRole('link', { name: /^Knowledge exam 5\d:\d\d left Resume$/ }).click();
     await page.getByRole('heading', { name: `Question ${number}` }).waitFor();
 

@@ -64,6 +64,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     expect(
       await page.getByRole('navigation', { name: 'Sections' }).getByRole('link').allInnerTexts(),
     ).toEqual(['Today', 'Practice', 'Interview', 'Learn', 'Chat']);
+    await page.getByRole('region', { name: 'Daily question' }).waitFor();
     expect(await page.locator('main .primary').count()).toBe(1);
     expect(await auditView(page, 'today-new')).toEqual([]);
     await page.getByRole('link', { name: 'Make a study plan' }).click();
@@ -74,6 +75,33 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     // The server's midnight may pass in between.
     await page.getByText(/2[78] days until your interview\./).waitFor();
     await expect.poll(() => start.getAttribute('href')).toBe(planned);
+    await page.close();
+  });
+
+  it('asks a newcomer the daily question in place, and leads to the other three uses', async () => {
+    const page = await workspace.openPage('Dee', '/');
+    const daily = page.getByRole('region', { name: 'Daily question' });
+    await daily.locator('button.option').first().click();
+    const verdict = await daily.locator('.verdict strong').innerText();
+    await page.getByText('1-day streak').waitFor();
+    expect(await auditView(page, 'today-answered')).toEqual([]);
+    await page.reload();
+    await daily.getByText(verdict, { exact: true }).waitFor();
+    await daily.getByRole('button', { name: 'My result' }).click();
+    await daily.getByText('You get a new question tomorrow.').waitFor();
+    const shortcuts = page.getByRole('list', { name: 'Shortcuts' }).getByRole('link');
+    expect(await Promise.all((await shortcuts.all()).map((link) => link.getAttribute('href')))).toEqual([
+      '/simulate',
+      '/interviews',
+      '/leaderboard',
+      '/add-bot',
+    ]);
+    await shortcuts.getByText('Leaderboard').click();
+    await page.getByRole('rowheader', { name: 'Dee (you)' }).waitFor();
+    await page.getByRole('link', { name: 'Chat' }).click();
+    await expect
+      .poll(() => page.locator('.suggestion code').allInnerTexts(), { timeout: 30_000 })
+      .toEqual(['/daily', '/simulate', '/mock start', '/leaderboard']);
     await page.close();
   });
 
@@ -247,6 +275,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
 
     await page.getByRole('link', { name: /^Review \d+ due$/ }).waitFor();
     const progress = page.getByRole('region', { name: 'Your progress' });
+    await progress.waitFor();
     expect(await progress.getByRole('img').count()).toBe(5 * listUnits().length);
     expect(await progress.innerText()).toMatch(
       new RegExp(`\\d+% of the ${listUnits().length} units.*remember`, 's'),
@@ -266,7 +295,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await page.close();
   });
 
-  it('runs a simulation before a name is given, and needs a code to continue with an account', async () => {
+  it('shows how to add the bot and runs a simulation before a name is given, and needs a code to continue with an account', async () => {
     const first = await workspace.openPage('Lou', '/');
     await seedAnswers(await findLearner(first), [0]);
     const second = await workspace.browser.newPage({ viewport: VIEWPORTS.desktop, reducedMotion: 'reduce' });
@@ -274,6 +303,13 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     const openRun = second.getByRole('link', { name: 'Open in the simulator' });
     await openRun.waitFor();
     expect(await auditView(second, 'welcome')).toEqual([]);
+    await second.getByRole('link', { name: 'Add to Discord or Slack' }).click();
+    await second.getByText('Message Content Intent').waitFor();
+    await second.getByRole('link', { name: 'Slack', exact: true }).click();
+    await second.reload();
+    await second.getByText('/invite @quorum').waitFor();
+    expect(await auditView(second, 'add-bot')).toEqual([]);
+    await second.goBack();
     await openRun.click();
     await second.getByRole('heading', { level: 1, name: /Raft/ }).waitFor();
     await second.getByRole('link', { name: 'Join' }).click();

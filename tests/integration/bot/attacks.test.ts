@@ -111,6 +111,8 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'quiz/undo': quizItem,
   },
   channel: {
+    'daily/answer': { postId: 1, response: { type: 'text', text: '1' } },
+    'daily/enter': { postId: 1 },
     'mock/behavioral-room': { roundId: 1 },
     'mock/drawing': interview,
     'mock/lobby': { lobbyId: 1 },
@@ -126,6 +128,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'assess/issue-certificate': { name: 'Forged' },
     'assess/progress': NO_INPUT,
     'assess/submit-design': { taskId: 0, text: 'on vote:' },
+    'daily/today': NO_INPUT,
     'design/reserved': { problem: problem.problem },
     'design/answer': problem,
     'design/describe': { ...problem, message: 'Forged.', continues: true },

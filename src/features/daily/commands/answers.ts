@@ -71,11 +71,11 @@ const BOARD_NOTICE =
   'Your points and the days you play go on the group’s weekly board. You can hide in `/settings`.';
 
 /** Slack's Home tab counts as a direct message, and private replies with an image arrive there too. */
-const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
+export const postReaderPolicy: AuthorizationPolicy<DailyServices, DailyPostArgs> = {
   audienceDescription: 'current members of the channel, there or in a direct message',
-  async check(interaction, context) {
+  async check(args, context) {
     const { store, channelRef } = context;
-    const post = await loadPost(interaction, context);
+    const post = await loadPost(args, context);
     const postChannel = (await store.schedules.get(post.schedule))?.channelRef;
     if (postChannel && isRequestFromChannel(postChannel, context)) return;
     assertSenderCan('answer-channel-question', context);
@@ -84,13 +84,15 @@ const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<Dai
   },
 };
 
+const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
+  audienceDescription: postReaderPolicy.audienceDescription,
+  check: ({ args }, context) => postReaderPolicy.check(args, context),
+};
+
 export const isOpen = ({ closesAt = 0 }: DailyPost, { now }: DailyContext): boolean => closesAt > now();
 
-async function loadPost(
-  { args }: ActionInteraction<DailyPostArgs>,
-  { store }: DailyContext,
-): Promise<DailyPost> {
-  const post = await store.dailyPosts.get(args.postId);
+export async function loadPost({ postId }: DailyPostArgs, { store }: DailyContext): Promise<DailyPost> {
+  const post = await store.dailyPosts.get(postId);
   // Only a channel's posts close. A personal question has the buttons of a quiz.
   if (post?.closesAt === undefined) throw createPostNotFoundError();
   return post;
@@ -210,7 +212,7 @@ function createViewHandler(
     policy: canSeePostPolicy,
     ackMode: 'private',
     run: async (interaction, context) =>
-      privateReply(...(await show(await loadPost(interaction, context), context))),
+      privateReply(...(await show(await loadPost(interaction.args, context), context))),
   };
 }
 
@@ -226,7 +228,7 @@ function createPostHandler<Args extends DailyPostArgs>(
     policy: canSeePostPolicy,
     ackMode: 'private',
     async run(interaction, context) {
-      const post = await loadPost(interaction, context);
+      const post = await loadPost(interaction.args, context);
       const question = await getPostedQuestion(post, context.learning);
       if (question === undefined) return privateReply(...buildWithdrawnPostBlocks(post));
       return run(post, question, interaction, context);
@@ -234,12 +236,13 @@ function createPostHandler<Args extends DailyPostArgs>(
   };
 }
 
-async function saveAnswer(
+/** Saves a member's answer, and returns whether it is their first. `findOwnResult` grades one that was on time. */
+export async function recordAnswer(
   post: DailyPost,
   question: Question,
   response: LearnerResponse,
   context: DailyContext,
-): Promise<Reply> {
+): Promise<boolean> {
   const { store, now } = context;
   // Some members only press buttons, so no command has looked up their group's time zone.
   const learner = context.learner.preferences?.group
@@ -259,8 +262,18 @@ async function saveAnswer(
     await assertNotOpenAgain(post, context);
     await gradeDailyAnswer(post, question, { ...answer, isLate }, context);
   }
+  return saved?.isNew === true || isLate;
+}
+
+async function saveAnswer(
+  post: DailyPost,
+  question: Question,
+  response: LearnerResponse,
+  context: DailyContext,
+): Promise<Reply> {
+  const isFirst = await recordAnswer(post, question, response, context);
   // A request that runs again after a crash finds its own answer.
-  const isRepeat = !saved?.isNew && !isLate && !context.chatEvent.crashedAttemptCount;
+  const isRepeat = !isFirst && !context.chatEvent.crashedAttemptCount;
   return privateReply(
     ...(isRepeat ? [text('You’ve already played, and your first answer is final.')] : []),
     ...(await showPostOrVerdict(post, context, { isNewAnswer: !isRepeat })),

@@ -71,6 +71,7 @@ import type { DailySchedule } from '../store/schedules.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
 import { dailyAnswerHandlers } from './answers.ts';
 import { discussionHandlers } from './discussion.ts';
+import { dailyEndpoints } from './endpoints.ts';
 import { explainDailyPost } from './explain.ts';
 import { endAutomaticPause, resumeCommandPolicy, resumeHandler } from './resume.ts';
 import { seasonHandlers } from './season.ts';
@@ -88,6 +89,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
   name: 'daily',
   summary: 'Answer today’s question or play today’s puzzle.',
   defaultSubcommand: 'now',
+  endpoints: dailyEndpoints,
   onPostMention: explainDailyPost,
   schedules: {
     resume: resumeWorkspaceSchedules,

@@ -15,6 +15,7 @@ import {
 import { renderQuizItem } from '../../practice/index.ts';
 import { dailyActions } from '../actions.ts';
 import { buildResumeButton } from '../auto-pause.ts';
+import { findOwnQuestions, startOwnQuestion } from '../own-question.ts';
 import { findReadablePost } from '../post-content.ts';
 import { postTodaysQuestionNow } from '../post-now.ts';
 import type { DailyContext } from '../services.ts';
@@ -70,9 +71,9 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
   );
 }
 
-/** Prefers the member's unanswered personal question, then another channel's post, their unit's next question, and any other. */
+/** Prefers the member's unanswered personal question, then another channel's post, and then a question of their own. */
 async function showQuestionWithoutSchedule(context: DailyContext): Promise<Reply> {
-  const { store, channelRef, learning, learner, now, random } = context;
+  const { store, channelRef, learning, learner, now } = context;
   const schedule = await store.schedules.findByOwner(learner.id, 'personal');
   const post =
     schedule && (await store.dailyPosts.findByDay(schedule.id, getLocalDate(schedule.timezone, now())));
@@ -87,11 +88,7 @@ async function showQuestionWithoutSchedule(context: DailyContext): Promise<Reply
       ),
       buildQuizButton(),
     );
-  const filter = { count: 1, post: { at: now(), isSeason: false } };
-  const [next] = await context.planAdvisor.listNextUnitQuestions(learner, now());
-  const item = await (next
-    ? learning.openSession(learner, 'quiz', [next.id], filter, now())
-    : learning.startQuiz(learner, filter, now(), random));
+  const item = (await findOwnQuestions(context)).open ?? (await startOwnQuestion(context));
   if (!item) throw new UserError('There are no questions yet.');
   return privateReply(...(await renderQuizItem(item, context)));
 }

@@ -189,23 +189,15 @@ export function createPracticeSessionRepository(database: Database) {
       );
       return rows.flatMap(({ questions }) => questions);
     },
-    /** Returns the sessions in which a learner has answered a channel's question after it closed, since a time. */
-    async listLate(learner: number, since: number): Promise<readonly PracticeSession[]> {
-      const rows = await database.read((db) =>
+    /** Returns the sessions that a learner has opened since a time, oldest first. */
+    listSince: (learner: number, since: number): Promise<readonly PracticeSession[]> =>
+      database.read((db) =>
         db
           .select()
           .from(practiceSessions)
-          .where(
-            and(
-              eq(practiceSessions.learner, learner),
-              eq(practiceSessions.mode, 'daily'),
-              gte(practiceSessions.at, since),
-            ),
-          )
+          .where(and(eq(practiceSessions.learner, learner), gte(practiceSessions.at, since)))
           .orderBy(practiceSessions.id),
-      );
-      return rows.filter(({ filter }) => filter.isLate);
-    },
+      ),
     markHinted: (session: number, position: number): Promise<void> =>
       updateItem(session, position, { hinted: true }),
     saveDraft: (session: number, position: number, draft: string): Promise<void> =>

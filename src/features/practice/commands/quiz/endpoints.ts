@@ -6,7 +6,6 @@ import { type AuthorizationPolicy, allowAll, PermissionError, UserError } from '
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
-  findOptionIndexes,
   getOutcomeForScore,
   getQuestionKindHandler,
   type LearnerResponse,
@@ -19,9 +18,9 @@ import { explainFix } from '../../fix.ts';
 import { parseAnswerGradingForm } from '../../forms.ts';
 import type { QuizItem } from '../../learning.ts';
 import { formatReviewBacklog } from '../../load.ts';
-import { isFlashcard, toQuizItemArgs } from '../../present.ts';
+import { isFinalAnswer, isFlashcard, toQuizItemArgs } from '../../present.ts';
 import { buildQuestionView, isRevealed, REVEALED_FLASHCARD_DRAFT } from '../../question-view.ts';
-import { gradeSchema, quizResponseSchema } from '../../response-schema.ts';
+import { gradeSchema, parseQuizAnswer, quizResponseSchema } from '../../response-schema.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { describeSession } from '../../session-summary.ts';
 import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../../show.ts';
@@ -44,13 +43,13 @@ import { assertDraftIsEditable } from './written.ts';
 
 const itemSchema = z.object({ sessionId: z.int32().min(0), position: z.int32().min(0) });
 
-/** A daily question is answered where it was posted, because its solution may have to stay hidden until it closes. */
+/** A channel's question has a session only once the member has answered it, so this can't give its solution away. */
 async function requireOwnSessionItem(
   { sessionId, position }: QuizItemRef,
   { store, learner }: PracticeContext,
 ) {
   const sessionItem = await store.practiceSessions.getItem(sessionId, position);
-  if (sessionItem?.session.learner !== learner.id || sessionItem.session.mode === 'daily')
+  if (sessionItem?.session.learner !== learner.id)
     throw new PermissionError('This question isn’t part of any of your quizzes.');
   return sessionItem;
 }
@@ -142,6 +141,7 @@ export const quizEndpoints = defineEndpoints<QuizApi, PracticeServices>({
     policy: ownerPolicy,
     async run(ref, context) {
       const answered = requireAnsweredQuizItem(await loadItem(ref, context), context);
+      if (isFinalAnswer(answered)) throw new UserError('Your answer to your group’s question is final.');
       const undone =
         answered.review.undoneAt === undefined
           ? await context.learning.undo(answered, context.now())
@@ -246,22 +246,10 @@ async function applyResponse(
     return context.learning.saveDraft(item, REVEALED_FLASHCARD_DRAFT);
   if (response.type === 'covered' && item.sessionItem.draft !== undefined)
     return submit(parseAnswerGradingForm(item, { covered: response.keys }));
-  if (response.type === 'options' && kind.selectionMode !== undefined) {
-    const keys = [...new Set(response.keys)];
-    const expectedCount = { one: 1, several: keys.length, each: item.displayOrder.length }[
-      kind.selectionMode
-    ];
-    const parts = findOptionIndexes(question, keys);
-    if (keys.length === expectedCount) return submit(parts && kind.createAnswer(parts));
-  }
-  if (response.type === 'text' && kind.selectionMode === undefined) {
-    const answer = kind.parseInput(question, response.text);
-    if (typeof answer === 'string') throw new UserError(answer);
-    if (!kind.manualGrading) return submit(answer);
-    assertDraftIsEditable(item);
-    return context.learning.saveDraft(item, kind.manualGrading.getText(answer));
-  }
-  throw new UserError('That answer doesn’t fit this question. Please reload the page.');
+  const answer = parseQuizAnswer(question, response);
+  if (!kind.manualGrading) return submit(answer);
+  assertDraftIsEditable(item);
+  return context.learning.saveDraft(item, kind.manualGrading.getText(answer));
 }
 
 const getPromptExcerpt = (prompt: string): string =>
