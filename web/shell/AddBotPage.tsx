@@ -4,14 +4,14 @@ import { Link, useSearchParams } from 'wouter';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page } from '../components/Page.tsx';
 
-const ICON = '`assets/bot-icon.png`';
+const ICON_STEP = 'upload `assets/bot-icon.png` as the icon. Setup prints its full path.';
 
 const STEPS = {
   Discord: [
     'Create an application in the [Discord developer portal](https://discord.com/developers/applications).',
     'Under **Bot**, turn on **Message Content Intent**, so that Quorum can follow an interview. Press **Reset Token**, and copy the token.',
     'In a terminal, run `npm run setup`, choose Discord, and paste the token. Setup checks it and saves it.',
-    `Under **Bot**, upload ${ICON} as the icon.`,
+    `Under **Bot**, ${ICON_STEP}`,
     'Stop Quorum with Ctrl+C, and run `npm start` again.',
     'Open the install link that it prints, and choose your server. You need the Manage Server permission there.',
   ],
@@ -20,7 +20,7 @@ const STEPS = {
     'In [Slack’s app settings](https://api.slack.com/apps), choose **Create New App**, then **From a manifest**, and paste it.',
     'Install the app in your workspace, and give setup the **Bot User OAuth Token**, which starts with `xoxb-`.',
     'Under **Basic Information**, generate an app-level token with the `connections:write` scope, and give setup that too.',
-    `On the same page, under **Display Information**, upload ${ICON} as the icon.`,
+    `On the same page, under **Display Information**, ${ICON_STEP}`,
     'Stop Quorum with Ctrl+C, and run `npm start` again.',
     'Type `/invite @quorum` in your group’s channel.',
   ],
@@ -53,8 +53,7 @@ export default function AddBotPage() {
         <Markdown source={[...STEPS[platform], LAST_STEP].map((step) => `1. ${step}`).join('\n')} />
         <p className="hint">
           Run the commands in your clone of Quorum. If you installed the package, run{' '}
-          <code>quorum setup</code> and <code>quorum start</code> instead. Its files are in{' '}
-          <code>quorum</code>, in the folder that <code>npm root --global</code> prints.
+          <code>quorum setup</code> and <code>quorum start</code> instead.
         </p>
       </section>
       <section className="card prose">

@@ -1,14 +1,14 @@
 /** Implements `DailyApi` with the same posts, policy and grading as the buttons in chat. */
 
 import { requireDefined } from '@quorum/util';
-import { compact, sortBy, uniqBy } from 'es-toolkit';
+import { sortBy, uniq } from 'es-toolkit';
 import * as z from 'zod';
 import { canReadChannel } from '../../../bot/access.ts';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getShuffledOptionOrder } from '../../../content/questions/index.ts';
-import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { getWorkspaceScope, parseWorkspaceScope } from '../../../infra/db/index.ts';
 import {
   describeQuestionInput,
   parseQuizAnswer,
@@ -73,15 +73,16 @@ export const dailyEndpoints = defineEndpoints<DailyApi, DailyServices>({
  */
 async function findGroupPost(context: DailyContext): Promise<DailyPost | undefined> {
   const { store, learner, channelRef, now } = context;
-  const [credited, [season]] = await Promise.all([
+  const [credited, scopes] = await Promise.all([
     store.answers.findCreditedWorkspace(learner.id, channelRef),
-    store.seasons.listByLearner(learner.id),
+    store.learners.listWorkspaceScopes(learner.id),
   ]);
-  const workspaces = uniqBy(compact([credited, channelRef, season?.channelRef]), getWorkspaceScope);
   const lists = await Promise.all(
-    workspaces.map((workspace) => store.dailyPosts.listOpen(workspace, now(), MAX_CHECKED_CHANNELS)),
+    uniq([getWorkspaceScope(credited), ...scopes]).map((scope) =>
+      store.dailyPosts.listOpen(parseWorkspaceScope(scope), now(), MAX_CHECKED_CHANNELS),
+    ),
   );
-  for (const open of sortBy(lists.flat(), [({ post }) => !post.season]))
+  for (const open of sortBy(lists.flat(), [({ post }) => !post.season]).slice(0, MAX_CHECKED_CHANNELS))
     if (await canReadChannel(open.channelRef, context)) return open.post;
   return undefined;
 }

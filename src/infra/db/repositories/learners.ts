@@ -282,6 +282,17 @@ export function createLearnerRepository(database: Database) {
     /** Lists the platform accounts that are linked to a learner. */
     listIdentities: (learner: number): Promise<readonly PlatformIdentity[]> =>
       database.read((db) => selectIdentities(db, { learner })),
+    /** Lists the scopes of the workspaces in which the learner has used Quorum. Every request leaves a nickname in one. */
+    async listWorkspaceScopes(learner: number): Promise<string[]> {
+      const rows = await database.read((db) =>
+        db
+          .select({ scope: nicknames.scope })
+          .from(nicknames)
+          .where(eq(nicknames.learner, learner))
+          .orderBy(nicknames.scope),
+      );
+      return rows.map(({ scope }) => scope);
+    },
   };
 }
 
