@@ -32,7 +32,7 @@ interface QuestionCardProps {
   readonly title?: string;
   /** The question, if the caller has already loaded it. */
   readonly initialView?: QuestionView;
-  /** Appears below the result. */
+  /** Stays in view below the result, as the next step. */
   readonly children?: ReactNode;
   /** Whether the card takes the focus when it appears, which enables its keyboard shortcuts. */
   readonly shouldFocus?: boolean;
@@ -212,7 +212,7 @@ function Card({
       ) : (
         grades
       )}
-      {result && children}
+      {result && children && <footer className="toolbar">{children}</footer>}
       {result && onNext && (
         <footer className="toolbar">
           {nextButton}

@@ -50,11 +50,11 @@ export default function AddBotPage() {
         ))}
       </nav>
       <section className="card stack" aria-label="Steps">
-        <Markdown source={[...STEPS[platform], LAST_STEP].map((step) => `1. ${step}`).join('\n')} />
         <p className="hint">
           Run the commands in your clone of Quorum. If you installed the package, run{' '}
           <code>quorum setup</code> and <code>quorum start</code> instead.
         </p>
+        <Markdown source={[...STEPS[platform], LAST_STEP].map((step) => `1. ${step}`).join('\n')} />
       </section>
       <section className="card prose">
         <h2>Before you invite your group</h2>

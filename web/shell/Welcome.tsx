@@ -12,16 +12,16 @@ export function Welcome({ children }: { readonly children: ReactNode }) {
       <header>
         <h1>Prepare for Amazon’s Senior SDE interview</h1>
         <p>
-          Study system design with your group in Discord or Slack, or alone here: a daily question,
+          Study system design alone, or with your group in Discord or Slack. Quorum has a daily question,
           simulations, mock interviews and a leaderboard.
         </p>
       </header>
+      <div className="stack">{children}</div>
       <section className="sample" aria-label="A sample simulation">
         <Suspense>
           <SampleRun />
         </Suspense>
       </section>
-      <div className="stack">{children}</div>
     </div>
   );
 }

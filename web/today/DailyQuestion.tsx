@@ -163,11 +163,9 @@ function DiscussionLink({ channel, command, platformName }: GroupPost) {
     navigate(getConversationPath({ channel }));
   };
   return (
-    <p>
-      <button type="button" onClick={open}>
-        Answer the follow-up in #{channel}
-      </button>
-    </p>
+    <button type="button" onClick={open}>
+      Answer the follow-up in #{channel}
+    </button>
   );
 }
 
