@@ -10,15 +10,18 @@ export function Welcome({ children }: { readonly children: ReactNode }) {
   return (
     <div className="page welcome">
       <header>
-        <h1>Find out if your system design works</h1>
-        <p>Practice for interviews with real simulations, and a judge that shows how your design fails.</p>
+        <h1>Prepare for Amazon’s Senior SDE interview</h1>
+        <p>
+          Study system design alone, or with your group in Discord or Slack. Quorum has a daily question,
+          simulations, mock interviews and a leaderboard.
+        </p>
       </header>
+      <div className="stack">{children}</div>
       <section className="sample" aria-label="A sample simulation">
         <Suspense>
           <SampleRun />
         </Suspense>
       </section>
-      <div className="stack">{children}</div>
     </div>
   );
 }
