@@ -130,7 +130,7 @@ it('opens from Today, closes on Leave, and keeps unsent text out of the real cha
   await waitForText(page, 'Meant for the example');
   const otherTab = await page.context().newPage();
   await otherTab.goto('/example/dara/');
-  await waitForText(otherTab, '5 played');
+  await waitForText(otherTab, 'Numbering shipments');
   await press(page, 'Leave the example');
   await waitForText(page, 'Try an example group');
 
