@@ -543,10 +543,10 @@ describe('design review puzzles', () => {
     expect(await spotter.run('/progress bugs')).toContain('nothing to show');
     await act(spotter, puzzle, { kind: 'fix', index: puzzle.answer.fix });
     expect(await spotter.run('/progress bugs')).toContain('**Check-then-act:** Spotted 1 of 1.\n');
-    expect(await spotter.run('/progress')).not.toContain('Bugs to watch');
+    expect(await spotter.run('/progress details')).not.toContain('Bugs to watch');
 
     await giveUp(writer, puzzle);
-    expect(await writer.run('/progress')).toContain('Bugs to watch for:** Check-then-act.');
+    expect(await writer.run('/progress details')).toContain('Bugs to watch for:** Check-then-act.');
     for (let i = 0; i < 2; i++) await writer.run(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
     expect(await writer.run('/progress bugs')).toContain(
       '**Check-then-act:** Spotted 0 of 1.\n- **Dual write:** Written in 1 problem.',

@@ -133,10 +133,12 @@ describe('progress', () => {
         'simulation, reading, questions, problem, interview',
         '✅ done',
         'Next: Simulation',
-        `${5 * listUnits().length} questions that you were asked`,
       ),
     );
     expect(readings.map(({ mock }) => mock.calls.length)).toEqual([1, 0]);
+    expect(await ana.run('/progress details')).toContain(
+      `${5 * listUnits().length} questions that you were asked`,
+    );
     vi.restoreAllMocks();
     expect(await ana.forgePress(`plan:summary:${MONDAY}:${group.now}`)).toMatch(
       inOrder('20%', `of ${5 * listUnits().length} answers`, '[Continue]'),

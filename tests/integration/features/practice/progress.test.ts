@@ -32,16 +32,18 @@ const createUser = (name: string, platform?: Platform) => new TestUser(() => sit
 describe('/progress', () => {
   it('measures memory against what was asked, and offers the weak spots', async () => {
     const ana = createUser('Ana');
-    expect(await ana.runCommand('/progress')).not.toContain('Memory');
+    expect(await ana.runCommand('/progress details')).not.toContain('Memory');
     await ana.answerQuiz(true);
     await ana.runCommand('/quiz clocks level=4 count=1');
     await ana.press('I don’t know');
     now += DAY_MS;
-    expect(await ana.runCommand('/progress')).toMatch(
-      inOrder('1 of the 2 questions', 'Weak topics:** Clocks (0 of 1).', '1-day streak', 'Review 1 due'),
-    );
+    expect(await ana.runCommand('/progress')).toMatch(inOrder('1-day streak', 'Review 1 due'));
     expect(ana.reply?.private).toBe(true);
     expect(ana.replyText.match(/^[✅🔶➖]{5} /gmu)).toHaveLength(listUnits().length);
+    expect(ana.buttons.length).toBeLessThanOrEqual(5);
+    expect(await ana.press('Details')).toMatch(
+      inOrder('1 of the 2 questions', 'Weak topics:** Clocks (0 of 1).'),
+    );
     await ana.press('Practice weak spots');
     expect(ana.replyText).toContain('clocks · level 4');
   });
@@ -50,8 +52,12 @@ describe('/progress', () => {
     const ana = createUser('Ana');
     await ana.answerQuiz(true);
     now += 120 * DAY_MS;
-    expect(await ana.runCommand('/progress')).toContain('about 1 of the 1 question');
+    expect(await ana.runCommand('/progress details')).toContain('about 1 of the 1 question');
     expect(ana.replyText).not.toContain('Weak topics');
+  });
+
+  it('gives an assistant the details at once', async () => {
+    expect(await createUser('Ana', 'mcp').runCommand('/progress')).toContain('what you remember');
   });
 
   it('suggests a subcommand for a typo', async () => {

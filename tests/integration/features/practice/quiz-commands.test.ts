@@ -286,9 +286,11 @@ describe('/progress', () => {
     await user.press('I don’t know');
     await user.run('/progress');
     expect(user.reply?.private).toBe(true);
-    expect(user.replyText).toMatch(inOrder('of the 5 questions', '2-day streak', '4 due'));
+    expect(user.replyText).toMatch(inOrder('2-day streak', '4 due'));
     expect(user.replyText).toMatch(inOrder(0, 'week', 2, 'total'));
-    expect(user.replyText).toMatch(inOrder('Weak topics', 'Consensus', '0 of 3'));
+    expect(await user.press('Details')).toMatch(
+      inOrder('of the 5 questions', 'Weak topics', 'Consensus', '0 of 3'),
+    );
     await user.press('Practice weak spots');
     expect(user.replyText).toContain('1 of 3');
     await user.run('/progress');

@@ -5,18 +5,26 @@ import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../..
 import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { createUnitButton, crossFeatureActions } from '../../../../bot/links.ts';
-import { buildTimezonePrompt } from '../../../../bot/timezone-prompt.ts';
 import {
   disambiguateName,
   escapeDisplayName,
   formatNameWithLearnerId,
   getLookalikeNameKey,
 } from '../../../../chat/display-names.ts';
-import { buttons, footnote, heading, privateReply, type Reply, text } from '../../../../chat/index.ts';
+import {
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
 import { showTurnout, TURNOUT_BUTTON } from '../../../daily/index.ts';
 import type { LearnerProgress } from '../../../practice/index.ts';
-import type { ProgressApi } from '../../api.ts';
+import type { ProgressApi, ProgressOverview } from '../../api.ts';
 import { profileBugs } from '../../bugs.ts';
 import { buildNextTaskBlocks } from '../../card.ts';
 import { loadStudyHistory } from '../../history.ts';
@@ -60,6 +68,16 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
         return showMemberProgress(await findMember(member, context), context);
       },
     }),
+    details: defineSubcommand({
+      summary: 'See what you remember, your weak spots and your stories',
+      private: true,
+      policy: allowAll,
+      input: z.object({}),
+      async run(_input, context) {
+        const { overview, memory } = await loadProgress(context);
+        return privateReply(heading('Your progress in detail'), ...buildDetailBlocks(overview, memory));
+      },
+    }),
     bugs: defineSubcommand({
       summary: 'See which kinds of bug you spot in puzzles and which you write',
       private: true,
@@ -81,16 +99,16 @@ export default progressCommand;
 
 async function showOwnProgress(context: PlanContext): Promise<Reply> {
   const { state, memory, overview } = await loadProgress(context);
-  const { percent, caption, units, details, due } = overview;
+  const { percent, caption, units, due } = overview;
   const task = chooseNextTask(state);
-  const drill = buildDrillActionId(memory.weakestQuestions.map(({ question }) => question.id));
+  // The grid leaves no room for the details on a phone. An assistant gets them at once, which saves it a call.
+  const { isReadByModel } = PLATFORM_TRAITS[context.channelRef.platform];
   const otherButtons = [
     createUnitButton(),
     ...(due > 0 && task?.kind !== 'review'
       ? [{ action: reviewActions.start.id(), label: `Review ${due} due` }]
       : []),
-    ...(drill ? [{ action: drill, label: 'Practice weak spots' }] : []),
-    createSubcommandButton('/progress bugs', 'Bugs I spot and write'),
+    ...(isReadByModel ? [] : [createSubcommandButton('/progress details', 'Details')]),
     ...(context.channelRef.isDirect ? [] : [TURNOUT_BUTTON]),
   ];
   return privateReply(
@@ -99,16 +117,27 @@ async function showOwnProgress(context: PlanContext): Promise<Reply> {
     ...buildNextTaskBlocks(task, context),
     text(
       [
-        ...details.map((detail) => `**${detail.title}:** ${detail.text}`),
         formatPointsAndStreak(memory),
         ...(context.learner.hidden ? ['You’re hidden from the leaderboards.'] : []),
       ].join('\n'),
     ),
     buttons(...otherButtons),
-    ...(context.learner.timezone === undefined && memory.seenCount > 0
-      ? buildTimezonePrompt(context.learner, context.now())
-      : []),
+    ...(isReadByModel ? buildDetailBlocks(overview, memory) : []),
   );
+}
+
+function buildDetailBlocks({ details }: ProgressOverview, memory: LearnerProgress): MessageBlock[] {
+  const drill = buildDrillActionId(memory.weakestQuestions.map(({ question }) => question.id));
+  return [
+    text(
+      details.map((detail) => `**${detail.title}:** ${detail.text}`).join('\n') ||
+        'Answer a few questions with `/quiz` to see what you remember.',
+    ),
+    buttons(
+      ...(drill ? [{ action: drill, label: 'Practice weak spots' }] : []),
+      createSubcommandButton('/progress bugs', 'Bugs I spot and write'),
+    ),
+  ];
 }
 
 function formatPointsAndStreak({
