@@ -99,7 +99,7 @@ export function explainCapFaults(run: SimulationRun<CapParams>): string | undefi
     return `While no side has a majority, every request fails. ${remaining}, so they serve again.`;
   return hasMajority
     ? `${remaining}. That is still a majority, so they keep serving, while requests to any other replica fail.`
-    : `${remaining}. That is not a majority, so CP refuses every request rather than risk a stale answer. A replica shows this only once it gets a request.`;
+    : `${remaining}. That is not a majority, so CP refuses every request rather than risk a stale answer.`;
 }
 
 export function formatCapHeadline(run: CapRun): string {
@@ -119,7 +119,7 @@ export function formatCapHeadline(run: CapRun): string {
       return `CP stops serving, because ${wasPartitioned ? 'no side has a majority' : 'no majority is up'}`;
     if (wasPartitioned && refused > 0)
       return `CP under a partition: linearizable, ${formatCountWithNoun(refused, 'request')} rejected`;
-    if (wasPartitioned) return 'CP under a partition: the majority side keeps serving';
+    if (wasPartitioned) return 'CP under a partition: linearizable, no requests rejected';
     if (count < replicas.length) return `CP keeps serving with ${count} of ${replicas.length} replicas up`;
     if (run.metrics.put_ms === undefined) return 'No write completes before the run ends';
     return `Even without a partition, quorum writes average ${Math.round(put_ms)} ms`;

@@ -110,7 +110,7 @@ export default defineScenario({
     leadsWithCluster: true,
     lanes: ['quorum', 'eventual'],
     states: {
-      serving: { tone: 'strong', legend: 'serving' },
+      serving: { tone: 'strong', legend: 'up' },
       rejecting: { tone: 'bad', legend: 'no majority' },
       siblings: { tone: 'accent', legend: 'siblings' },
     },

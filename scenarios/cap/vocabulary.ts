@@ -4,7 +4,7 @@ import { explainCapFaults } from './presentation.ts';
 export const vocabulary: Vocabulary = {
   explainFaults: explainCapFaults,
   // A replica learns that it has no majority only when a request times out, so an idle one is only known to be up.
-  terms: [[/(^|is now |“)serving\b/g, '$1up']],
+  terms: [[/(^|is now |[“(])serving\b/g, '$1up']],
   nodes: {
     quorum: {
       name: 'Replica {number}',

@@ -70,7 +70,7 @@ export function explainPbftFaults(run: SimulationRun<PbftParams>): string | unde
   const count = countConnectedReplicas(run);
   if (count === run.params.replicas) return undefined;
   const remaining = describeRemainingNodes(run, listNodesWithRole(run, 'replica'), count, 'replicas');
-  return `${remaining}. A request needs ${getPbftQuorumSize(run.params)} matching votes, and a Byzantine replica may withhold its own.`;
+  return `${remaining}. A request needs ${getPbftQuorumSize(run.params)} matching votes.`;
 }
 
 export function formatPbftHeadline(run: SimulationRun<PbftParams, PbftMetrics>): string {

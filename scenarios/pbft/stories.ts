@@ -184,8 +184,6 @@ export const stories: Stories<SimulationRun<PbftParams>> = {
           ],
         },
         {
-          name: 'Backup',
-          isRole: true,
           node: 'r1',
           bars: [
             { label: 'unaware', tone: 'faded' },

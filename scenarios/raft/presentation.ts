@@ -103,12 +103,16 @@ export function getElectionHistory(run: SimulationRun<RaftParams>): RaftElection
   return { leaderships, leaderLoss, successor, candidatesByTerm };
 }
 
+const isEveryMessageLost = (run: SimulationRun<RaftParams>, atUs = run.durationUs): boolean =>
+  getFaultEvents(run, 'loss').findLast(({ at }) => at <= atUs)?.rate === 1;
+
 /** Counts the members that `server` can reach, or by default, that the best connected member can. */
 function measureMajority(run: SimulationRun<RaftParams>, atUs = run.durationUs, server?: string) {
   const members =
     findEvents(run, 'propose members').findLast(({ at }) => at <= atUs)?.members ??
     listNodesWithRole(run, 'server').slice(0, run.params.nodes);
-  const count = countReachableNodes(run, server ? [server] : members, members, atUs);
+  const connectedCount = countReachableNodes(run, server ? [server] : members, members, atUs);
+  const count = isEveryMessageLost(run, atUs) ? Math.min(1, connectedCount) : connectedCount;
   return { members, count, hasMajority: 2 * count > members.length };
 }
 
@@ -117,6 +121,7 @@ const isLeftInMinority = (run: SimulationRun<RaftParams>, leader: string, atUs: 
   !measureMajority(run, measureMajority(run, atUs).hasMajority ? atUs : run.durationUs, leader).hasMajority;
 
 export function explainRaftFaults(run: SimulationRun<RaftParams>): string | undefined {
+  if (isEveryMessageLost(run)) return 'No message arrives, so no new write can commit.';
   const { members, count, hasMajority } = measureMajority(run);
   const hadNoMajority = run.runConfig.interventions.some(
     ({ atUs }) => !measureMajority(run, atUs).hasMajority,
@@ -315,6 +320,8 @@ function findElectionSpan(run: SimulationRun<RaftParams>): LabeledTimeSpan | und
     };
   const first = leaderships[0];
   if (leaderLoss || !first) return undefined;
+  // If a partition led to another election, highlighting the first would push both out of the key moments.
+  if (leaderships.length > 1 && getFaultEvents(run, 'partition').length > 0) return undefined;
   const termCount = [...candidatesByTerm.keys()].filter((term) => term <= first.term).length;
   const terms = termCount > 1 ? ` and ${termCount} terms` : '';
   return { from: 0, to: first.at, label: `${formatUsAsMs(first.at)}${terms} to elect a leader` };

@@ -185,7 +185,7 @@ export const stories: Stories<SimulationRun<RaftParams>> = {
             { event: '{node} truncates', label: 'repaired', tone: 'good' },
           ],
         },
-        { name: 'Other side', isRole: true, node: 'n2', bars: ROLE_BARS },
+        { name: 'Other side', node: 'n2', bars: ROLE_BARS },
         { name: 'Client', isRole: true, node: 'c2', bars: CLIENT_BARS },
       ],
       windowMs: [400, 910],

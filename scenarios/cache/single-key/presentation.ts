@@ -20,8 +20,7 @@ function formatStampedeHeadline(run: Run): string {
   const { db_queries: queryCount, expired_answers: expiredAnswers } = run.metrics;
   const queries = formatCountWithNoun(queryCount, 'database query', 'database queries');
   const reads = formatCountWithNoun(run.params.requests, 'read');
-  if (run.verdicts.some(({ kind, holds }) => kind === 'eventually' && !holds))
-    return `Some of the ${reads} are never answered`;
+  if (run.verdicts.some(({ kind, holds }) => kind === 'eventually' && !holds)) return 'Reads go unanswered';
   if (queryCount === 0 && listStoppedNodes(run).includes('db'))
     return 'The database is down, so the key is never reloaded';
   if (findEvents(run, 'expire-lease').length > 0) return `A lease expires unused: ${queries} for ${reads}`;

@@ -10,7 +10,8 @@ import {
 import { requireDefined } from '@quorum/util';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { explainRun } from '../../../src/infra/render/overview/story-view.ts';
+import { explainNodes, explainRun } from '../../../src/infra/render/overview/story-view.ts';
+import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
@@ -91,6 +92,9 @@ describe('a learner’s fault', () => {
       /^The coordinator crashes before/,
     ],
     ['lock holder-crash crash:l1:100', /^With no lock server running/],
+    ['raft election loss:1:300', /^n1 cannot commit writes.*No message arrives.*Before/],
+    ['paxos acceptor-crash crash:p1:56', /your fault alone, try the preset “Basic Paxos/],
+    ['cap cp-partition heal::350', /no requests rejected/],
     // The preset's partition omits the storage, which both clients must still reach.
     ['lock split-brain partition:l3|@rest:220', /^Split brain.*The outcome is the same/],
   ])('%s', (request, expected) => {
@@ -116,6 +120,20 @@ describe('a learner’s fault', () => {
     const run = scenarios.run(configure('cap', 'cp-partition', { inject: 'partition:n3|@rest:467' }));
     expect(explainRun(run).view.lanes.map(({ bars }) => bars.at(-1)?.tone)).not.toContain('good');
     expect(rewordText(run, new Map(), 'serving · x=3')).toBe('up · x=3');
+    expect(JSON.stringify(buildTimelineView(run).lanes)).not.toContain('serving');
+  });
+
+  test.each([
+    ['paxos', 'acceptor-crash', { inject: 'pause:a2:56' }, /Acceptor 2 pauses.*Acceptor 2.* restart/],
+    ['raft', 'partition', { nodes: '3' }, /is cut off.*heals/],
+  ])('keeps the turning point of %s %s among the moments', (id, preset, settings, expected) => {
+    const { keyMoments } = explainRun(scenarios.run(configure(id, preset, settings)));
+    expect(keyMoments.map(({ text }) => text).join()).toMatch(expected);
+  });
+
+  test('is offered with a node’s role only if that adds to its name', () => {
+    const { menuNames } = explainNodes(scenarios.run(configure('raft', 'partition', {})));
+    expect([...menuNames.values()].filter((name) => name.includes('/'))).toEqual(['Old leader / n3']);
   });
 });
 

@@ -118,9 +118,9 @@ function mentionRecoveries(run: SimulationRun, moments: readonly KeyMoment[]): K
   const recoveries = faults
     .filter((fault) => moments.some(({ index }) => index === fault.index))
     .flatMap((start) => {
-      const ends = faults.filter(
-        ({ fault, index }) => index > start.index && fault === REPAIR_BY_FAULT[start.fault],
-      );
+      // A paused node also comes back if it crashes and restarts.
+      const repairs = start.fault === 'pause' ? ['resume', 'restart'] : [REPAIR_BY_FAULT[start.fault]];
+      const ends = faults.filter(({ fault, index }) => index > start.index && repairs.includes(fault));
       return ends[0]?.fault === 'heal'
         ? [ends[0]]
         : start.nodes.flatMap((node) => ends.find(({ nodes }) => nodes.includes(node)) ?? []);

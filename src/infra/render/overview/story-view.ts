@@ -150,7 +150,7 @@ const nameMenuNodes = (run: SimulationRun, names: NodeNames): NodeNames =>
   new Map(
     [...getNodeNames(run)].map(([id, name]) => [
       id,
-      names.get(id) === name ? name : `${names.get(id)} / ${name}`,
+      name.startsWith(names.get(id) ?? name) ? name : `${names.get(id)} / ${name}`,
     ]),
   );
 

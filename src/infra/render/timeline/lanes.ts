@@ -1,6 +1,6 @@
 /** Draws one lane per node, with its states as bars. */
 
-import type { StateStyle } from '@quorum/sim';
+import { rewordText, type SimulationRun, type StateStyle } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import { formatLinePath, roundPx } from '../diagram-layout.ts';
 import { findFittingLabel, measureTextWidth, sanitizeLabel, truncateToWidth } from '../text-metrics.ts';
@@ -52,7 +52,7 @@ export function buildNodeLaneViews(frame: TimelineBuildContext): NodeLaneView[] 
     if (at > fromUs && at > bar.sinceUs)
       appendOrExtendBar(
         getElementOrThrow(bars, lane),
-        toBarView(bar, Math.max(fromUs, bar.sinceUs), at, states),
+        toBarView(bar, Math.max(fromUs, bar.sinceUs), at, run),
       );
   };
   const startBar = (lane: number, at: number, changes: Partial<OpenStateBar>) => {
@@ -95,9 +95,8 @@ export function buildNodeLaneViews(frame: TimelineBuildContext): NodeLaneView[] 
   }));
 }
 
-type StateStyles = TimelineBuildContext['run']['scenario']['presentation']['states'];
-
-function toBarView(current: OpenStateBar, fromUs: number, toUs: number, states: StateStyles): StateBarView {
+function toBarView(current: OpenStateBar, fromUs: number, toUs: number, run: SimulationRun): StateBarView {
+  const { states } = run.scenario.presentation;
   if (current.kind !== 'state')
     return { kind: current.kind, fromUs, toUs, tone: 'bad', legend: current.kind, labels: [current.kind] };
   const style = Object.hasOwn(states, current.state) ? states[current.state] : undefined;
@@ -105,6 +104,8 @@ function toBarView(current: OpenStateBar, fromUs: number, toUs: number, states: 
     const label = sanitizeLabel(style?.staleLegend ?? 'stale', 40);
     return { kind: 'state', fromUs, toUs, tone: 'faded', legend: label, labels: [label, 'stale'] };
   }
+  // A bar keeps the trace's word for its state, unless the vocabulary and the legend agree on a better one.
+  const term = rewordText(run, new Map(), current.state);
   return {
     kind: 'state',
     fromUs,
@@ -112,7 +113,7 @@ function toBarView(current: OpenStateBar, fromUs: number, toUs: number, states: 
     tone: style?.tone ?? 'quiet',
     legend: sanitizeLabel(style?.legend ?? current.state, 40),
     labels: getBarLabels(
-      sanitizeLabel(current.state, 80),
+      sanitizeLabel(term === style?.legend ? term : current.state, 80),
       sanitizeLabel(current.detail, 80),
       style?.shortLabel,
     ),
