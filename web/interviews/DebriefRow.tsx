@@ -68,9 +68,10 @@ export function DebriefRow({ round, row, startsOpen }: RowProps & { readonly sta
 }
 
 /** Names the points instead of counting them, because a count would read as a score. */
-function Outcomes({ points, story }: Row) {
+function Outcomes({ points, story, wasAsked }: Row) {
   if (points.length === 0) return null;
-  if (points.every(({ assessor }) => !assessor)) return <span className="badge">Not assessed</span>;
+  if (points.every(({ assessor }) => !assessor))
+    return <span className="badge">{wasAsked ? 'Not assessed' : 'Not asked'}</span>;
   if (story)
     return points.every(isMade) ? (
       <span className="badge success">✓ Ready</span>

@@ -54,8 +54,9 @@ export interface DebriefPoint {
 export interface DebriefRow {
   readonly id: string;
   readonly title: string;
-  /** `index` counts the stories that were told in that round, from 0. */
-  readonly story?: { readonly roundId: number; readonly index: number };
+  /** `index` counts the stories that were told in that round, from 0. `isPractice` marks a retelling of a saved story. */
+  readonly story?: { readonly roundId: number; readonly index: number; readonly isPractice: boolean };
+  readonly wasAsked: boolean;
   /** Each `answer` is the candidate's plain text, and is empty if they wrote nothing. */
   readonly exchanges: readonly { readonly question: string; readonly answer: string }[];
   /** What a model says about this story. */

@@ -35,6 +35,7 @@ export function listTopicRows(state: InterviewState, problem: Problem): DebriefR
     return {
       id,
       title: getTopicTitle(topic),
+      wasAsked: id in state.discussions,
       exchanges: listTopicExchanges(state, topic),
       references: strongAnswer ? [{ label: 'A strong answer', text: strongAnswer }] : [],
       points: listTopicPoints(state, topic, own),
@@ -80,7 +81,8 @@ export const listStoryRows = ({ id: roundId, state }: BehavioralRound): DebriefR
     return {
       id: formatStoryRowId(index),
       title: formatStoryTitle(story, index),
-      story: { roundId, index },
+      story: { roundId, index, isPractice: state.savedStoryId !== undefined },
+      wasAsked: true,
       exchanges: listExchanges(story, state.level),
       feedback: story.feedback && formatFeedback(story.feedback),
       references: principle ? listStoryReferences(principle) : [],

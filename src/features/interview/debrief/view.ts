@@ -9,7 +9,7 @@ import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { buildOpinionBlocks } from '../feedback/view.ts';
-import { createSaveStoryButton } from '../stories/actions.ts';
+import { createSaveStoryButton, MY_STORIES_BUTTON } from '../stories/actions.ts';
 import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from './api.ts';
 
 /** Slack allows an option's label 75 characters. */
@@ -94,7 +94,9 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
     ...buildSection(assessors ? `Assessed by ${assessors}` : 'Which of these did you say?', lines),
     ...(tickHint ? [footnote(tickHint)] : []),
     ...(points.some(({ canTick }) => canTick) ? buildTickControls(ref, row) : []),
-    ...(story ? [buttons(createSaveStoryButton(story.roundId, story.index))] : []),
+    ...(story
+      ? [buttons(story.isPractice ? MY_STORIES_BUTTON : createSaveStoryButton(story.roundId, story.index))]
+      : []),
   ];
 }
 

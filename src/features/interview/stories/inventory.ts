@@ -21,7 +21,7 @@ export const listTellings = (round: BehavioralRound) =>
     origin: `round ${round.id} ${story.questionId}`,
   }));
 
-type Telling = ReturnType<typeof listTellings>[number];
+export type Telling = ReturnType<typeof listTellings>[number];
 
 /** A told story has no title, so its first words serve as one until the member changes it. */
 function labelTelling({ story }: Telling): Omit<StoryContent, 'text'> {
@@ -56,7 +56,7 @@ function describeAssessment(story: BehavioralStory): StoryAssessment | undefined
   );
 }
 
-const isTellingOf = ({ id, origin }: StoryRecord, telling: Telling): boolean =>
+export const isTellingOf = ({ id, origin }: StoryRecord, telling: Telling): boolean =>
   telling.origin === origin || telling.round.state.savedStoryId === id;
 
 /** @param rounds Newest first. */

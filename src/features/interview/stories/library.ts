@@ -11,7 +11,13 @@ import type { SavedStory, StoryContent, StoryInventory, TellingRef } from '../ap
 import { listPastRounds } from '../behavioral/history.ts';
 import type { InterviewContext } from '../services.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';
-import { buildStoryInventory, listTellings, transcribeTelling } from './inventory.ts';
+import {
+  buildStoryInventory,
+  isTellingOf,
+  listTellings,
+  type Telling,
+  transcribeTelling,
+} from './inventory.ts';
 
 const MAX_STORIES = 100;
 /** A title has to fit in one of Slack's menu options. */
@@ -81,10 +87,15 @@ export async function writeStory(input: StoryContent, context: InterviewContext)
   return addStory(parseContent(input), `request ${nameRevision(context)}`, context);
 }
 
-/** Saving the same telling again returns the earlier copy, with any edits. */
+/** Finds the story that was saved from a telling, or that the telling practiced. */
+export const findSavedStory = async (telling: Telling, { store, learner }: InterviewContext) =>
+  (await store.savedStories.listByLearner(learner.id)).find((story) => isTellingOf(story, telling));
+
+/** If the story is already saved, this returns it unchanged. */
 export async function saveTelling(ref: TellingRef, context: InterviewContext): Promise<StoryRecord> {
   const telling = await loadOwnTelling(ref, context);
-  return addStory(transcribeTelling(telling), telling.origin, context);
+  const saved = await findSavedStory(telling, context);
+  return saved ?? addStory(transcribeTelling(telling), telling.origin, context);
 }
 
 /** @throws UserError if the content is incomplete or too long, or if the story has changed since `edited.revision`. */
@@ -95,7 +106,7 @@ export async function editStory(edited: SavedStory, context: InterviewContext): 
   await cacheStoryForForm(story, context);
   if (story.revision !== revision)
     throw new UserError(
-      'This story was changed somewhere else while you were editing it, so your changes weren’t saved. Copy them into the latest version.',
+      'This story was changed somewhere else while you were editing it, so your changes weren’t saved. Save them as a new story, or copy them into the latest version.',
     );
   return story;
 }

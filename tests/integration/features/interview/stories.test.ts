@@ -86,6 +86,9 @@ it('practices in private, and shows a model only what is told', async () => {
   await expect(ana.press('Tell it as written')).rejects.toThrow('already told');
   await play(ana, 'More', 'Finish', 'My debrief');
   await ana.choose('Review an answer', /./);
+  expect(ana.replyText).not.toContain('Save to My stories');
+  for (const endpoint of ['mock/find-saved-story', 'mock/save-told-story'])
+    expect(await ana.callEndpoint(endpoint, { roundId: 2, page: 0 })).toMatchObject({ id: 1 });
   expect(await ana.choose(/^Tick/, 'situation')).toContain('your saved story');
   expect(await loadInventory()).toMatchObject({
     saved: [{ assessment: { summary: expect.stringContaining('lacked') } }],

@@ -10,6 +10,7 @@ import type { InterviewServices } from '../../services.ts';
 import {
   deleteStory,
   editStory,
+  findSavedStory,
   loadOwnStory,
   loadOwnTelling,
   loadStoryInventory,
@@ -68,9 +69,8 @@ export const storyEndpoints = defineEndpoints<StoryApi, InterviewServices>({
     input: tellingInput,
     policy: tellerPolicy,
     async run(input, context) {
-      const { origin } = await loadOwnTelling(input, context);
-      const saved = await context.store.savedStories.listByLearner(context.learner.id);
-      return { id: saved.find((story) => story.origin === origin)?.id };
+      const saved = await findSavedStory(await loadOwnTelling(input, context), context);
+      return { id: saved?.id };
     },
   },
   'mock/save-told-story': {
