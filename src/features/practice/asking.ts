@@ -14,7 +14,7 @@ import {
 } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { loadExposure } from '../season/index.ts';
-import { buildDeepDiveQuestion, isDeepDiveId } from './deep-dives.ts';
+import { buildDeepDiveQuestion, isDeepDiveId, UNASSESSED_DEEP_DIVE_LEVEL } from './deep-dives.ts';
 import type { LearnerMemoryModels } from './fsrs/learner-models.ts';
 import type { LearningStore } from './learning-store.ts';
 import { computeReviewWorkload, isFinalReviewDue, type ReviewWorkload } from './load.ts';
@@ -192,7 +192,7 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
         if (isGeneratedQuestionId(card)) return generators.createInstanceId(card, random);
         if (!isDeepDiveId(card)) return chooseFromPair(learner, card, getExposure);
         const latest = await store.answers.findLatest(learner.id, card);
-        return latest && `${card}#${latest.level}`;
+        return `${card}#${latest?.level ?? UNASSESSED_DEEP_DIVE_LEVEL}`;
       }),
     );
     return found.filter((id) => id !== undefined);

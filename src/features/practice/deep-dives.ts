@@ -18,6 +18,9 @@ import type { AnswerRepository } from './store/answers.ts';
 
 const TOPIC = 'Interview questions';
 
+/** A debrief may offer a question that nobody assessed. It is asked at Senior SDE, which is an interview's default level. */
+export const UNASSESSED_DEEP_DIVE_LEVEL = 4;
+
 interface DeepDiveResult {
   readonly level: number;
   readonly isRecalled: boolean;
@@ -27,6 +30,8 @@ interface DeepDiveResult {
   readonly deepDiveId: string;
   /** Identifies the assessment. SQLite can reuse the id of an erased interview, so it should include the start time. */
   readonly key: string;
+  /** Counts the corrections to that assessment. Each undoes the one before it, unless the question was reviewed since. */
+  readonly revision?: number;
 }
 
 /** A card's id is `dive/<problem>/<deep dive>`. A session adds `#<level>`, which decides the points that are expected. */
@@ -85,17 +90,17 @@ export const formatDeepDiveCardId = (problemId: string, deepDiveId: string): str
 
 /**
  * Logs how a deep dive was assessed in an interview or a sketch, and makes a missed one due for review at once. It joins the
- * caller's transaction. It does nothing if the same key and deep dive were recorded before, or the learner was erased.
+ * caller's transaction. It does nothing if the same key, revision and deep dive were recorded before, or the learner was erased.
  *
  * @param learnerId The candidate, whoever made the assessment.
  */
 export async function recordDeepDiveResult(
-  { problemId, deepDiveId, level, isRecalled, assessor, key }: DeepDiveResult,
+  { problemId, deepDiveId, level, isRecalled, assessor, key, revision }: DeepDiveResult,
   learnerId: number,
   services: {
     readonly store: {
       readonly learners: Pick<LearnerRepository, 'get'>;
-      readonly answers: Pick<AnswerRepository, 'record'>;
+      readonly answers: Pick<AnswerRepository, 'record' | 'findLatest' | 'undo'>;
     };
     readonly learning: { loadMemoryModel(learner: number, now: number): Promise<FsrsMemoryModel> };
     now(): number;
@@ -108,13 +113,18 @@ export async function recordDeepDiveResult(
   const model = await learning.loadMemoryModel(learnerId, at);
   const question = formatDeepDiveCardId(problemId, deepDiveId);
   const grade = isRecalled ? 3 : 1;
+  const assessmentKey = `${question}:${key}`;
+  const eventKey = revision === undefined ? assessmentKey : `${assessmentKey}:${revision}`;
+  const latest = revision ? await store.answers.findLatest(learnerId, question) : undefined;
+  if (latest?.eventKey.startsWith(`${assessmentKey}:`) && latest.eventKey !== eventKey)
+    await store.answers.undo(latest.id, at);
   await store.answers.record(
     {
       learner: learnerId,
       question,
       topic: TOPIC,
       level,
-      eventKey: `${question}:${key}`,
+      eventKey,
       mode: 'interview',
       // It counts for no workspace's leaderboard.
       scope: '',

@@ -6,7 +6,7 @@ import { compact, uniq } from 'es-toolkit';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import type { Reply } from '../../../chat/index.ts';
-import type { LearningResourceRef, Problem } from '../../../content/problems/index.ts';
+import { findTopic, type LearningResourceRef, type Problem } from '../../../content/problems/index.ts';
 import { getCurriculum } from '../../course/index.ts';
 import { breakLinks, type DesignSubmission } from '../../design/index.ts';
 import { formatDeepDiveCardId } from '../../practice/index.ts';
@@ -14,6 +14,7 @@ import { simulateAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { PRAISE_LABEL } from '../feedback/view.ts';
+import { getTopicTitle } from '../preparation/agenda.ts';
 import { getModelReview, isTeamInterview, wasDiscussed } from '../running/interview.ts';
 import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
@@ -44,7 +45,7 @@ export async function chooseNextStep(outcome: DesignOutcome, context: InterviewC
   const modelAdvice = getModelReview(record.state)?.nextStep;
   const written = modelAdvice
     ? breakLinks(modelAdvice)
-    : opinions.some(hasAdvice) && 'Answer the key questions again, and apply the feedback above.';
+    : opinions.some(hasAdvice) && adviseApplyingFeedback(outcome);
   // Written advice may be about anything, so no lesson is linked to it.
   if (written) return { advice: written, link: await createPracticeLink(outcome, context) };
   if (lastSubmission?.verdict.verdict === 'rejected')
@@ -61,23 +62,31 @@ export async function chooseNextStep(outcome: DesignOutcome, context: InterviewC
   };
 }
 
+/** Code can't tell what the feedback is about, so this names the topic that the quiz opens with. */
+function adviseApplyingFeedback({ record: { state }, problem }: DesignOutcome): string {
+  const topic = findCostliestGap(state, problem)?.topic ?? findTopic(problem, state.deepDives[0] ?? '');
+  return topic && !problem.general
+    ? `Apply the feedback above, starting with this topic: **${getTopicTitle(topic)}**`
+    : 'Apply the feedback above in another interview.';
+}
+
 function chooseStepWithoutGap(outcome: DesignOutcome, context: InterviewContext): NextStep {
   const { record, problem, lastSubmission, hasCounted } = outcome;
   const { id: interviewId, state } = record;
   // A team may have talked on a call, whereas a candidate who is alone answers in writing.
-  const rowId = rankPointResults(state, problem).find(
+  const unassessed = rankPointResults(state, problem).find(
     ({ topic, outcome }) =>
       outcome === 'unassessed' &&
       (topic.answer || problem.general) &&
       (isTeamInterview(state) || wasDiscussed(state, topic.id)),
-  )?.topic.id;
-  if (rowId)
+  )?.topic;
+  if (unassessed)
     return {
-      advice: 'Go through the topics that nobody assessed, and tick the points that you made.',
+      advice: `Tick the points that you made, starting with this topic: **${getTopicTitle(unassessed)}**`,
       link: {
         label: 'Review my answer',
-        action: mockInterviewActions.review.id({ interviewId, topic: rowId }),
-        target: { rowId },
+        action: mockInterviewActions.review.id({ interviewId, topic: unassessed.id }),
+        target: { rowId: unassessed.id },
       },
     };
   if (hasCounted && !lastSubmission && hasDesignTask(problem))

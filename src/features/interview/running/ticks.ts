@@ -50,7 +50,7 @@ export function recordOwnTicks(
   const hasMiss = (state: InterviewState) =>
     points.some((point) => assessPoint(state, topic, point).outcome === 'missed');
   const ticked = save({ assessment });
-  // Each revision is a review for spaced repetition, so ticking points one by one must not count as failing each time.
+  // Each revision adds a row to the answer log, so a tick that leaves the result as it was isn't one.
   const isRevision = isInterviewOver(interview) && (!before || hasMiss(interview) !== hasMiss(ticked));
   return isRevision ? save({ assessment, revisionCount: revisionCount + 1 }) : ticked;
 }

@@ -17,6 +17,8 @@ import {
 } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
+import { startInterview } from '../../../support/group/steps.ts';
 
 const problem = getProblem('url-shortener');
 const codes = getTopic(problem, 'codes');
@@ -141,6 +143,28 @@ it('follows the ticks however often they change afterward', { tags: 'slow' }, as
   await ana.sendEvent({ kind: 'choose', action: 'mock:reassess:1:codes', values: ['0'] });
   expect(await ana.press('Details')).toContain(`✓ Made: ${codes.points[0]!.term}`);
   expect(await countReviews()).toBe(before);
+});
+
+it('leaves no failed review after the points are ticked one by one', async () => {
+  await startMockInterview(ana, problem.id);
+  await skipToTopic(ana, 'api');
+  await ana.runCommand('/mock end');
+  const ids = getTopic(problem, 'api').points.map(({ id }) => id);
+  for (const index of ids.keys())
+    await ana.sendEvent({ kind: 'choose', action: 'mock:reassess:1:api', values: ids.slice(0, index + 1) });
+  expect(await site.store.answers.listSummaries((await ana.learner()).id)).toMatchObject([{ score: 1 }]);
+});
+
+it('names and asks the central question after advice from a partner who ticked nothing', async () => {
+  const group = await openSampleGroup();
+  const [candidate, partner] = [group.join('Cem'), group.join('Dev')];
+  await startInterview(candidate, problem.id, partner);
+  await partner.press('Next topic');
+  await candidate.run('/mock end');
+  await partner.press('Give feedback');
+  await partner.submit({ hire: 'no', change: 'Compare two options first.' });
+  expect(await candidate.press('My debrief')).toContain(codes.question);
+  expect(await candidate.press('Practice now')).toContain(codes.question);
 });
 
 it('advises writing the design down if nothing was missed, and gives the same points either way', {
