@@ -6,6 +6,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { interviewApi } from '../interviews/api.ts';
+import { useJsonDraft } from '../lib/drafts.ts';
 
 interface SketchCheckProps {
   readonly problem: string;
@@ -16,7 +17,8 @@ interface SketchCheckProps {
 /** Lists the answer's key points. Ticking those that the sketch had finishes it. */
 export function SketchCheck({ problem, points, ref }: SketchCheckProps) {
   const { data, mutate } = interviewApi.useQuery('mock/sketches', {});
-  const [editedIds, setEditedIds] = useState<readonly string[]>();
+  // Saving the ticks finishes the sketch, so this browser keeps them until then.
+  const [editedIds, setEditedIds] = useJsonDraft<readonly string[]>(`sketch-ticks/${problem}`, Array.isArray);
   const [error, setError] = useState<unknown>();
   const [notice, setNotice] = useState<string>();
   const savedIds = data?.sketches.find((sketch) => sketch.problem === problem)?.pointIds;
@@ -26,7 +28,7 @@ export function SketchCheck({ problem, points, ref }: SketchCheckProps) {
     setError(undefined);
     interviewApi.call('mock/finish-sketch', { problem, pointIds }).then((saved) => {
       setNotice(saved.notice);
-      return mutate();
+      return mutate().then(() => setEditedIds(undefined));
     }, setError);
   }
 

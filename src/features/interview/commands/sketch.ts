@@ -204,7 +204,7 @@ export async function showSketchPoints(
   return privateReply(
     heading(`Check your sketch: ${problem.title}`),
     ...(await buildNotesBlocks(problem, context)),
-    text(points.map((point, i) => `${i + 1}. **${upperFirst(point.term)}:** ${point.text}`).join('\n')),
+    text(points.map((point, i) => `${i + 1}. ${point.text}`).join('\n')),
     {
       kind: 'select',
       action: mockInterviewActions.sketched.id({ problemId }),
