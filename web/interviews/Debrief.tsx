@@ -56,7 +56,7 @@ const choosePollInterval = (debrief?: DebriefData): number =>
 
 /** Asks the model for its assessment. The `children` appear only if it fails, so that nothing comes before its words. */
 function PendingReview({ round, reload, children }: DebriefProps & { reload(): Promise<unknown> }) {
-  const { data, error, isValidating } = useSWR(
+  const { data, error, isValidating, mutate } = useSWR(
     ['mock/review', round],
     () => interviewApi.callSlow('mock/review', round).finally(reload),
     { ...LOAD_ONCE, ...ALWAYS_RELOAD, revalidateOnMount: true, shouldRetryOnError: false },
@@ -70,7 +70,7 @@ function PendingReview({ round, reload, children }: DebriefProps & { reload(): P
     );
   return (
     <>
-      <ErrorMessage error={failure} />
+      <ErrorMessage error={failure} onRetry={() => mutate()} />
       {children}
     </>
   );

@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { type ScriptedTurn, startScriptedModelServer } from '../../support/models/llm-server.ts';
 import { PAYMENTS_CASE } from '../../support/models/translations.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
+import { WebUser } from '../../support/web/web-user.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
 it('shows a rejection with its trace, and that the model is taking a turn', async () => {
@@ -26,10 +27,11 @@ it('shows a rejection with its trace, and that the model is taking a turn', asyn
   onTestFinished(workspace.close);
   const page = await workspace.openPage('Ana', '/interviews?problem=payments');
   const log = page.getByRole('log');
-  const say = async (text: string) => {
-    await page.getByPlaceholder('Type your reply').fill(text);
-    await page.keyboard.press('Enter');
-  };
+  const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
+  const { me } = await (await page.request.get('/api/start')).json();
+  const user = new WebUser(workspace.server.url, { id: me.id, cookie });
+  // A model answers chat's form at once, whereas it waits four seconds for more after a typed message.
+  const say = (words: string) => user.press('mock:answer:', { words });
   await page.getByRole('button', { name: 'Start interview' }).click();
   await page.getByRole('button', { name: /^Agenda/ }).click();
   await page
