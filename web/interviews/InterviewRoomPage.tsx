@@ -138,14 +138,12 @@ function DesignRoom({ id }: { readonly id: number }) {
         ]
       : []),
   ];
+  const kind = room.isAmazonRound ? 'Amazon round' : FORMAT_NAMES[room.format];
   const people =
     room.format === 'solo' ? [] : room.people.map(({ name, role }) => `${name} (${ROLE_NAMES[role]})`);
   return (
     <div className="interview-room">
-      <RoomHeader
-        title={room.title}
-        details={[FORMAT_NAMES[room.format], room.levelName, ...people].join(' · ')}
-      >
+      <RoomHeader title={room.title} details={[kind, room.levelName, ...people].join(' · ')}>
         {isOver ? <ViewSwitch seat={seat} /> : <Agenda room={room} refresh={() => query.mutate()} />}
         {isOver && role !== 'candidate' && <CompareDrawingButton room={room} />}
         <Clock clock={room.clock} receivedAt={receivedAt} />

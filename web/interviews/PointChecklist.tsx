@@ -1,5 +1,7 @@
 /** Chat needs a numbered list, a menu and a button for the candidate to tick their points. The room makes them one form. */
-import { type ReactNode, use, useState } from 'react';
+import { xor } from 'es-toolkit/array';
+import { type ReactNode, use, useRef, useState } from 'react';
+import useSWR from 'swr';
 import type {
   RichTextElement,
   RichTextNode,
@@ -7,7 +9,10 @@ import type {
   WebMessageBlock,
 } from '../../adapters/web/wire.ts';
 import { ActionButton, type BlockOf, MessageActionsContext } from '../chat/MessageBlock.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { RichText } from '../components/RichText.tsx';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { interviewApi } from './api.ts';
 
 interface Checklist {
   readonly menu: BlockOf<'select'>;
@@ -33,42 +38,69 @@ export function findChecklist({ blocks }: WebChatMessage): Checklist | undefined
 }
 
 /** Returns what `MessageBlockOverride` expects. */
-export function renderChecklistBlock(block: WebMessageBlock, message: WebChatMessage): ReactNode {
+export function renderChecklistBlock(
+  block: WebMessageBlock,
+  message: WebChatMessage,
+  interviewId: number | undefined,
+): ReactNode {
+  if (interviewId === undefined) return undefined;
   const checklist = findChecklist(message);
   if (block === checklist?.menu)
-    return <PointChecklist key={block.action} {...checklist} message={message} />;
+    return <PointChecklist key={block.action} {...checklist} message={message} interviewId={interviewId} />;
   return block === checklist?.list || block === checklist?.noneRow ? null : undefined;
 }
 
-function PointChecklist({ menu, noneRow, list, message }: Checklist & { readonly message: WebChatMessage }) {
+interface PointChecklistProps extends Checklist {
+  readonly message: WebChatMessage;
+  readonly interviewId: number;
+}
+
+/** Shows a tick at once, and saves one at a time, so that an earlier request can't overwrite a later one. */
+function useOwnTicks(interviewId: number, menuAction: string) {
+  // The room's latest poll may be older than this checklist.
+  const { data: saved, isValidating } = useSWR(
+    ['own ticks', menuAction],
+    async () => (await interviewApi.call('mock/room', { interviewId })).ownTicks,
+    { ...ALWAYS_RELOAD, revalidateOnFocus: false },
+  );
+  const [edited, setEdited] = useState<readonly number[]>();
+  const [error, setError] = useState<unknown>();
+  const queue = useRef(Promise.resolve());
+  function save(indexes: readonly number[]) {
+    setEdited(indexes);
+    queue.current = queue.current
+      .then(() => saved && interviewApi.call('mock/save-ticks', { interviewId, topic: saved.topic, indexes }))
+      .then(() => setError(undefined), setError);
+  }
+  return { indexes: edited ?? saved?.indexes ?? [], isLoading: isValidating, error, queue, save };
+}
+
+function PointChecklist({ menu, noneRow, list, message, interviewId }: PointChecklistProps) {
   const actions = use(MessageActionsContext);
   const items = listNumberedItems(list);
-  const [values, setValues] = useState<string[]>([]);
-  const save = () =>
-    values.length > 0
-      ? actions?.activate(message, menu.action, values)
+  const { indexes, isLoading, error, queue, save } = useOwnTicks(interviewId, menu.action);
+  async function moveOn() {
+    await queue.current;
+    return indexes.length > 0
+      ? actions?.activate(message, menu.action, indexes.map(String))
       : actions?.activate(message, noneRow.buttons[0]?.action ?? menu.action);
+  }
   return (
-    <fieldset className="points" aria-label={menu.placeholder}>
+    <fieldset className="points" aria-label={menu.placeholder} disabled={isLoading}>
       <div className="prose">
         <RichText nodes={list?.words.filter((node) => !isNumberedList(node)) ?? []} />
       </div>
       {menu.options.map(({ value, label }, i) => (
         <label key={value}>
-          <input
-            type="checkbox"
-            checked={values.includes(value)}
-            onChange={({ target }) =>
-              setValues(target.checked ? [...values, value] : values.filter((other) => other !== value))
-            }
-          />
+          <input type="checkbox" checked={indexes.includes(i)} onChange={() => save(xor(indexes, [i]))} />
           <span className="prose">
             <RichText nodes={items[i]?.has ?? [label]} />
           </span>
         </label>
       ))}
-      <ActionButton className={values.length > 0 ? 'primary' : undefined} onActivate={save}>
-        {values.length > 0 ? 'Continue' : 'None of these'}
+      {error !== undefined && <ErrorMessage error={error} />}
+      <ActionButton className={indexes.length > 0 ? 'primary' : undefined} onActivate={moveOn}>
+        {indexes.length > 0 ? 'Continue' : 'None of these'}
       </ActionButton>
     </fieldset>
   );

@@ -38,7 +38,7 @@ export const Transcript = memo(function Transcript({
   const isOver = status === 'over';
   const isAnswering = role === 'candidate' && !isOver;
   return (
-    <MessageBlockOverride value={renderChecklistBlock}>
+    <MessageBlockOverride value={(block, message) => renderChecklistBlock(block, message, seat.interviewId)}>
       <Conversation
         conversation={{ channel, thread }}
         header={isAnswering && <SetupTip lacksModel={lacksModel} />}
@@ -106,7 +106,7 @@ function Controls({ interviewId, role, status, message }: Seat & { readonly mess
     .map((button) => (sendButton ? { ...button, style: undefined } : button));
   return (
     <fieldset className="room-controls" aria-label="Interview controls">
-      {/* Moving on would discard the ticks, so a checklist's own button is the way forward. */}
+      {/* A checklist has its own button for moving on. */}
       {findChecklist(message) ? (
         <span className="hint">Tick your points to go on.</span>
       ) : (

@@ -126,12 +126,21 @@ export interface ChecklistItem {
   readonly status: 'current' | 'done' | 'open';
 }
 
+/** The positions, from 0, of the points in a topic that the candidate says they made. */
+interface OwnTicks {
+  readonly topic: string;
+  readonly indexes: readonly number[];
+}
+
 export interface InterviewRoom {
   readonly id: number;
   readonly problemId: string;
   readonly title: string;
   readonly levelName: string;
   readonly format: 'solo' | 'pair' | 'panel';
+  readonly isAmazonRound: boolean;
+  /** Only the candidate gets these, while they compare their answer with a strong one. */
+  readonly ownTicks?: OwnTicks;
   /** The user's role. An `onlooker` can read the interview's channel but has not joined. */
   readonly role: 'candidate' | 'interviewer' | 'observer' | 'onlooker';
   readonly people: readonly { readonly name: string; readonly role: InterviewRoom['role'] }[];
@@ -345,6 +354,8 @@ export type InterviewApi = {
     input: InterviewInput & { readonly topic: string; readonly index?: number; readonly isHeard: boolean };
     output: InterviewerGuide;
   };
+  /** Replaces the candidate's ticks without leaving the topic, which chat's menu would. */
+  'mock/save-ticks': { input: InterviewInput & OwnTicks; output: object };
   /** Does what chat's buttons do. With a `position`, a move does nothing once that question has been left. */
   'mock/move': {
     input: InterviewInput & { readonly position?: string } & (

@@ -257,6 +257,8 @@ it('sketches a problem from Practice, keeps the notes through a reload, and tick
   await page.getByRole('link', { name: 'Read the model answer' }).click();
   await getButton(page, 'Check my sketch').click();
   await page.getByRole('checkbox').first().check();
+  await page.reload();
+  await getButton(page, 'Check my sketch').click();
   await waitForText(page, 'One key for each charge');
   await getButton(page, 'Finish').click();
   await waitForText(page, 'You had 1 of');
@@ -332,7 +334,9 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await checkboxes.count()).toBe(getTopic(problem, 'api').points.length);
   expect(await getButton(page, 'Next topic').count()).toBe(0);
   expect(await auditView(page, 'solo-room-comparison')).toEqual([]);
-  await checkboxes.first().check();
+  await Promise.all([page.waitForResponse('**/mock/save-ticks'), checkboxes.first().check()]);
+  await page.reload();
+  await page.getByRole('checkbox', { checked: true }).waitFor();
   await press(page, 'Continue');
   await waitForSection(page, 'Design');
   expect(await checkboxes.or(getButton(page, 'None of these')).count()).toBe(0);
@@ -538,6 +542,7 @@ it('links from an Amazon round in chat to its room, which goes on to the design'
   await page.getByRole('button', { name: 'Skip', exact: true }).click();
   await page.waitForURL(/interviews\/\d+$/);
   await waitForText(page, '30 minutes');
+  await waitForText(page, 'Amazon round · Senior SDE');
 }, 120_000);
 
 it('takes a story in one press for each answer, asks in a dialog before ending, and has one checklist', async () => {

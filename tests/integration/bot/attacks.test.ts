@@ -96,6 +96,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/practice': interview,
     'mock/quiz': { ...interview, index: 0 },
     'mock/review': { roundId: 1 },
+    'mock/save-ticks': { ...interview, topic: 'clarify', indexes: [0] },
     'mock/transcript': interview,
     'mock/tick': { ...interview, topic: 'clarify', index: 0, isHeard: true },
     'quiz/answer': { ...quizItem, response: { type: 'skip' } },

@@ -71,8 +71,13 @@ export type InterviewMove =
   | { readonly type: 'translate'; readonly prompt: string; readonly readback?: Readback }
   /** Asks the candidate what is wrong with the readback, which stays open until another replaces it. */
   | { readonly type: 'correct'; readonly prompt: string; readonly readbackId: string }
-  /** The candidate made the points at these positions in the topic, and no others. */
-  | { readonly type: 'assess'; readonly topic: string; readonly indexes: readonly number[] }
+  /** The candidate made the points at these positions in the topic, and no others. With `hasMore`, they are still ticking. */
+  | {
+      readonly type: 'assess';
+      readonly topic: string;
+      readonly indexes: readonly number[];
+      readonly hasMore?: boolean;
+    }
   /** An interviewer ticks or unticks one point. Without an index, they mark the rest as missed. */
   | { readonly type: 'tick'; readonly topic: string; readonly index?: number; readonly isHeard: boolean }
   /** `position` is set if the move came from a button, which leaves only that question. See `getPosition`. */
@@ -118,7 +123,7 @@ export function applyInterviewMove(
   const isStale = 'position' in move && move.position !== undefined && move.position !== getPosition(before);
   const interview = { ...before, clock: recordActivity(before.clock, now) };
   if (isStale) return { interview, effects: [] };
-  if (move.type === 'tick' || (move.type === 'assess' && !isAssessing(before, move.topic)))
+  if (move.type === 'tick' || (move.type === 'assess' && (move.hasMore || !isAssessing(before, move.topic))))
     return { interview: applyTicks(interview, problem, move), effects: [] };
   if (['message', 'extend', 'forgive'].includes(move.type))
     return dispatchMove(interview, problem, move, now);
@@ -127,7 +132,7 @@ export function applyInterviewMove(
   return prependEffects(flushed.effects, dispatchMove(flushed.interview, problem, move, now));
 }
 
-const isAssessing = (interview: InterviewState, topic: string): boolean =>
+export const isAssessing = (interview: InterviewState, topic: string): boolean =>
   !isInterviewOver(interview) && getPosition(interview) === `${topic}.self-assessment`;
 
 /** @throws InvalidInputError if the interview is over, unless the move only ticks points. */

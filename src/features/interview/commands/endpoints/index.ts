@@ -33,6 +33,7 @@ import { joinLobby } from '../../lobby/change.ts';
 import { describeSketchTask, finishSketch } from '../../preparation/sketch.ts';
 import { requireProblem } from '../../preparation/start.ts';
 import { isInterviewOver } from '../../running/interview.ts';
+import { saveMove } from '../../running/turn.ts';
 import type { InterviewServices } from '../../services.ts';
 import { recordPress } from '../activity.ts';
 import { postCue, saveGuideMove } from '../guide.ts';
@@ -214,6 +215,12 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
       if (isInterviewOver(record.state)) await buildFeedbackPrompt(record, context);
       return loadInterviewerGuide(record, context, tick.topic);
     },
+  },
+  'mock/save-ticks': {
+    input: interviewInput.extend({ topic: z.string().max(40), indexes: z.array(counter).max(25) }),
+    policy: reuseButtonPolicy(interviewAnswerPolicy),
+    run: ({ interviewId, ...ticks }, context) =>
+      saveMove(interviewId, { type: 'assess', ...ticks, hasMore: true }, context).then(() => ({})),
   },
   'mock/move': {
     input: z.discriminatedUnion('type', [

@@ -12,10 +12,11 @@ import { getRoundKey } from '../../credit/round.ts';
 import { loadDesignDraft } from '../../design/draft.ts';
 import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../design/task.ts';
 import { isLobbyOpen } from '../../lobby/lifecycle.ts';
-import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../preparation/agenda.ts';
+import { getSectionId, getTopic, LEVEL_NAMES, SECTIONS } from '../../preparation/agenda.ts';
 import { listChecklist } from '../../running/checklist.ts';
 import { getElapsedMs } from '../../running/clock.ts';
-import { getFormat, isInterviewOver } from '../../running/interview.ts';
+import { getDiscussion, getFormat, isInterviewOver } from '../../running/interview.ts';
+import { isAssessing } from '../../running/state-machine.ts';
 import type { RequestedMove } from '../../running/turn.ts';
 import type { InterviewContext } from '../../services.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
@@ -40,6 +41,8 @@ export async function describeRoom(
     title: problem.title,
     levelName: LEVEL_NAMES[state.level],
     format: getFormat(state),
+    isAmazonRound: state.stories !== undefined,
+    ownTicks: role === 'candidate' ? findOwnTicks(record) : undefined,
     role,
     people: people.map(({ name, role }) => ({ name, role })),
     venue: describeVenue(record.channelRef, context),
@@ -63,6 +66,14 @@ export async function describeRoom(
     isVerdictHeld: isVerdictHeld(state),
     submission: await describeSubmission(record, context),
   };
+}
+
+function findOwnTicks(record: InterviewRecord): InterviewRoom['ownTicks'] {
+  const { state } = record;
+  if (!isAssessing(state, state.topic)) return undefined;
+  const made = getDiscussion(state).assessment?.made ?? [];
+  const { points } = getTopic(requireInterviewProblem(record), state.topic);
+  return { topic: state.topic, indexes: points.flatMap(({ id }, index) => (made.includes(id) ? index : [])) };
 }
 
 async function findNextLobbyId(record: InterviewRecord, { store, now }: InterviewContext) {
