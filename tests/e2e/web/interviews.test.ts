@@ -520,8 +520,9 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await candidate.getByRole('log').waitFor();
   expect(await candidate.getByText('That’s the end of the interview.').count()).toBe(1);
   await getButton(candidate, 'Show debrief').click();
+  await candidate.locator('.practice-next').getByText(question).waitFor();
   await getButton(candidate, 'Practice now').click();
-  await candidate.locator('.quiz-page').getByText(getTopic(problem, 'design').pushback!).waitFor();
+  await candidate.locator('.quiz-page').getByText(question).waitFor();
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);
 
