@@ -11,8 +11,6 @@ interface ProcessSample {
   readonly key: string;
   /** The user and system time of all its threads, without its children. */
   readonly cpuMs: number;
-  /** The same for the children that it has waited for. */
-  readonly childrenCpuMs: number;
 }
 
 export function listProcesses(): ProcessSample[] {
@@ -38,6 +36,5 @@ export function readProcess(pid: number): ProcessSample | undefined {
     parentPid: getField(4),
     key: `${pid} ${getField(22)}`,
     cpuMs: TICK_MS * (getField(14) + getField(15)),
-    childrenCpuMs: TICK_MS * (getField(16) + getField(17)),
   };
 }

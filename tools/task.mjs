@@ -83,10 +83,6 @@ const TASKS = {
     summary: 'Install, use and upgrade the packed app',
     args: runScript('tools/try-package.ts'),
   },
-  'try-container': {
-    summary: 'Build and start the Dockerfile without a container engine',
-    args: runScript('tools/container.ts'),
-  },
   'record-animation': {
     summary: "Record the README's animation from the web app",
     args: runScript('tools/record-animation.ts'),

@@ -1,6 +1,6 @@
 // @module-tag slow
 
-/** Follows docs/operations/hosting.md, and checks the files that it installs. tools/container.ts tests the image. */
+/** Follows docs/operations/hosting.md, and checks the files that it installs. */
 import { execFile, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
