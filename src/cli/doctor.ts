@@ -26,7 +26,7 @@ interface ConfiguredPlatform extends PlatformDiagnostics {
 const DETAILS = `
 Checks the native modules, database, data folder, certificate keys, clock, time zones, fonts and local model, and the
 tokens, scopes, permissions and intents of Discord and Slack. It also tests a language model's tool calls and context
-size, which uses about 21,000 tokens.
+size, which uses about 21,000 tokens. It ends by saying whether Quorum is running and connected.
 Run it with the bot's account and environment. The bot can keep running, and without --post nothing changes.
 
 Exit status: 0 no problems (warnings are allowed), 1 a problem was found, 2 a setting is malformed.`;

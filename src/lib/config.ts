@@ -117,6 +117,9 @@ const environmentSchema = z.object({
     .url({ protocol: /^https?$/, error: 'must be the http(s) URL of Hugging Face or of a mirror' })
     .default('https://huggingface.co'),
   LOG_LEVEL: z.enum(LOG_LEVELS, `must be one of ${LOG_LEVELS.join(', ')}`).default('info'),
+  // These two are not settings. They come from bin/quorum.mjs and from systemd.
+  QUORUM_SETTINGS_FILE: z.string().optional(),
+  JOURNAL_STREAM: z.string().optional(),
 });
 
 export type AppConfig = z.infer<typeof environmentSchema>;
@@ -144,6 +147,12 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): A
     throw new ConfigError('WEB_TOKEN is missing. It is required when HOST is not a loopback address.');
   parseShardRange(config.DISCORD_SHARDS);
   return config;
+}
+
+/** Returns the address at which a program on this machine reaches the web app. */
+export function getLocalUrl({ HOST, PORT }: AppConfig): string {
+  const host = HOST.replace(/^\[|\]$/g, '').replace(/^(0\.0\.0\.0|::)$/, 'localhost');
+  return `http://${host.includes(':') ? `[${host}]` : host}:${PORT}`;
 }
 
 function validateModelConfig(config: AppConfig): void {

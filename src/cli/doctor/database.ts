@@ -1,8 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { capitalize } from '@quorum/util';
 import { sql } from 'drizzle-orm';
-import { SECOND_PROCESS_DESCRIPTION } from '../../app/installation-checks.ts';
 import {
   createHealthOkResult,
   createHealthProblemResult,
@@ -13,12 +11,8 @@ import { MAX_POSTGRES_CONNECTIONS } from '../../infra/db/postgres/settings.ts';
 import { getErrorCode } from '../../infra/db/sql/errors.ts';
 import { type Database, fetchFirstRowOrThrow } from '../../infra/db/sql/index.ts';
 import { listPendingMigrations } from '../../infra/db/sql/migrations.ts';
-import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
 import { formatQuorumCommand } from '../../infra/installation.ts';
-import { formatInstallationProblem } from '../../infra/ops/health.ts';
-import type { AppConfig } from '../../lib/config.ts';
 import type { ReferenceTimeSource } from './machine.ts';
-import { fetchFromRunningBot } from './running-bot.ts';
 
 /**
  * Checks the database's integrity, settings and schema version.
@@ -41,21 +35,6 @@ export async function* diagnoseDatabase(database: Database, onSchemaCurrent: () 
     );
   onSchemaCurrent();
   yield createHealthOkResult('The schema is up to date.');
-}
-
-/** The bot may be running while the doctor does, so a lock is a problem only if its holder is not on the bot's port. */
-export async function* diagnoseSqliteLock(
-  path: string,
-  { HOST, PORT }: Pick<AppConfig, 'HOST' | 'PORT'>,
-): HealthCheck {
-  if (!isSqliteFileInUse(path)) return;
-  const isOwnBot = await fetchFromRunningBot({ HOST, PORT }, '/healthz/live').then(
-    ({ ok }) => ok,
-    () => false,
-  );
-  yield isOwnBot
-    ? createHealthOkResult(`The bot on port ${PORT} is using the file.`)
-    : createHealthProblemResult(capitalize(formatInstallationProblem(SECOND_PROCESS_DESCRIPTION)));
 }
 
 const passesQuickCheck = (database: Database) =>

@@ -20,10 +20,10 @@ import { openDatabaseForReading } from '../../infra/db/inspect.ts';
 import { toSqlitePath } from '../../infra/db/open.ts';
 import type { Database } from '../../infra/db/sql/index.ts';
 import { formatInstallationProblem, type InstallationCheck } from '../../infra/ops/health.ts';
-import { watchLongRateLimits } from '../../infra/ops/long-rate-limits.ts';
+import { LONG_WAIT_MS, NOTICEABLE_WAIT_MS, watchLongRateLimits } from '../../infra/ops/long-rate-limits.ts';
 import { listConfigSecretValues, redactSecrets } from '../../infra/ops/redact.ts';
 import { type AppConfig, getDataFolder, getEmbeddingModelFolder, getSecretKeys } from '../../lib/config.ts';
-import { createPostgresTimeSource, diagnoseDatabase, diagnoseSqliteLock } from './database.ts';
+import { createPostgresTimeSource, diagnoseDatabase } from './database.ts';
 import { diagnoseJava } from './java.ts';
 import {
   createHttpTimeSource,
@@ -33,7 +33,7 @@ import {
 } from './machine.ts';
 import { diagnoseEmbeddingModel, diagnoseLanguageModel, diagnoseSpeechModel } from './models.ts';
 import { diagnoseNativeModules } from './native-modules.ts';
-import { diagnoseSecondCopy } from './running-bot.ts';
+import { diagnoseRunningBot } from './running-bot.ts';
 import { diagnoseBackups, diagnoseCertificateKeys } from './state.ts';
 
 export interface PlatformDiagnostics {
@@ -53,7 +53,7 @@ async function* reportInstallationProblem(check: InstallationCheck) {
 
 /**
  * Runs every check and reports each result with secrets redacted. A check that throws is reported as a
- * problem. So is one that meets a long rate limit, which is left waiting.
+ * problem. So is one that meets a long rate limit, which is left waiting. A shorter limit is explained and waited out.
  */
 export async function runDiagnostics(
   config: AppConfig,
@@ -61,22 +61,26 @@ export async function runDiagnostics(
   now: () => number,
   report: (section: string, diagnostic: HealthCheckResult) => void,
 ): Promise<void> {
-  let abandonSection: ((error: Error) => void) | undefined;
-  watchLongRateLimits((message) => abandonSection?.(new Error(message)));
   const runSection = async (name: string, startChecks: () => HealthCheck | Promise<HealthCheck>) => {
     const reportRedacted = ({ level, message }: HealthCheckResult) =>
       report(name, { level, message: redactSecrets(message, listConfigSecretValues(config)) });
     const runChecks = async () => {
       for await (const diagnostic of await startChecks()) reportRedacted(diagnostic);
     };
+    let stopWatching: (() => void) | undefined;
     try {
       await new Promise<void>((resolve, reject) => {
-        abandonSection = reject;
+        stopWatching = watchLongRateLimits((message, waitMs) => {
+          if (waitMs >= LONG_WAIT_MS) reject(new Error(message));
+          else reportRedacted(createHealthWarningResult(`${message} The doctor is waiting for it to end.`));
+        }, NOTICEABLE_WAIT_MS);
         runChecks().then(resolve, reject);
       });
     } catch (error) {
       const [firstLine = ''] = (error as Error).message.split('\n');
       reportRedacted(createHealthProblemResult(firstLine));
+    } finally {
+      stopWatching?.();
     }
   };
   const { DATABASE_URL: url } = config;
@@ -97,8 +101,7 @@ export async function runDiagnostics(
     if (path && !existsSync(path))
       return yield createHealthOkResult(`${path} does not exist yet. It will be created on the first start.`);
     if (path && failedModules.has('better-sqlite3')) return;
-    if (path) yield* diagnoseSqliteLock(path, config);
-    else if (yield* reportInstallationProblem(createPoolerCheck(url))) return;
+    if (!path && (yield* reportInstallationProblem(createPoolerCheck(url)))) return;
     const database = await openDatabaseForReading(url);
     opened.database = database;
     if (!path) timeSources.Postgres = createPostgresTimeSource(database);
@@ -121,7 +124,15 @@ export async function runDiagnostics(
   await runSection('model', () => diagnoseEmbeddingModel(getEmbeddingModelFolder(config)));
   await runSection('model', () => diagnoseSpeechModel(getEmbeddingModelFolder(config)));
   await runSection('model', () => diagnoseLanguageModel(config, now));
-  await runSection('tokens', () => diagnoseSecondCopy(config));
   for (const platform of platforms) await runSection(platform.name, () => platform.examine(opened.store));
+  // This comes last, which gives a bot that has just started the time to connect.
+  await runSection('status', async () => {
+    const path = getSqliteFile();
+    return diagnoseRunningBot(config, {
+      sqliteFile: path === ':memory:' || failedModules.has('better-sqlite3') ? undefined : path,
+      // The server creates its cookie secret at the first start.
+      hasStartedBefore: Boolean(await opened.store?.webChat.getSecret()),
+    });
+  });
   await opened.database?.close();
 }

@@ -60,7 +60,7 @@ it('reports a lost certificate key, a second process and revoked tokens, and kee
   ]);
   expect([second.status, second.stderr]).toEqual([2, expect.stringContaining('another Quorum process')]);
   expect(doctor.stdout).toMatch(
-    /^PROBLEM +database +Another Quorum process.*^PROBLEM +keys +The key that signed.*SECRET_KEY is missing/ms,
+    /^PROBLEM +keys +The key that signed.*SECRET_KEY is missing.*^PROBLEM +status +Another Quorum process/ms,
   );
 
   // Deleting the lock file lets a second process in, which the first one then notices.

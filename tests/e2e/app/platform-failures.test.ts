@@ -8,7 +8,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { startSlackAdapter } from '../../../adapters/slack/index.ts';
 import { openStore } from '../../../src/app/store/index.ts';
 import { createSingleProcessCluster } from '../../../src/chat/cluster.ts';
+import { diagnoseRunningBot } from '../../../src/cli/doctor/running-bot.ts';
 import type { HealthReport } from '../../../src/infra/ops/health.ts';
+import { readConfig } from '../../../src/lib/config.ts';
 import { createEchoBot } from '../../contracts/adapter.ts';
 import { createDailySchedule } from '../../support/app/daily.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
@@ -73,6 +75,9 @@ it('posts on Discord while Slack is down, and connects to Slack when the outage 
   expect(bot.output).toContain('"msg":"Slack is unavailable; retrying"');
   slack.chooseFault = () => undefined;
   await expect.poll(() => fetchHealth(bot)).toMatchObject({ ok: true, slack: true });
+  expect(await Array.fromAsync(diagnoseRunningBot(readConfig(bot.env), { hasStartedBefore: true }))).toEqual([
+    { level: 'ok', message: `Quorum is running at ${bot.url}, and is connected to Discord and Slack.` },
+  ]);
 });
 
 it('posts on Discord when the Slack token is revoked', async () => {
@@ -95,7 +100,12 @@ it('reports a long rate limit and a proxy', async () => {
     HTTPS_PROXY: 'http://127.0.0.1:9',
   });
   expect(status).toBe(1);
-  for (const text of [message, 'needs a direct connection', 'SLACK_BOT_TOKEN is valid'])
+  for (const text of [
+    message,
+    'needs a direct connection',
+    'SLACK_BOT_TOKEN is valid',
+    'Discord: connecting',
+  ])
     expect(stdout).toContain(text);
 });
 

@@ -1,11 +1,13 @@
 // @module-tag slow
 
+import { once } from 'node:events';
 import { chmodSync, globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { PermissionFlagsBits } from 'discord.js';
-import { afterAll, afterEach, expect, it } from 'vitest';
+import { afterAll, afterEach, expect, it, onTestFinished } from 'vitest';
 import { checkDiscordHealth } from '../../../adapters/discord/doctor.ts';
 import { checkSlackHealth } from '../../../adapters/slack/doctor.ts';
 import { createTokenKeyring } from '../../../adapters/slack/tokens.ts';
@@ -19,7 +21,9 @@ import {
   diagnoseImageRendering,
 } from '../../../src/cli/doctor/machine.ts';
 import { diagnoseNativeModules } from '../../../src/cli/doctor/native-modules.ts';
+import { diagnoseRunningBot } from '../../../src/cli/doctor/running-bot.ts';
 import { openDatabaseForReading } from '../../../src/infra/db/inspect.ts';
+import { readConfig } from '../../../src/lib/config.ts';
 import { createDailySchedule } from '../../support/app/daily.ts';
 import {
   createTestDatabase,
@@ -32,7 +36,7 @@ import {
   getMainDiscordChannel,
   openResources,
 } from '../../support/discord/scripted-bot.ts';
-import { BotProcess, runCliAsync } from '../../support/processes/process.ts';
+import { BotProcess, findFreePort, runCliAsync } from '../../support/processes/process.ts';
 import { silentLog as log } from '../../support/runner/log.ts';
 import { APP_TOKEN, BOT_TOKEN, FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
@@ -81,6 +85,7 @@ it('runs every check, continues after problems and changes nothing', async () =>
     /^WARNING +Discord +Cannot post the question of the day .* Attach Files/m,
     /^PROBLEM +Slack +Slack rejected SLACK_APP_TOKEN/m,
     /^ok +Slack .* has all required scopes/m,
+    /^WARNING +status +Quorum is not running/m,
     /^1 problem, /m,
   ])
     expect(stdout).toMatch(line);
@@ -91,6 +96,40 @@ it('runs every check, continues after problems and changes nothing', async () =>
     'apps.connections.open',
     'auth.test',
   ]);
+});
+
+it('never calls a disconnected or stopped bot healthy, even with valid settings', async () => {
+  const discord = await closeAfterTest(startFakeDiscord());
+  const slack = await closeAfterTest(FakeSlackServer.start(manifestScopes));
+  const file = join(root, 'status.db');
+  const { env } = await BotProcess.createForPlatforms(file, discord, slack);
+  const diagnose = (sqliteFile: string) =>
+    diagnoseRunningBot(readConfig(env), { sqliteFile, hasStartedBefore: true });
+  const bot = new BotProcess({ ...env, DISCORD_TOKEN: 'rejected', SLACK_BOT_TOKEN: '', SLACK_APP_TOKEN: '' });
+  onTestFinished(() => bot.kill());
+  bot.launch();
+  await expect.poll(() => bot.output).toContain('Discord failed to connect');
+  await expectProblems(
+    diagnose(file),
+    /^problem: .*Discord: failed to connect.*restart/,
+    /^problem: .*before Slack was set up/,
+  );
+  await expectProblems(diagnose(join(root, 'other.db')), /^problem: .*not running on this database/);
+  await bot.kill();
+  expect(await runCliAsync('doctor', [], env)).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/^PROBLEM +status +Quorum is stopped.*\n\n1 problem/m),
+  });
+});
+
+it('only warns about a closed web app, and doesn’t take another program for Quorum', async () => {
+  const config = readConfig({ PORT: String(await findFreePort()) });
+  const diagnose = () => diagnoseRunningBot(config, { hasStartedBefore: true });
+  await expectProblems(diagnose(), /^warning: Quorum is not running/);
+  const other = createServer((_, response) => response.end('{"ok":true}')).listen(config.PORT, config.HOST);
+  onTestFinished(() => void other.close());
+  await once(other, 'listening');
+  await expectProblems(diagnose(), /^problem: .*another program/);
 });
 
 it('tries each kind of message with --post', async () => {
