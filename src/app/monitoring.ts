@@ -7,7 +7,8 @@ import { subscribeToMeasurements } from '../chat/metrics.ts';
 import type { AppCluster } from '../infra/cluster/index.ts';
 import { createHealthMonitor, type InstallationCheck } from '../infra/ops/health.ts';
 import { createMonitoringRequestHandler } from '../infra/ops/index.ts';
-import { createLogger, createLogWriter, formatLogLineForTerminal } from '../infra/ops/log.ts';
+import { addJournalPriority, isJournalStream } from '../infra/ops/journal.ts';
+import { createLogger, createLogWriter, formatLogLineForTerminal, getLogSeverity } from '../infra/ops/log.ts';
 import { watchLongRateLimits } from '../infra/ops/long-rate-limits.ts';
 import { createPrometheusMetrics } from '../infra/ops/metrics.ts';
 import type { AppConfig } from '../lib/config.ts';
@@ -19,9 +20,13 @@ import type { Store } from './store/index.ts';
 export function createProcessLogger(config: AppConfig, isMcpMode: boolean): AppLogger {
   const descriptor = isMcpMode ? 2 : 1;
   const write = createLogWriter(descriptor);
+  const isJournal = isJournalStream(descriptor, config.JOURNAL_STREAM);
   // Someone who is debugging needs every line and every field.
-  const isPlain = isatty(descriptor) && !/^(debug|trace)$/.test(config.LOG_LEVEL);
-  const log = createLogger(config, isPlain ? (line) => write(formatLogLineForTerminal(line)) : write);
+  const isPlain = (isJournal || isatty(descriptor)) && !/^(debug|trace)$/.test(config.LOG_LEVEL);
+  const log = createLogger(config, (line) => {
+    const text = isPlain ? formatLogLineForTerminal(line) : line;
+    if (text) write(isJournal ? addJournalPriority(text, getLogSeverity(line)) : text);
+  });
   watchLongRateLimits((message) => log.warn({}, message));
   // One unhandled rejection must not take the bot down on every platform.
   process.on('unhandledRejection', (err) => log.error({ err }, 'unhandled promise rejection'));

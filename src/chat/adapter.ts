@@ -234,8 +234,8 @@ export interface PlatformAdapter extends Outbox {
 }
 
 /**
- * The logging methods that adapters need. A pino logger satisfies this interface. A terminal shows an `info` message
- * only if its details have `notice: true`.
+ * The logging methods that adapters need. A pino logger satisfies this interface. A terminal or systemd's journal
+ * shows an `info` message only if its details have `notice: true`.
  */
 export interface AppLogger {
   debug(details: object, message: string): void;

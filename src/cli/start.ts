@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
 import { projectRoot } from '../infra/content-loader.ts';
+import { addJournalPriority, isJournalStream } from '../infra/ops/journal.ts';
 import { readConfig } from '../lib/config.ts';
 import { EXIT_BAD_INPUT } from './command-line.ts';
 import { SETTINGS_FILE } from './settings-file.ts';
@@ -22,8 +23,11 @@ export async function startServer({ mcp }: { readonly mcp: boolean }): Promise<v
     const { startApp } = await import('../app/index.ts');
     await startApp(config, mcp);
   } catch (error) {
-    process.stderr.write(`${(error as Error).message.split('\n')[0]}\n`);
-    if (process.env.LOG_LEVEL === 'debug') process.stderr.write(`${(error as Error).stack}\n`);
+    let text = `${(error as Error).message.split('\n')[0]}\n`;
+    if (process.env.LOG_LEVEL === 'debug') text += `${(error as Error).stack}\n`;
+    process.stderr.write(
+      isJournalStream(2, process.env.JOURNAL_STREAM) ? addJournalPriority(text, 'error') : text,
+    );
     // Whatever did start, such as a listening socket, would otherwise keep the process alive.
     process.exit(EXIT_BAD_INPUT);
   }

@@ -6,6 +6,7 @@ import type { AppLogger } from '../../chat/adapter.ts';
 import { getChatEventKey } from '../../chat/index.ts';
 import { getCurrentChatEvent } from '../../chat/request-context.ts';
 import type { AppConfig } from '../../lib/config.ts';
+import type { LogSeverity } from './journal.ts';
 import { listConfigSecretValues, redactLogFields, redactSecrets } from './redact.ts';
 
 /**
@@ -46,6 +47,9 @@ export function formatLogLineForTerminal(line: string): string {
     label === 'error' && details.err?.stack ? `${details.err.stack.replace(/^/gm, '    ')}\n` : '';
   return `${label === 'warn' ? 'Warning' : 'Error'}: ${msg}${detailText && ` (${detailText})`}\n${stack}`;
 }
+
+/** Returns the severity of a line from `createLogger`. */
+export const getLogSeverity = (line: string) => pino.levels.labels[JSON.parse(line).level] as LogSeverity;
 
 function formatDetails(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);

@@ -94,9 +94,9 @@ describe('web server access control', () => {
   });
 
   it.each([
-    ['win32', 3000, /may have reserved.*\$env:PORT=8080.*set PORT=8080/],
-    ['linux', 80, /below 1024.*export PORT=8080/],
-    ['linux', 8080, /may be reserved.*export PORT=18080/],
+    ['win32', 3000, /may have reserved.*add PORT=8080 to \.env/],
+    ['linux', 80, /below 1024.*add PORT=8080 to \.env/],
+    ['linux', 8080, /may be reserved.*add PORT=18080 to \.env/],
   ] as const)('shows how to set another port when %s refuses %i', (platform, port, advice) => {
     const error = Object.assign(new Error('listen'), { code: 'EACCES' });
     expect(explainListenError(error, { host: '127.0.0.1', port }, platform).message).toMatch(advice);
