@@ -8,6 +8,7 @@ import { parse } from 'yaml';
 import { projectRoot } from '../infra/content-loader.ts';
 import { IS_INSTALLED_PACKAGE } from '../infra/installation.ts';
 import { createLogger } from '../infra/ops/log.ts';
+import { NOTICEABLE_WAIT_MS, watchLongRateLimits } from '../infra/ops/long-rate-limits.ts';
 import { redactSecrets } from '../infra/ops/redact.ts';
 import { type AppConfig, isLoopbackHost, readConfig } from '../lib/config.ts';
 import { readTextFile } from '../lib/text-file.ts';
@@ -25,6 +26,9 @@ Asks for a Discord or Slack token, checks it, and saves it in .env in Quorum's h
 Other settings and comments stay. Run it again to add the other platform or to replace a token. It needs a terminal.`;
 
 const SLACK_MANIFEST_FILE = join(projectRoot, 'adapters/slack/manifest.yaml');
+/** This is the web app's icon, with room for Discord's circular crop. Slack takes a square of 512 to 2,000 pixels. */
+const ICON_FILE = join(projectRoot, 'assets/bot-icon.png');
+const CHECK_TIMEOUT_MS = 20_000;
 const CANCEL_MESSAGE = 'Canceled. Nothing was saved.';
 /** Shells report this status for Ctrl-C. It keeps `quorum setup && quorum start` from going on. */
 const EXIT_CANCELED = 130;
@@ -71,6 +75,8 @@ async function runSetup(): Promise<void> {
   }
   prompts.outro(`Start Quorum with ${describeStartCommand()}, or restart it if it is running.`);
   writeOutput(platform.nextStep);
+  // An abandoned check that is waiting out a rate limit would otherwise keep the process alive.
+  process.stdout.write('', () => process.exit());
 }
 
 async function setUpDiscord(config: AppConfig): Promise<PlatformSetup> {
@@ -83,6 +89,7 @@ async function setUpDiscord(config: AppConfig): Promise<PlatformSetup> {
   });
   if (!result.canReadMessages)
     prompts.log.warn('To let Quorum read interview threads, turn on Message Content Intent under Bot.');
+  prompts.log.info(`To give the bot its icon, upload this file under Bot:\n${ICON_FILE}`);
   return {
     settings: { DISCORD_TOKEN: token },
     nextStep: `Then add it to your server with this link, and press Set up under its greeting:\n${result.installUrl}`,
@@ -123,6 +130,9 @@ async function setUpSlack(config: AppConfig): Promise<PlatformSetup> {
     });
     settings.SLACK_APP_TOKEN = app.token;
   }
+  prompts.log.info(
+    `To give the bot its icon, upload this file under Basic Information > Display Information:\n${ICON_FILE}`,
+  );
   return {
     settings,
     nextStep: `Then type /invite @${bot.result.name} in your group's channel, and press Set up under its greeting.`,
@@ -155,7 +165,7 @@ async function askForToken<T>(name: string, question: string, verify: (token: st
     const spinner = prompts.spinner({ cancelMessage: CANCEL_MESSAGE });
     spinner.start('Checking the token');
     try {
-      const result = await verify(token);
+      const result = await waitForCheck(verify(token));
       spinner.stop('The token works.');
       return { token, result };
     } catch (error) {
@@ -164,6 +174,23 @@ async function askForToken<T>(name: string, question: string, verify: (token: st
       process.off('exit', markCanceled);
     }
   }
+}
+
+/** Rejects with the reason if a check is held up. The platforms' clients would wait for as long as they are told to. */
+function waitForCheck<T>(check: Promise<T>): Promise<T> {
+  const { promise: delayed, reject } = Promise.withResolvers<never>();
+  const giveUp = (reason: string) =>
+    reject(new Error(`${reason} The token wasn't checked. Try again later, or press Ctrl-C to cancel.`));
+  const stopWatching = watchLongRateLimits(giveUp, NOTICEABLE_WAIT_MS);
+  const timer = setTimeout(
+    giveUp,
+    CHECK_TIMEOUT_MS,
+    `There was no answer in ${CHECK_TIMEOUT_MS / 1000} seconds.`,
+  );
+  return Promise.race([check, delayed]).finally(() => {
+    stopWatching();
+    clearTimeout(timer);
+  });
 }
 
 /** Returns a prompt's answer, or ends the process if the person cancels. */

@@ -93,6 +93,31 @@ describe('the settings file', () => {
   });
 });
 
+it('gives the journal plain sentences with their severity, and names the settings file if the port is taken', async () => {
+  const PORT = String(await findFreePort());
+  // systemd identifies the journal by its device and inode, so a file can stand in for it.
+  const journal = join(folder, 'journal');
+  const descriptor = fs.openSync(journal, 'a');
+  onTestFinished(() => fs.closeSync(descriptor));
+  const { dev, ino } = fs.fstatSync(descriptor, { bigint: true });
+  const env = { ...WITHOUT_JAVA, PORT, JOURNAL_STREAM: `${dev}:${ino}`, DATABASE_URL: 'file::memory:' };
+  const start = (settings = {}) =>
+    spawn(process.execPath, [LAUNCHER, 'start'], {
+      ...getSpawnOptions({ ...env, ...settings }),
+      stdio: ['ignore', descriptor, descriptor],
+    });
+  const readJournal = () => fs.readFileSync(journal, 'utf8');
+  const bot = start({ DISCORD_TOKEN: 'token', DISCORD_API_URL: 'http://127.0.0.1:2/api' });
+  onTestFinished(() => void bot.kill('SIGKILL'));
+  await expect
+    .poll(readJournal, { timeout: 60_000 })
+    .toMatch(/^<6>Quorum is ready.*^<3>Error: Discord failed to connect/ms);
+  await once(start(), 'exit');
+  expect(/^<3>PORT \d+ is in use.*/m.exec(readJournal())?.[0]).toContain(`add PORT=8080 to ${file}`);
+  // A process whose output goes elsewhere only inherits the variable.
+  expect(runQuorum(['start'], { ...env, PORT: 'bad' }).stderr).toMatch(/^PORT/);
+});
+
 it('says what to set if there is no terminal', () => {
   const { status, stderr } = runQuorum(['setup']);
   expect(stderr).toContain(`set DISCORD_TOKEN, or SLACK_BOT_TOKEN and SLACK_APP_TOKEN, in ${file}`);
@@ -144,14 +169,17 @@ describe.skipIf(!hasScript)('setup in a terminal (needs `script` from util-linux
     const { gateway, world, token } = discord;
     gateway.guild(world.home, 'left');
     const env = { DISCORD_API_URL: discord.apiUrl };
+    discord.fail({ method: 'GET', path: /gateway\/bot$/, status: 429, retryAfter: 3600, times: 1 });
     const { status, output } = await runSetup(
       { ...env, HOST: '0.0.0.0' },
       [/Slack/, ENTER],
       [/Paste/, ENTER],
-      [/token alone.*Paste/s, `mistaken-token${ENTER}`],
+      [/token alone.*Paste/s, token + ENTER],
+      [/for 60 minutes because of a rate limit.*Paste/s, `mistaken-token${ENTER}`],
       [/Discord rejected.*Paste/s, ` ${token} ${ENTER}`],
     );
     expect(status).toBe(0);
+    expect(fs.existsSync(/\/\S+bot-icon\.png/.exec(output)![0])).toBe(true);
     expect(output).toMatch(/npm start.*oauth2\/authorize\?client_id=\d+\S+permissions=\d+/s);
     const saved = parseEnv(fs.readFileSync(file, 'utf8'));
     expect(saved).toEqual({ DISCORD_TOKEN: token, WEB_TOKEN: expect.stringMatching(/^\w{64}$/) });
@@ -167,11 +195,14 @@ describe.skipIf(!hasScript)('setup in a terminal (needs `script` from util-linux
     const before = `# Ours\nexport SLACK_BOT_TOKEN="malformed" # Olga's app\n\nSLACK_API_URL=${slack.apiUrl}`;
     fs.writeFileSync(file, before);
     fs.chmodSync(file, 0o644);
+    const faults = [{ status: 429, retryAfter: 60 } as const];
+    slack.chooseFault = () => faults.pop();
     const { output } = await runSetup(
       { SLACK_APP_TOKEN: 'xapp-revoked' },
       [/Slack/, DOWN + ENTER],
       [/display_information.*Paste the Bot/s, APP_TOKEN + ENTER],
       [/begins with `xoxb-`.*Paste/s, BOT_TOKEN + ENTER],
+      [/wait of \d+ seconds.*Paste/s, BOT_TOKEN + ENTER],
       [/Paste the app-level/, ENTER],
       [/Slack rejected.*Paste/s, APP_TOKEN + ENTER],
     );
