@@ -112,7 +112,16 @@ async function bundleServer(esbuild, outdir) {
   });
   // src/infra/disk-cache.ts ignores whatever another build has cached.
   const buildId = hash('sha256', outputFiles.map((file) => file.hash).join());
-  writeFolder(outdir, [...outputFiles, { path: path.join(outdir, 'build-id'), contents: buildId }]);
+  writeFolder(outdir, [
+    ...outputFiles,
+    { path: path.join(outdir, 'build-id'), contents: buildId },
+    // A host installs the package's dependencies from this copy (docs/operations/hosting.md). npm never packs the original,
+    // and ignores a shrinkwrap file in a local tarball (https://github.com/npm/cli/issues/5325).
+    {
+      path: path.join(outdir, 'package-lock.json'),
+      contents: fs.readFileSync(path.join(PROJECT_ROOT, 'package-lock.json')),
+    },
+  ]);
 }
 
 const STEPS = [

@@ -12,7 +12,7 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Client } from '@modelcontextprotocol/client';
@@ -121,6 +121,10 @@ function createUser(): void {
     'env',
     'cp',
     'rm',
+    'ln',
+    'mkdir',
+    'tar',
+    'gzip',
     'dd',
     'sleep',
     'mount',
@@ -160,7 +164,32 @@ function createNewerTarball(tarball: string): string {
   return join(folder, 'newer.tgz');
 }
 
-function install(tarball: string): void {
+/** Installs or upgrades with the hosting page's own commands. */
+function installOnHost(tarball: string): void {
+  const page = fs.readFileSync(join(PROJECT_ROOT, 'docs/operations/hosting.md'), 'utf8');
+  run('cp', tarball, 'quorum.tgz');
+  run('sh', '-c', requireDefined(/^APP=[^`]+/m.exec(page)?.[0], 'the commands that unpack the package'));
+  expectLockedVersions();
+}
+
+function expectLockedVersions(): void {
+  const readJson = (...path: string[]) => JSON.parse(fs.readFileSync(join(...path), 'utf8'));
+  const { packages } = readJson(PROJECT_ROOT, 'package-lock.json');
+  const installed = fs
+    .globSync('**/node_modules/{*,@*/*}/package.json', { cwd: packageFolder })
+    .map((file) => dirname(file))
+    .filter((path) => !packages[path]?.link);
+  assert(installed.length > 0, 'No dependencies were installed.');
+  const unexpected = installed.filter(
+    (path) =>
+      packages[path]?.dev ||
+      packages[path]?.version !== readJson(packageFolder, path, 'package.json').version,
+  );
+  assert.deepEqual(unexpected, [], 'These differ from the production dependencies in the lock file.');
+  console.log(`ok: installed as a host does, and all ${installed.length} dependencies match the lock file`);
+}
+
+function installGlobally(tarball: string): void {
   run(
     'npm',
     'install',
@@ -333,7 +362,8 @@ const listFilesWithTimes = (root: string) =>
 async function tryPackage(): Promise<void> {
   createUser();
   const tarball = getTarball();
-  install(tarball);
+  installOnHost(tarball);
+  assert(fs.existsSync(join(packageFolder, 'assets/bot-icon.png')), 'The icon is missing.');
   const installedFiles = listFilesWithTimes(packageFolder);
   if (options['old-node'])
     expectOneLineError('an old Node.js', /22\.18 or later/, options['old-node'], quorum, 'start');
@@ -383,7 +413,8 @@ async function tryPackage(): Promise<void> {
 
   await tryFullDisk();
 
-  install(createNewerTarball(tarball));
+  const newerTarball = createNewerTarball(tarball);
+  installOnHost(newerTarball);
   assert.equal(run(quorum, '--version').trim(), NEWER_VERSION);
   await withServer([quorum], expectSolvedProblem);
   assert.match(await withMcpClient((call) => call('design_submit', {})), ONE_SOLVED);
@@ -395,6 +426,11 @@ async function tryPackage(): Promise<void> {
   expectOneLineError('data from a newer version', /newer version/, readOnlyQuorum, 'start');
   assert(readDatabase().equals(database), 'The older version changed the database.');
   console.log('ok: the older version left the database unchanged');
+
+  run('npm', 'uninstall', '--global', '--prefix', join(home, '.local'), 'quorum');
+  installGlobally(newerTarball);
+  await withServer([quorum], () => chat('/simulate paxos', /\/images\//));
+  console.log('ok: a global installation works too');
 }
 
 try {
