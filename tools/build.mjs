@@ -83,6 +83,22 @@ const withoutCanvas = {
   },
 };
 
+/**
+ * Returns the lock file from which a host installs the package's dependencies (docs/operations/hosting.md). npm never
+ * packs the original, and ignores a shrinkwrap file in a local tarball (https://github.com/npm/cli/issues/5325).
+ */
+function createHostLockFile() {
+  const lock = JSON.parse(fs.readFileSync(path.join(PROJECT_ROOT, 'package-lock.json'), 'utf8'));
+  for (const [folder, entry] of Object.entries(lock.packages)) {
+    if (!entry.integrity) continue;
+    const name = entry.name ?? folder.split('node_modules/').at(-1);
+    // Without an address, npm fetches each package's metadata, and needs twice the memory. It replaces this default
+    // host with the configured registry.
+    entry.resolved = `https://registry.npmjs.org/${name}/-/${name.split('/').at(-1)}-${entry.version}.tgz`;
+  }
+  return JSON.stringify(lock);
+}
+
 async function bundleServer(esbuild, outdir) {
   const { outputFiles } = await esbuild.build({
     absWorkingDir: PROJECT_ROOT,
@@ -115,12 +131,7 @@ async function bundleServer(esbuild, outdir) {
   writeFolder(outdir, [
     ...outputFiles,
     { path: path.join(outdir, 'build-id'), contents: buildId },
-    // A host installs the package's dependencies from this copy (docs/operations/hosting.md). npm never packs the original,
-    // and ignores a shrinkwrap file in a local tarball (https://github.com/npm/cli/issues/5325).
-    {
-      path: path.join(outdir, 'package-lock.json'),
-      contents: fs.readFileSync(path.join(PROJECT_ROOT, 'package-lock.json')),
-    },
+    { path: path.join(outdir, 'package-lock.json'), contents: createHostLockFile() },
   ]);
 }
 
