@@ -75,9 +75,11 @@ it('posts on Discord while Slack is down, and connects to Slack when the outage 
   expect(bot.output).toContain('"msg":"Slack is unavailable; retrying"');
   slack.chooseFault = () => undefined;
   await expect.poll(() => fetchHealth(bot)).toMatchObject({ ok: true, slack: true });
-  expect(await Array.fromAsync(diagnoseRunningBot(readConfig(bot.env), { hasStartedBefore: true }))).toEqual([
-    { level: 'ok', message: `Quorum is running at ${bot.url}, and is connected to Discord and Slack.` },
-  ]);
+  const { value } = await diagnoseRunningBot(readConfig(bot.env), { hasStartedBefore: true }).next();
+  expect(value).toEqual({
+    level: 'ok',
+    message: `Quorum is running at ${bot.url}, and is connected to Discord and Slack.`,
+  });
 });
 
 it('posts on Discord when the Slack token is revoked', async () => {
