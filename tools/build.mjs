@@ -92,9 +92,9 @@ function createHostLockFile() {
   for (const [folder, entry] of Object.entries(lock.packages)) {
     if (!entry.integrity) continue;
     const name = entry.name ?? folder.split('node_modules/').at(-1);
-    // Without an address, npm fetches each package's metadata, and needs twice the memory. It replaces this default
-    // host with the configured registry.
-    entry.resolved = `https://registry.npmjs.org/${name}/-/${name.split('/').at(-1)}-${entry.version}.tgz`;
+    // Without an address, npm fetches each package's metadata, and needs twice the memory. Its option
+    // `--replace-registry-host always` replaces this placeholder with the configured registry.
+    entry.resolved = `https://placeholder.invalid/${name}/-/${name.split('/').at(-1)}-${entry.version}.tgz`;
   }
   return JSON.stringify(lock);
 }

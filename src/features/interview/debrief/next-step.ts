@@ -66,7 +66,7 @@ export async function chooseNextStep(outcome: DesignOutcome, context: InterviewC
 function adviseApplyingFeedback({ record: { state }, problem }: DesignOutcome): string {
   const topic = findCostliestGap(state, problem)?.topic ?? findTopic(problem, state.deepDives[0] ?? '');
   return topic && !problem.general
-    ? `Apply the feedback above, starting with this topic: **${getTopicTitle(topic)}**`
+    ? `Apply the feedback above. The quiz starts with this topic: **${getTopicTitle(topic)}**`
     : 'Apply the feedback above in another interview.';
 }
 
