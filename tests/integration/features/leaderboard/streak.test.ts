@@ -93,6 +93,7 @@ describe('a streak', () => {
       expect(ana.replyText.includes('What time is it where you are?')).toBe(i === 0);
       expect(await ana.runCommand('/progress')).toContain(`${i + 1}-day streak`);
     }
+    await ana.press('Details');
     const select = ana.reply!.blocks.find((b) => b.kind === 'select')!;
     const matchingOption = select.options.find((o) => o.label === '18:00 Thu')!;
     expect(matchingOption.description).toBe('Same time as Los Angeles');
@@ -102,7 +103,7 @@ describe('a streak', () => {
       days.map((time) => `2026-11-${time.slice(0, 2)}`),
     );
     expect(await ana.runCommand('/progress')).toContain('4-day streak');
-    expect(ana.replyText).not.toContain('What time is it');
+    expect(await ana.press('Details')).not.toContain('What time is it');
   });
 
   it('counts a sitting once while the time zone is unknown', async () => {

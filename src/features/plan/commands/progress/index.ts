@@ -5,6 +5,7 @@ import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../..
 import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { createUnitButton, crossFeatureActions } from '../../../../bot/links.ts';
+import { buildTimezonePrompt } from '../../../../bot/timezone-prompt.ts';
 import {
   disambiguateName,
   escapeDisplayName,
@@ -75,7 +76,14 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
       input: z.object({}),
       async run(_input, context) {
         const { overview, memory } = await loadProgress(context);
-        return privateReply(heading('Your progress in detail'), ...buildDetailBlocks(overview, memory));
+        const { learner, now } = context;
+        return privateReply(
+          heading('Your progress in detail'),
+          ...buildDetailBlocks(overview, memory),
+          ...(learner.timezone === undefined && memory.seenCount > 0
+            ? buildTimezonePrompt(learner, now())
+            : []),
+        );
       },
     }),
     bugs: defineSubcommand({
