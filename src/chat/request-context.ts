@@ -58,7 +58,7 @@ export interface Requester {
    * create a new identity.
    */
   readonly fairnessKey: readonly [string, string];
-  /** True if nobody has asked for the work yet, so that it gives way to all other work. */
+  /** True if nobody has asked for the work yet, so that all other work goes first. */
   readonly isSpeculative?: boolean;
   /** Aborts when the requester stops waiting. */
   readonly signal?: AbortSignal;

@@ -7,9 +7,9 @@ import type { Debrief as DebriefData, DebriefRef } from '../../src/features/inte
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
+import { RequestButton } from '../components/RequestButton.tsx';
 import { ALWAYS_RELOAD, LOAD_ONCE, pollEvery } from '../lib/api.ts';
 import { downloadFile } from '../lib/download.ts';
-import { usePendingAction } from '../lib/pending-action.ts';
 import { interviewApi } from './api.ts';
 import { DebriefQuiz } from './DebriefQuiz.tsx';
 import { DebriefRow } from './DebriefRow.tsx';
@@ -111,10 +111,10 @@ function Rows({ round, debrief: { rows, verified, nextStep, awaiting } }: Sectio
 }
 
 function Background({ round, debrief: { background, problemId } }: SectionProps) {
-  const download = usePendingAction(async (interviewId: number) => {
+  async function download(interviewId: number) {
     const { name, text } = await interviewApi.call('mock/transcript', { interviewId });
     downloadFile(name, new Blob([text], { type: 'text/plain' }));
-  });
+  }
   if ('roundId' in round) return null;
   return (
     <div className="stack">
@@ -126,11 +126,8 @@ function Background({ round, debrief: { background, problemId } }: SectionProps)
             Model answer
           </Link>
         )}
-        <button type="button" onClick={() => download.run(round.interviewId)}>
-          Download transcript
-        </button>
+        <RequestButton onPress={() => download(round.interviewId)}>Download transcript</RequestButton>
       </div>
-      {download.error !== undefined && <ErrorMessage error={download.error} />}
     </div>
   );
 }

@@ -2,10 +2,9 @@
 import { type ReactNode, useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import type { Debrief, DebriefLink, DebriefRef, Opinion, Passage } from '../../src/features/interview/api.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
+import { RequestButton } from '../components/RequestButton.tsx';
 import { useIsWideScreen } from '../lib/media-query.ts';
-import { usePendingAction } from '../lib/pending-action.ts';
 import { AskAboutInterview } from './AskAboutInterview.tsx';
 import { interviewApi } from './api.ts';
 import { openRow } from './DebriefRow.tsx';
@@ -105,11 +104,11 @@ interface StepButtonProps {
 
 function StepButton({ round, link: { label, target }, className }: StepButtonProps) {
   const [, navigate] = useLocation();
-  const { run, error } = usePendingAction<void>(async () => {
+  async function takeStep() {
     if ('rowId' in target) return openRow(target.rowId);
     const { sessionId } = await interviewApi.call('mock/practice', round);
     navigate(`/quiz?session=${sessionId}&question=1`);
-  });
+  }
   if ('path' in target)
     return (
       <Link className={className} href={target.path}>
@@ -117,11 +116,8 @@ function StepButton({ round, link: { label, target }, className }: StepButtonPro
       </Link>
     );
   return (
-    <>
-      <button type="button" className={className} onClick={() => run()}>
-        {label}
-      </button>
-      {error !== undefined && <ErrorMessage error={error} />}
-    </>
+    <RequestButton className={className} onPress={takeStep}>
+      {label}
+    </RequestButton>
   );
 }

@@ -1,10 +1,10 @@
 import { BookmarkCheck, BookmarkPlus } from 'lucide-react';
 import { Link } from 'wouter';
 import type { TellingRef } from '../../src/features/interview/api.ts';
+import { RequestButton } from '../components/RequestButton.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { storyApi } from './api.ts';
-import { ActionButton } from './StoryParts.tsx';
 
 /** Saves a story that the user told in a round, and from then on links to the saved copy. */
 export function SaveStoryButton({ roundId, page }: TellingRef) {
@@ -20,8 +20,8 @@ export function SaveStoryButton({ roundId, page }: TellingRef) {
     showToast('Saved to My stories.');
   }
   return (
-    <ActionButton onPress={save}>
+    <RequestButton onPress={save}>
       <BookmarkPlus /> Save to My stories
-    </ActionButton>
+    </RequestButton>
   );
 }

@@ -5,9 +5,10 @@ import type { StoryInventory } from '../../src/features/interview/api.ts';
 import { FIRST_STORY_ADVICE } from '../../src/features/interview/browser.ts';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { PendingPage } from '../components/Page.tsx';
+import { RequestButton } from '../components/RequestButton.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { storyApi } from './api.ts';
-import { ActionButton, formatAssessment, PrivacyNotice } from './StoryParts.tsx';
+import { formatAssessment, PrivacyNotice } from './StoryParts.tsx';
 
 type ListedStory = StoryInventory['saved' | 'unsaved'][number];
 
@@ -81,15 +82,15 @@ function StoryRow({ story, onSaved }: { readonly story: ListedStory; onSaved(): 
       <Link className="button" href={`/stories/${story.id}`}>
         <Pencil /> Edit
       </Link>
-      <ActionButton onPress={() => practice(story.id)}>
+      <RequestButton onPress={() => practice(story.id)}>
         <Play /> Practice this story
-      </ActionButton>
+      </RequestButton>
     </ListRow>
   ) : (
     <ListRow title={title} detail={detail} badges={<span className="badge">Told in a round</span>}>
-      <ActionButton onPress={() => save(story.roundId, story.page)}>
+      <RequestButton onPress={() => save(story.roundId, story.page)}>
         <BookmarkPlus /> Save to My stories
-      </ActionButton>
+      </RequestButton>
     </ListRow>
   );
 }

@@ -9,6 +9,7 @@ import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
+import { RequestButton } from '../components/RequestButton.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { isTransientError } from '../lib/http.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
@@ -171,21 +172,18 @@ function DiscussionLink({ channel, command, platformName }: GroupPost) {
 
 function PuzzleOffer({ post, puzzleId, title, isEntered }: PostedPuzzle) {
   const [, navigate] = useLocation();
-  const { run, isBusy, error } = usePendingAction<void>(async () => {
+  async function enter() {
     await todayApi.call('daily/enter', { postId: post.id });
     navigate(`/puzzles/${puzzleId}`);
-  });
+  }
   return (
     <Panel title="Daily puzzle">
       <footer>
         <p>
           {title} <span className="hint">· From {describePlace(post)}</span>
         </p>
-        <button type="button" aria-busy={isBusy} onClick={() => run()}>
-          {isEntered ? 'My attempt' : 'Play'}
-        </button>
+        <RequestButton onPress={enter}>{isEntered ? 'My attempt' : 'Play'}</RequestButton>
       </footer>
-      {error !== undefined && <ErrorMessage error={error} />}
     </Panel>
   );
 }

@@ -2,8 +2,8 @@ import { type SubmitEvent, useState } from 'react';
 import type { PlanOverview } from '../../src/features/plan/api.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { RequestButton } from '../components/RequestButton.tsx';
 import { showToast } from '../components/Toasts.tsx';
-import { usePendingAction } from '../lib/pending-action.ts';
 import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
@@ -48,20 +48,17 @@ export function ChangePlanButton({ overview, onSaved }: PlanProps) {
 
 /** Offers someone who has passed the knowledge exam more problems in place of lessons. */
 export function TradeOffer({ text, onTraded }: { readonly text: string; onTraded(): Promise<unknown> }) {
-  const { run, isBusy, error } = usePendingAction<void>(async () => {
+  async function trade() {
     await todayApi.call('plan/trade', {});
     await onTraded();
     showToast('Your plan lists those lessons under Skipped, where you can restore them.');
-  });
+  }
   return (
     <Panel title="Skip the basics?">
       <footer>
         <p>{text}</p>
-        <button type="button" aria-busy={isBusy} onClick={() => run()}>
-          Trade for problems
-        </button>
+        <RequestButton onPress={trade}>Trade for problems</RequestButton>
       </footer>
-      {error !== undefined && <ErrorMessage error={error} />}
     </Panel>
   );
 }
