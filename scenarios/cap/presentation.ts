@@ -1,6 +1,7 @@
 import type { SimulationRun } from '@quorum/sim';
 import {
   countReachableNodes,
+  describeRecovery,
   describeRemainingNodes,
   getCompletedOperations,
   getFaultEvents,
@@ -86,17 +87,14 @@ function measureLargestSide(run: SimulationRun<CapParams>, atUs?: number) {
 
 export function explainCapFaults(run: SimulationRun<CapParams>): string | undefined {
   const { replicas, count, hasMajority } = measureLargestSide(run);
-  const hadNoMajority = run.runConfig.interventions.some(
-    ({ atUs }) => !measureLargestSide(run, atUs).hasMajority,
-  );
-  if (count === replicas.length && hadNoMajority && run.params.mode === 'cp')
-    return 'For a while, no side has a majority, so no request can succeed.';
+  const recovery = describeRecovery(run, (atUs) => measureLargestSide(run, atUs).hasMajority);
+  const outage = recovery && `No side has a majority until ${recovery}, so requests fail in the meantime.`;
+  if (count === replicas.length && run.params.mode === 'cp') return outage;
   if (count === replicas.length || count === 0) return undefined;
   const remaining = describeRemainingNodes(run, replicas, count, 'replicas');
   if (run.params.mode === 'ap')
     return `${remaining}. AP needs no majority, so every running replica still answers, even if its data is stale.`;
-  if (hasMajority && hadNoMajority)
-    return `While no side has a majority, every request fails. ${remaining}, so they serve again.`;
+  if (hasMajority && outage) return `${outage} ${remaining}, which is a majority again.`;
   return hasMajority
     ? `${remaining}. That is still a majority, so they keep serving, while requests to any other replica fail.`
     : `${remaining}. That is not a majority, so CP refuses every request rather than risk a stale answer.`;

@@ -97,7 +97,10 @@ export function explainPaxosFaults(run: SimulationRun<PaxosParams>): string | un
   const majority = Math.floor(acceptors.length / 2) + 1;
   if (phase1 !== majority || phase2 !== majority)
     return `${remaining}. A new ballot needs ${phase1} to promise, and each value needs ${phase2} to accept it.`;
-  if (count >= majority) return `${remaining}. That is still a majority, which is enough to choose a value.`;
+  if (count >= majority)
+    return run.params.multi || findChoiceTimeUs(run, buildTimeline(run)) !== undefined
+      ? `${remaining}. That is still a majority, which is enough to choose a value.`
+      : `${remaining}. That is still a majority, but no ballot has been accepted by one yet.`;
   // This preset crashes every acceptor in turn, so even a fault that Paxos tolerates can leave it without a majority.
   return run.runConfig.preset === 'acceptor-crash'
     ? `${remaining}, so there is no majority. To see your fault alone, try the preset “Basic Paxos with one proposer.”`

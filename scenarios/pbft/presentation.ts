@@ -4,6 +4,7 @@ import {
   describeDurationDistribution,
   describeRemainingNodes,
   getEventsOfKind,
+  getFaultEvents,
   hasCustomFaults,
   listNodesWithRole,
 } from '@quorum/sim';
@@ -69,8 +70,13 @@ function countConnectedReplicas(run: SimulationRun<PbftParams>): number {
 export function explainPbftFaults(run: SimulationRun<PbftParams>): string | undefined {
   const count = countConnectedReplicas(run);
   if (count === run.params.replicas) return undefined;
-  const remaining = describeRemainingNodes(run, listNodesWithRole(run, 'replica'), count, 'replicas');
-  return `${remaining}. A request needs ${getPbftQuorumSize(run.params)} matching votes.`;
+  const replicas = listNodesWithRole(run, 'replica');
+  const byzantine = getFaultEvents(run, 'byzantine').flatMap(({ nodes }) => nodes);
+  const honest = replicas.filter((id) => !byzantine.includes(id));
+  const honestCount = countReachableNodes(run, honest, honest);
+  const caveat =
+    honestCount < count ? `, and only ${honestCount} of them ${honestCount === 1 ? 'is' : 'are'} honest` : '';
+  return `${describeRemainingNodes(run, replicas, count, 'replicas')}${caveat}. A request needs ${getPbftQuorumSize(run.params)} matching votes.`;
 }
 
 export function formatPbftHeadline(run: SimulationRun<PbftParams, PbftMetrics>): string {

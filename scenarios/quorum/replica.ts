@@ -8,6 +8,7 @@ import {
   setStateLabel,
   setTimer,
 } from '@quorum/sim';
+import { joinWithAnd } from '@quorum/util';
 import type { QuorumParams } from './params.ts';
 import {
   findNewestQuorumVersion,
@@ -62,7 +63,7 @@ function showStatus(
   if (hint === undefined) return setStateLabel('empty');
   return setStateLabel(
     'storing',
-    `${formatQuorumKeyValue(hint.version)} for ${disk.hints.map((h) => h.homeReplicaId).join(' ')}`,
+    `${formatQuorumKeyValue(hint.version)} for ${joinWithAnd(disk.hints.map((h) => h.homeReplicaId))}`,
   );
 }
 

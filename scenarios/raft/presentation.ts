@@ -4,6 +4,7 @@ import type { LiveSimulationState, SimulationRun } from '@quorum/sim';
 import {
   countReachableNodes,
   describeDurationDistribution,
+  describeRecovery,
   describeRemainingNodes,
   getClusterStatus,
   getEventsOfKind,
@@ -123,16 +124,12 @@ const isLeftInMinority = (run: SimulationRun<RaftParams>, leader: string, atUs: 
 export function explainRaftFaults(run: SimulationRun<RaftParams>): string | undefined {
   if (isEveryMessageLost(run)) return 'No message arrives, so no new write can commit.';
   const { members, count, hasMajority } = measureMajority(run);
-  const hadNoMajority = run.runConfig.interventions.some(
-    ({ atUs }) => !measureMajority(run, atUs).hasMajority,
-  );
-  if (count === members.length)
-    return hadNoMajority
-      ? 'For a while, there is no majority, which Raft needs to elect a leader or commit a write.'
-      : undefined;
+  const recovery = describeRecovery(run, (atUs) => measureMajority(run, atUs).hasMajority);
+  const outage =
+    recovery && `Raft needs a majority to elect a leader or commit a write, and has none until ${recovery}.`;
+  if (count === members.length) return outage;
   const remaining = describeRemainingNodes(run, members, count, 'servers');
-  if (hasMajority && hadNoMajority)
-    return `While there is no majority, no leader is elected and no write commits. ${remaining}, which is a majority again.`;
+  if (hasMajority && outage) return `${outage} ${remaining}, which is a majority again.`;
   return hasMajority
     ? `${remaining}. That is still a majority, which is enough to elect a leader and commit writes.`
     : `${remaining}. That is not a majority, which Raft needs to elect a leader or commit a write.`;
@@ -250,6 +247,9 @@ function summarizeLeaderLoss(
           ? 'The partitioned leader cannot commit any writes'
           : `No new leader has been elected since the ${loss.cause}`,
     };
+  const heal = getFaultEvents(run, 'heal').find(({ at }) => loss.at < at && at <= successor.at);
+  if (heal && hasCustomFaults(run) && !measureMajority(run, heal.at - 1).hasMajority)
+    return { headline: 'A leader is elected only after the network heals' };
   const { preset, mutant } = run.runConfig;
   const waitsForNoOp = preset === 'fresh-leader-read' && !mutant && run.params.reads !== 'local';
   const firstRead = waitsForNoOp ? findFirstReadAfterElection(run, successor) : undefined;

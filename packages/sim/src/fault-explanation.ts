@@ -8,7 +8,7 @@ import { formatFaults } from './faults.ts';
 import { listFailedChecks } from './outcome.ts';
 import { type SimulationOptions, simulate } from './run.ts';
 import type { InjectedFault, SimulationRun } from './scenario.ts';
-import { formatVirtualTime } from './summary.ts';
+import { describeFaultEvent, formatVirtualTime } from './summary.ts';
 import { getEventsOfKind, getFaultEvents } from './trace-queries.ts';
 import { getNodeNames, rewordHeadline, rewordText } from './vocabulary.ts';
 
@@ -34,6 +34,22 @@ export function explainInjectedFaults(run: SimulationRun, options?: SimulationOp
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/**
+ * Says what ended the last outage, as in `n5 restarts at 900 ms`, or returns undefined if none ended. The preset's faults
+ * count too, because a learner's crash may do harm only once the preset adds a partition to it.
+ *
+ * @param isAvailable Whether the system can serve at a time in µs, given the faults so far.
+ */
+export function describeRecovery(
+  run: SimulationRun,
+  isAvailable: (atUs: number) => boolean,
+): string | undefined {
+  const repair = getFaultEvents(run, 'restart', 'resume', 'heal', 'partition', 'loss').findLast(
+    ({ at }) => isAvailable(at) && !isAvailable(at - 1),
+  );
+  return repair && `${describeFaultEvent(repair)} at ${formatVirtualTime(repair.at)}`;
 }
 
 /** Lists what the learner did in order of time, as in `crashed n1 and n2 at 430 ms`. */
@@ -163,13 +179,17 @@ function describeCanceledRepairs(run: SimulationRun, original: SimulationRun) {
 
 function compareOutcomes(run: SimulationRun, original: SimulationRun): string {
   const [before, after] = [summarizeOutcome(original), summarizeOutcome(run)];
-  if (before.headline !== after.headline) return `Before, the outcome was “${before.headline}.”`;
+  const hasSameSuccesses = before.successCount === after.successCount;
+  const compareSuccesses = (one: typeof before, other: typeof before) =>
+    `with ${formatCountWithNoun(one.successCount, 'successful request')} instead of ${other.successCount}`;
+  if (before.headline !== after.headline)
+    return `Before, the outcome was “${before.headline}${hasSameSuccesses ? '.”' : `,” ${compareSuccesses(before, after)}.`}`;
   // A headline tells only one thing. A check that stops failing says nothing, because a fault often suspends it.
   const [newFailure] = difference(after.failedChecks, before.failedChecks);
   if (newFailure) return `Before, the check “${newFailure}” passed.`;
-  if (before.successCount !== after.successCount)
-    return `The outcome is the same, but with ${formatCountWithNoun(after.successCount, 'successful request')} instead of ${before.successCount}.`;
-  return 'The outcome is the same as before.';
+  return hasSameSuccesses
+    ? 'The outcome is the same as before.'
+    : `The outcome is the same, but ${compareSuccesses(after, before)}.`;
 }
 
 const summarizeOutcome = (run: SimulationRun) => ({

@@ -10,7 +10,11 @@ import {
 import { requireDefined } from '@quorum/util';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { explainNodes, explainRun } from '../../../src/infra/render/overview/story-view.ts';
+import {
+  explainComparison,
+  explainNodes,
+  explainRun,
+} from '../../../src/infra/render/overview/story-view.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
 
@@ -58,7 +62,19 @@ describe('a learner’s fault', () => {
   test.each([
     ['raft leader-crash crash:n2:700', /takes over.*no longer restarts.*3 of 5 .*still a majority/],
     ['raft leader-crash crash:n2:700,restart:n2:700', /You rebooted n2 at 700 ms. The outcome is the same/],
-    ['raft leader-crash crash:n1.n2:430,restart:n1:500', /takes over.*a majority again/],
+    [
+      'raft leader-crash crash:n1.n2:430,restart:n1:500',
+      /takes over.*until n1 restarts at 500 ms.*a majority again/,
+    ],
+    ['raft leader-crash partition:n1.n2|@rest:430', /has none until n5 restarts.*a majority again/],
+    [
+      'raft partition crash:n2:0',
+      /^A leader is elected only after the network heals.*has none until.*Before/,
+    ],
+    ['cap cp-partition crash:n3:300', /No side has a majority until the network heals/],
+    ['pbft silent-primary crash:r2:50', /3 of 4 .*only 2 of them are honest/],
+    ['paxos dueling crash:a1:2', /^No value is chosen.*still a majority, but no ballot/],
+    ['raft log-replication crash:n3:300', /Before, .* with 1 successful request instead of 0/],
     ['raft election cut:n1>@rest:200,cut:@rest>n1:200', /^The majority elects.*4 of 5/],
     ['raft log-replication partition:n3|@rest:316', /^n1 is elected leader/],
     [
@@ -84,8 +100,11 @@ describe('a learner’s fault', () => {
     ['raft election pause:n1:300,resume:n1:330', /^n1 is still the leader/],
     ['raft election partition:n1|@rest:300,heal::330', /^n1 is still the leader/],
     ['raft election partition:n2.n3|@rest:300', /separated n2 and n3 from the rest/],
-    ['raft leader-crash crash:n1.n2:430,restart:n1.n2.n5:900', /900 ms. For a while, there is no majority/],
-    ['cap pacelc-latency crash:n1.n2:100,restart:n1.n2:600', /^No write completes.*For a while/],
+    ['raft leader-crash crash:n1.n2:430,restart:n1.n2.n5:900', /has none until n1, n2, n5 restart at 900 ms/],
+    [
+      'cap pacelc-latency crash:n1.n2:100,restart:n1.n2:600',
+      /^No write completes.*until Replica 1, Replica 2 restart/,
+    ],
     ['quorum new-then-old crash:n2.n3:91', /^Even with R/],
     [
       'two-phase-commit commit crash:coordinator:66,restart:coordinator:80',
@@ -129,6 +148,12 @@ describe('a learner’s fault', () => {
   ])('keeps the turning point of %s %s among the moments', (id, preset, settings, expected) => {
     const { keyMoments } = explainRun(scenarios.run(configure(id, preset, settings)));
     expect(keyMoments.map(({ text }) => text).join()).toMatch(expected);
+  });
+
+  test('leaves no IDs in a comparison’s checks', () => {
+    const run = (preset: string) => scenarios.run(configure('cap', preset, {}));
+    const { above } = explainComparison(run('ap-partition'), run('cp-partition'));
+    expect(above.verdicts.find(({ holds }) => !holds)?.detail).toMatch(/^(?!.*\b[cn]\d\b).*Client \d/);
   });
 
   test('is offered with a node’s role only if that adds to its name', () => {

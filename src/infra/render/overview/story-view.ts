@@ -260,7 +260,7 @@ export function explainComparison(
     const story = (moments.length > 0 ? moments : (tellStory(shown)?.moments ?? [])).map(
       ({ atUs, text }) => `${formatVirtualTime(atUs)}  ${text}`,
     );
-    return { ...summarizeRun(shown), headline, story };
+    return { ...explainSummary(shown), headline, story };
   };
   return { views, above: summarize(run, 0), below: summarize(changed, 1) };
 }
