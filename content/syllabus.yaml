@@ -31,7 +31,7 @@ units:
     exercises: [rate-limiter, circuit-breaker]
 
   - id: data-and-failover
-    title: DynamoDB, CAP and failover
+    title: Failover, CAP and DynamoDB
     problem: amazon-locker
     background: [raft#raft, cap#what-c-a-and-p-mean]
     questions:
