@@ -183,7 +183,9 @@ function convertHtmlToText(html: string): string {
   let text = '';
   let isHidden = false;
   const handleTag = (name: string, isOpening: boolean) => {
-    if (/^(?:br|div|p|li|tr|hr|h\d)$/.test(name)) text += '\n';
+    // The parser also closes a `br`, and neighboring blocks share one line break.
+    if (name === 'br' ? isOpening : /^(?:div|p|li|tr|hr|h\d)$/.test(name) && !text.endsWith('\n'))
+      text += '\n';
     if (name === 'script' || name === 'style') isHidden = isOpening;
   };
   parseMarkup(html, false, {

@@ -244,7 +244,8 @@ function isWrapperOf(word: string, { role, isGeneric, isHeadOnly }: Term): boole
 }
 
 /** Returns the term of a phrase's head noun, which English puts last: `User DB` is a database. */
-function recognizeHeadNoun(words: readonly string[]): Term | undefined {
+function recognizeHeadNoun(phrase: string): Term | undefined {
+  const words = splitIntoSingularWords(phrase);
   let isHead = true;
   for (let end = words.length; end > 0; end--) {
     const word = words[end - 1] ?? '';
@@ -258,6 +259,9 @@ function recognizeHeadNoun(words: readonly string[]): Term | undefined {
         (word === 'replica' || (before.role === 'worker' && !before.isGeneric && !term.isGeneric))
       )
         return before;
+      // `Postgres users` is a table of people, whereas an `S3 uploader` or `Redis clients` call their store.
+      const namesRows = term.kind === 'client' && word !== 'client' && /s$/i.test(phrase.trim());
+      if (namesRows && isStorage(before) && !before?.isGeneric) return before;
       return start === end - 1 && before && isWrapperOf(word, before)
         ? before
         : refineTerm(term, recognizeProduct(words.slice(0, start)));
@@ -320,7 +324,7 @@ export function recognizeTerm(name: string): Term | undefined {
     // A firewall is a feature of whatever shares its box.
     .replace(/\bwaf\s*[/+&]|[/+&]\s*waf\b/i, '')
     .split(/[/+&,:·(（]|\s(?:[-–—]|for|of|with|on|and|or)\s/i)
-    .flatMap((part) => recognizeHeadNoun(splitIntoSingularWords(part)) ?? []);
+    .flatMap((part) => recognizeHeadNoun(part) ?? []);
   const term =
     terms.find(({ isHeadOnly }) => !isHeadOnly) ?? terms.find((one) => one !== ACTIVITY) ?? terms[0];
   return (

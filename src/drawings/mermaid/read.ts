@@ -4,7 +4,7 @@ import type { ParsedDiagram } from '../parsed-diagram.ts';
 import { readArchitectureDiagram } from './architecture.ts';
 import { readC4Diagram } from './c4.ts';
 import { readFlowchart } from './flowchart.ts';
-import { listDiagramLines } from './lines.ts';
+import { listDiagramLines, type NumberedLine } from './lines.ts';
 
 const FLOWCHART_HEADER =
   /^(?:graph|flowchart)(?:-elk)?(?:\s+(?:TB|TD|BT|RL|LR)\b|\s+[<>^v](?!\S)|\s*(?=;|$))/i;
@@ -21,8 +21,10 @@ const OTHER_LANGUAGE = /^(?:@startuml|(?:strict\s+)?digraph\b.*\{)/;
  * @returns The diagram, or `undefined` if the text is not Mermaid.
  * @throws InvalidInputError if it is another type of diagram, is too long or has a syntax error.
  */
-export function readMermaidDiagram(text: string): ParsedDiagram | undefined {
-  const lines = listDiagramLines(text);
+export const readMermaidDiagram = (text: string): ParsedDiagram | undefined =>
+  readDiagramLines(listDiagramLines(text));
+
+function readDiagramLines(lines: readonly NumberedLine[]): ParsedDiagram | undefined {
   const [header, ...body] = lines;
   if (!header) return undefined;
   if (FLOWCHART_HEADER.test(header.text))
@@ -41,5 +43,8 @@ export function readMermaidDiagram(text: string): ParsedDiagram | undefined {
   const type = OTHER_HEADER.exec(header.text)?.[0].split(' ')[0];
   if (type !== undefined)
     throw new InvalidInputError(`A Mermaid \`${type}\` cannot be imported. ${supported}`);
+  // In chat, a sentence often introduces a flowchart that has no code fence.
+  const start = lines.findIndex(({ text }) => FLOWCHART_HEADER.test(text));
+  if (start > 0) return readDiagramLines(lines.slice(start));
   return lines.some(({ text }) => FLOWCHART_STATEMENT.test(text)) ? readFlowchart(lines) : undefined;
 }

@@ -210,6 +210,21 @@ describe('reading a drawing onto the whiteboard', () => {
     expect(notice).toBeUndefined();
   });
 
+  it.each(['Load<br>400/s<br><br>5 TB', '<div>Load</div><div>400/s</div><div><br></div><div>5 TB</div>'])(
+    'keeps the lines of a panel in draw.io: %s',
+    (html) => {
+      const cell = `<mxCell id="a" value="${html.replaceAll('<', '&lt;')}" style="html=1" vertex="1" parent="1"><mxGeometry width="200" height="90" as="geometry"/></mxCell>`;
+      expect(readDrawing(createDrawioModel(cell)).drawing.notes).toMatchObject([
+        { text: 'Load\n400/s\n\n5 TB' },
+      ]);
+    },
+  );
+
+  it('reads a flowchart that follows a sentence without backticks', () => {
+    const { boxes } = readDrawing('My idea: fan out.\nflowchart LR\nClient-->API').drawing;
+    expect(boxes.map(({ name }) => name)).toEqual(['Client', 'API']);
+  });
+
   it('tells a panel in Mermaid from a component with captions', () => {
     const source = 'flowchart LR\n  A[Load<br>400/s<br>5 TB]';
     expect(readDrawing(source).drawing.notes).toMatchObject([{ text: 'Load\n400/s\n5 TB', x: 0, y: 0 }]);

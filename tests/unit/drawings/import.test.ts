@@ -310,6 +310,10 @@ describe('importing a text diagram', () => {
       'Payment Gateway': 'external',
       'Stripe API': 'external',
       'PostgreSQL - Users': 'postgres',
+      'Postgres users': 'postgres',
+      'Redis users': 'redis',
+      'DynamoDB client': 'client',
+      'S3 uploader': 'client',
       'User Profiles': undefined,
     }),
   )('takes %s for %s', (name, kind) => {
