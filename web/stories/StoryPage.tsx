@@ -1,6 +1,6 @@
 import './stories.css';
-import { xor } from 'es-toolkit/array';
-import { useState } from 'react';
+import { union, xor } from 'es-toolkit/array';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useLocation, useParams, useSearchParams } from 'wouter';
 import type { SavedStory, StoryInventory } from '../../src/features/interview/api.ts';
 import { DELETION_WARNING, STAR_PROMPT } from '../../src/features/interview/browser.ts';
@@ -50,6 +50,15 @@ function useStoryEditor({ saved, reload }: StoryEditorProps) {
   const [draft, setDraft] = useJsonDraft(`story/${saved?.id ?? 'new'}`, isDraft);
   const story = draft ??
     saved ?? { title: '', text: '', revision: '', principles: params.getAll('principle') };
+  // A draft that was left behind must not override the principle that has just been chosen.
+  const adoptPrinciple = useEffectEvent((principle: string) => {
+    if (!draft) return;
+    setDraft({ ...draft, principles: union(draft.title || draft.text ? draft.principles : [], [principle]) });
+  });
+  const chosenPrinciple = params.get('principle');
+  useEffect(() => {
+    if (chosenPrinciple) adoptPrinciple(chosenPrinciple);
+  }, [chosenPrinciple]);
   const isOutdated = saved !== undefined && saved.revision !== story.revision;
   const request = usePendingAction(async (action: 'save' | 'delete') => {
     if (saved && action === 'delete') await storyApi.call('mock/delete-story', { id: saved.id });

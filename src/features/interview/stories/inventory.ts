@@ -11,6 +11,7 @@ import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';
 
 const DEFAULT_TITLE_LENGTH = 60;
+const FOLLOW_UP_LABEL = 'Follow-up: ';
 
 /** Lists the written stories of a round. An `origin` names the question, because a late answer can shift the pages. */
 export const listTellings = (round: BehavioralRound) =>
@@ -36,10 +37,13 @@ export const transcribeTelling = (telling: Telling): StoryContent => ({
   text: listExchanges(telling.story, telling.round.state.level)
     .flatMap(({ question, answer }, index) => {
       if (answer === '') return [];
-      return index === 0 ? answer : `Follow-up: ${question}\n${answer}`;
+      return index === 0 ? answer : `${FOLLOW_UP_LABEL}${question}\n${answer}`;
     })
     .join('\n\n'),
 });
+
+/** Returns the story as it was first told, because a round asks its follow-ups again. */
+export const removeFollowUps = (text: string): string => text.split(`\n\n${FOLLOW_UP_LABEL}`)[0] ?? text;
 
 /** The member's own judgment comes before a model's. */
 function describeAssessment(story: BehavioralStory): StoryAssessment | undefined {

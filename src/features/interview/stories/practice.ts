@@ -11,6 +11,7 @@ import { playRoundMove } from '../behavioral/turn.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { MY_STORIES_BUTTON } from './actions.ts';
+import { removeFollowUps } from './inventory.ts';
 import { loadOwnStory } from './library.ts';
 
 const hasHandled = ({ state }: BehavioralRound, { eventKey }: InterviewContext): boolean =>
@@ -24,9 +25,9 @@ export async function practiceStory(storyId: number, context: InterviewContext):
     throw new UserError('Edit this story first, and choose a Leadership Principle for me to ask about.');
   const [active] = await store.behavioralRounds.listActive(learner.id);
   if (active && hasHandled(active, context) && !chatEvent.crashedAttemptCount) return active;
-  // A new round ends the one before it, which one press must not do to a partner or a timed round.
-  if (active && !isRoundOver(active.state, now()) && (active.partner || active.state.amazon))
-    throw new UserError('You have a round in progress. Finish it before you practice a story.');
+  // A new round ends the one before it, which one press must not do to anything but another practice round.
+  if (active && !isRoundOver(active.state, now()) && active.state.savedStoryId === undefined)
+    throw new UserError('You have a round in progress. Finish or end it before you practice a story.');
 
   const greeting = {
     blocks: [text('Your practice round starts here.'), buttons(MY_STORIES_BUTTON)],
@@ -49,7 +50,7 @@ export async function tellSavedStory(round: BehavioralRound, context: InterviewC
     throw new UserError('You have already told this story. Use the buttons on the latest message.');
   return playRoundMove(
     round,
-    { type: 'answer', text: story.text, storyIndex: state.stories.length - 1 },
+    { type: 'answer', text: removeFollowUps(story.text), storyIndex: state.stories.length - 1 },
     context,
   );
 }

@@ -51,6 +51,18 @@ it('saves a told story once, with its follow-ups and what it lacks, and counts s
   expect(await play(ana, 'Delete', 'Delete story')).toContain('No story yet (15)');
 });
 
+it('practices a told story without its follow-ups, and never in place of a whole round', async () => {
+  await startInterview(ana, 'behavioral');
+  await ana.say('Our logs cost too much.');
+  await ana.press('Done');
+  await ana.say('They cost $9,000 a month.');
+  await ana.run('/mock stories');
+  await ana.choose('Save a story that you told', /./);
+  await expect(ana.press('Practice this story')).rejects.toThrow('round in progress');
+  await play(ana, '/mock end', 'Practice this story');
+  expect(await ana.openDirectMessages().press('Tell it as written')).toMatch(/^(?!.*9,000).*too much/s);
+});
+
 it('edits a story that is too long for a form one part at a time, and never overwrites a newer text', async () => {
   const text = getPrinciples()
     .slice(0, 8)
