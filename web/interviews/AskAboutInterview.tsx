@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import useSWR from 'swr';
 import type { DebriefRef, Passage } from '../../src/features/interview/api.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
@@ -12,10 +13,11 @@ export function AskAboutInterview({ round }: { readonly round: DebriefRef }) {
   const notice = interviewApi.useQuery('mock/debrief', round, LOAD_ONCE).data?.askNotice;
   const [isOpen, setOpen] = useState(false);
   const [draft, setDraft] = useState('');
-  const [answers, setAnswers] = useState<(Passage & { question: string })[]>([]);
+  // The server doesn't keep the answers, so the cache holds them while the user looks at the transcript.
+  const { data: answers = [], mutate } = useSWR<(Passage & { question: string })[]>(['answers', round], null);
   const { run, isBusy, error } = usePendingAction(async (question: string) => {
     const answer = await interviewApi.callSlow('mock/ask-about', { ...round, question });
-    setAnswers([...answers, { ...answer, question }]);
+    await mutate((earlier = []) => [...earlier, { ...answer, question }]);
     setDraft('');
   });
   if (!notice) return null;

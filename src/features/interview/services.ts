@@ -32,7 +32,7 @@ interface InterviewStore
   extends RunViewStore,
     Pick<ExposureStore, 'seasons' | 'cards'>,
     Omit<TimezoneStore, 'answers'>,
-    Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'ownProblems'> {
+    Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'exams' | 'ownProblems'> {
   readonly deliveries: DeliveryRepository;
   readonly interviews: InterviewRepository;
   readonly behavioralRounds: BehavioralRoundRepository;

@@ -520,9 +520,9 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await candidate.getByRole('log').waitFor();
   expect(await candidate.getByText('That’s the end of the interview.').count()).toBe(1);
   await getButton(candidate, 'Show debrief').click();
-  await candidate.locator('.practice-next').getByText(question).waitFor();
+  await candidate.locator('.practice-next').getByText('Design', { exact: true }).waitFor();
   await getButton(candidate, 'Practice now').click();
-  await candidate.locator('.quiz-page').getByText(question).waitFor();
+  await candidate.locator('.quiz-page').getByText(getTopic(problem, 'design').question).waitFor();
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);
 
@@ -613,7 +613,11 @@ it('opens the debrief of a round that was ended by starting another', async () =
 it('writes a story through a reload, practices it, and revises it beside what it lacks', async () => {
   const page = await workspace.openPage('Ida', '/interviews');
   await page.getByRole('link', { name: 'My stories' }).click();
+  await page.getByRole('link', { name: 'Think Big' }).click();
+  for (const title of ['A', '']) await page.getByLabel('Title').fill(title);
+  await page.getByRole('link', { name: 'All stories' }).click();
   await page.getByRole('link', { name: 'Dive Deep' }).click();
+  await page.getByRole('checkbox', { name: 'Dive Deep', checked: true }).waitFor();
   await page.getByLabel('Title').fill('The firewall rule');
   await page.getByLabel('Your story').fill('People in Brazil couldn’t pay, so I read the raw logs.');
   await page.reload();

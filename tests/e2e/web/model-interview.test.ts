@@ -83,5 +83,15 @@ it('shows a rejection with its trace, and that the model is taking a turn', asyn
   expect(await rows.locator('input:checked').count()).toBe(2);
   // The ticks have changed the headline.
   expect(await page.getByLabel('Your question').inputValue()).toBe('Why an outbox?');
+
+  // An answer has used some of the day's budget, so it outlasts a change of view.
+  const output = { text: 'It survives a crash.', label: 'An opinion.' };
+  await interceptRequests(page, '**/mock/ask-about', (ask) =>
+    ask.fulfill({ body: `${JSON.stringify({ output })}\n` }),
+  );
+  for (const name of ['Close', 'Show transcript', 'Ask about this interview', 'Ask']) await press(name);
+  await page.getByText(output.text).waitFor();
+  for (const name of ['Close', 'Show debrief', 'Ask about this interview']) await press(name);
+  await page.getByText(output.text).waitFor();
   expect(workspace.pageErrors).toEqual([]);
 });

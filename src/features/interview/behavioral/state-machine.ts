@@ -183,11 +183,14 @@ function dispatchMove(
       const wasTold = context.hasPartner || story.messages.length > 0;
       return askNextQuestion(wasTold ? updateStory(state, { phase: 'finished' }) : state);
     }
-    case 'solo':
+    case 'solo': {
+      // What was told to a partner must not reach the model once they have gone.
+      const modelNotice = context.hasPartner ? undefined : state.modelNotice;
       return {
-        state: { ...state, isSolo: true, otherInterviewers: undefined },
+        state: { ...state, isSolo: true, otherInterviewers: undefined, modelNotice },
         replyText: `I’ll ask the questions from here on.\n\n${formatCurrentPrompt(state)}`,
       };
+    }
     case 'end':
       return concludeRound(state);
   }

@@ -122,8 +122,10 @@ export async function replyToQuestion(
   context: InterviewContext,
 ): Promise<Reply> {
   const answer = await askAboutInterview(ref, question, context);
+  // A typed question is already in the conversation, but a form's is not.
+  const isTyped = context.chatEvent.kind === 'message';
   return privateReply(
-    text(formatBlockquote(escapeDisplayName(question.trim()))),
+    ...(isTyped ? [] : [text(formatBlockquote(escapeDisplayName(question.trim())))]),
     text(answer.text),
     footnote(answer.label),
     buttons(createAskButton(ref)),

@@ -89,7 +89,7 @@ export const wasLedByModel = ({ design, stories }: DebriefParts, context: Interv
  * Answers one question, which stands alone and isn't added to the interview. It counts toward the member's daily budget
  * and not the interview's, which a long interview may have used up for good.
  *
- * @throws UserError if the question is empty or too long, there is no model to ask, or it doesn't answer.
+ * @throws UserError if the question is empty or too long, there is no model to ask, it doesn't answer, or an exam is under way.
  */
 export async function askAboutInterview(
   ref: DebriefRef,
@@ -101,6 +101,8 @@ export async function askAboutInterview(
   const model = context.interviewerModel;
   if (!model || !findAskNotice(parts, context))
     throw new UserError('No language model can read this interview, so there is none to ask.');
+  if (await context.store.exams.isTakingExam(context.learner.id, context.now()))
+    throw new UserError('Asking about an interview is unavailable during an exam.');
   if (question.trim() === '' || [...question].length > MAX_QUESTION_LENGTH)
     throw new UserError(`Write a question of up to ${formatThousands(MAX_QUESTION_LENGTH)} characters.`);
   const { brief, ...design } = parts.design ? await describeInterview(parts.design, context) : {};

@@ -2,7 +2,7 @@
 
 import { createRunConfig } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
-import { compact, uniq } from 'es-toolkit';
+import { uniq } from 'es-toolkit';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import type { Reply } from '../../../chat/index.ts';
@@ -42,12 +42,7 @@ const hasAdvice = ({ summary, passages }: Opinion): boolean =>
 /** An interviewer's advice comes first, then a bug that the judge found, and only then what the ticks suggest. */
 export async function chooseNextStep(outcome: DesignOutcome, context: InterviewContext): Promise<NextStep> {
   const { record, problem, opinions, lastSubmission } = outcome;
-  const modelAdvice = getModelReview(record.state)?.nextStep;
-  const written = modelAdvice
-    ? breakLinks(modelAdvice)
-    : opinions.some(hasAdvice) && adviseApplyingFeedback(outcome);
-  // Written advice may be about anything, so no lesson is linked to it.
-  if (written) return { advice: written, link: await createPracticeLink(outcome, context) };
+  if (opinions.some(hasAdvice)) return followAdvice(outcome, context);
   if (lastSubmission?.verdict.verdict === 'rejected')
     return {
       advice: 'Repair the design that the judge rejected, and submit it again.',
@@ -57,18 +52,32 @@ export async function chooseNextStep(outcome: DesignOutcome, context: InterviewC
   if (!gap) return chooseStepWithoutGap(outcome, context);
   return {
     advice: `**${capitalize(gap.point.term)}.** ${gap.point.advice}`,
-    link: await createPracticeLink(outcome, context),
+    link: await createPracticeLink(gap.topic.id, outcome, context),
     resource: gap.point.learn.flatMap((ref) => createResourceLink(ref, context) ?? [])[0],
   };
 }
 
-/** Code can't tell what the feedback is about, so this names the topic that the quiz opens with. */
-function adviseApplyingFeedback({ record: { state }, problem }: DesignOutcome): string {
-  const topic = findCostliestGap(state, problem)?.topic ?? findTopic(problem, state.deepDives[0] ?? '');
-  return topic && !problem.general
-    ? `Apply the feedback above. The quiz starts with this topic: **${getTopicTitle(topic)}**`
+/**
+ * Code can't tell what written advice is about, so no lesson is linked to it. A quiz is offered only on the topic that a
+ * model named or on a point that someone marked as missed, because any other topic may be the one that they praised.
+ */
+async function followAdvice(outcome: DesignOutcome, context: InterviewContext): Promise<NextStep> {
+  const { record, problem } = outcome;
+  const review = getModelReview(record.state);
+  const topic = problem.general
+    ? undefined
+    : (findTopic(problem, review?.nextTopic ?? '') ?? listMisses(outcome)[0]?.topic);
+  const reminder = topic
+    ? `Apply the feedback above. The quiz starts with a topic in which you missed a point: **${getTopicTitle(topic)}**`
     : 'Apply the feedback above in another interview.';
+  return {
+    advice: review ? breakLinks(review.nextStep) : reminder,
+    link: topic ? await createPracticeLink(topic.id, outcome, context) : suggestInterview(context).link,
+  };
 }
+
+const listMisses = ({ record, problem }: DesignOutcome) =>
+  rankPointResults(record.state, problem).filter(({ outcome }) => outcome === 'missed');
 
 function chooseStepWithoutGap(outcome: DesignOutcome, context: InterviewContext): NextStep {
   const { record, problem, lastSubmission, hasCounted } = outcome;
@@ -151,17 +160,18 @@ const createProblemLink = ({ id }: Problem): DebriefLink => ({
   target: { path: `/problems/${id}` },
 });
 
-/** The quiz asks the topics with a miss again, or else the central question, and then the bank's questions on them. */
+/** The quiz asks one topic, then the others with a miss, and then the bank's questions on those misses. */
 async function createPracticeLink(
-  { record: { state }, problem }: DesignOutcome,
+  firstTopicId: string,
+  outcome: DesignOutcome,
   context: InterviewContext,
 ): Promise<DebriefLink> {
+  const { problem } = outcome;
   if (problem.general) return suggestInterview(context).link;
   const { reservedQuestionIds } = await loadExposure({ learner: context.learner }, context, context.now());
-  const missed = rankPointResults(state, problem).filter(({ outcome }) => outcome === 'missed');
-  const gaps = compact([findCostliestGap(state, problem), ...missed]);
-  const topicIds = gaps.length > 0 ? gaps.map(({ topic }) => topic.id) : state.deepDives.slice(0, 1);
-  const bankIds = gaps
+  const misses = listMisses(outcome);
+  const topicIds = [firstTopicId, ...misses.map(({ topic }) => topic.id)];
+  const bankIds = misses
     .flatMap(({ point }) => point.learn)
     .flatMap(({ kind, id }) => (kind === 'question' && !reservedQuestionIds.has(id) ? id : []));
   const questionIds = uniq([

@@ -74,13 +74,18 @@ const debriefInput = z.object({
     .describe(
       'One concrete exercise for their largest gap at this level, with an example of what a strong candidate would say. Never advise what they already did.',
     ),
+  nextTopic: z
+    .string()
+    .max(100)
+    .optional()
+    .describe('The id of the topic that this exercise is about, if any.'),
 });
 
 export const writeDebrief = {
   description:
     'Save your assessment for the candidate’s private debrief. Quorum checks every quote, which needs three words or more.',
   input: debriefInput,
-  run({ summary, strengths, points, errors, nextStep }, copy) {
+  run({ summary, strengths, points, errors, nextStep, nextTopic }, copy) {
     const { problem, messages } = copy;
     let { interview } = copy;
     const { interviewer, level } = interview;
@@ -138,6 +143,7 @@ export const writeDebrief = {
         correction: sanitizeTurnText(correction),
       })),
       nextStep: sanitizeTurnText(nextStep),
+      nextTopic: listAllTopicIds(interview).find((id) => id === nextTopic),
     };
     copy.interview = { ...interview, interviewer: { ...interviewer, review } };
     return 'Saved.';

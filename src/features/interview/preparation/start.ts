@@ -176,7 +176,12 @@ async function planInterview(
       };
     if (options.isLedByAssistant) return { kind: 'assistant' };
     return interviewerModel
-      ? { kind: 'model', name: interviewerModel.name, hasFailed: false }
+      ? {
+          kind: 'model',
+          name: interviewerModel.name,
+          destination: interviewerModel.destination,
+          hasFailed: false,
+        }
       : { kind: 'quorum' };
   }
   const deepDives = chooseDeepDives(

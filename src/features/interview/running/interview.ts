@@ -63,6 +63,8 @@ export type Interviewer =
   | {
       readonly kind: 'model';
       readonly name: string;
+      /** Where the candidate was told that their words go. Version 4.0 didn't record it. */
+      readonly destination?: string;
       /** Whether it failed to take its latest turn. */
       readonly hasFailed: boolean;
       readonly review?: ModelReview;
@@ -119,6 +121,8 @@ export interface ModelReview {
   readonly strengths: readonly { readonly quote: string; readonly comment: string }[];
   readonly errors: readonly { readonly quote: string; readonly correction: string }[];
   readonly nextStep: string;
+  /** The ID of the topic that `nextStep` is about, if the model named one. */
+  readonly nextTopic?: string;
 }
 
 export interface EstimateResult {

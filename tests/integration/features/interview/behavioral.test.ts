@@ -365,7 +365,7 @@ describe('with a language model', () => {
     expect(await exportData(ana)).not.toContain(state.plan[2]!.at(-1));
   });
 
-  it('sends nothing to a model that the candidate was not told about, or while a partner asks', async () => {
+  it('sends no story to a model that the candidate was not told about, and none that a partner asked for', async () => {
     await startRound();
     const first = await connectModel([]);
     expect(await answerAndFinish(ana, GOOD_STORY)).toContain('back to the start');
@@ -377,6 +377,8 @@ describe('with a language model', () => {
     await write(ana, GOOD_STORY);
     await ben.press('Partner guide');
     await ben.choose('Ask a follow-up', 'situation');
+    await ben.sendEvent({ kind: 'press', action: 'mock:star-leave:3' });
+    expect((await site.store.behavioralRounds.get(3))?.partner).toBeUndefined();
     for (const id of [1, 2, 3]) await ana.sendEvent({ kind: 'press', action: `mock:star-summary:${id}` });
     for (const id of [1, 2, 3])
       expect(

@@ -155,7 +155,7 @@ it('leaves no failed review after the points are ticked one by one', async () =>
   expect(await site.store.answers.listSummaries((await ana.learner()).id)).toMatchObject([{ score: 1 }]);
 });
 
-it('names and asks the central question after advice from a partner who ticked nothing', async () => {
+it('names no topic after advice from a partner who marked nothing as missed', async () => {
   const group = await openSampleGroup();
   const [candidate, partner] = [group.join('Cem'), group.join('Dev')];
   await startInterview(candidate, problem.id, partner);
@@ -163,8 +163,8 @@ it('names and asks the central question after advice from a partner who ticked n
   await candidate.run('/mock end');
   await partner.press('Give feedback');
   await partner.submit({ hire: 'no', change: 'Compare two options first.' });
-  expect(await candidate.press('My debrief')).toContain(codes.question);
-  expect(await candidate.press('Practice now')).toContain(codes.question);
+  expect(await candidate.press('My debrief')).toContain('Apply the feedback above in another interview.');
+  expect(candidate.buttons.map(({ label }) => label)).not.toContain('Practice now');
 });
 
 it('advises writing the design down if nothing was missed, and gives the same points either way', {

@@ -29,7 +29,7 @@ import {
 import { inOrder } from '../../../support/app/replies.ts';
 import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 import { TestGroup } from '../../../support/group/index.ts';
-import { linkAccounts, startInterview } from '../../../support/group/steps.ts';
+import { linkAccounts, play, startInterview } from '../../../support/group/steps.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
@@ -96,11 +96,46 @@ describe('a question about a finished interview', () => {
     expect(await ana.sendEvent({ kind: 'message', text: question })).toMatch(
       inOrder('Use a conditional write.', 'opinion of a language model'),
     );
+    expect(ana.replyText).not.toContain(question);
     expect(ana.reply?.private).toBe(true);
     const [instructions, record] = server.requests.at(-1)!.messages;
     expect(instructions!.content).toContain(requirement.answer);
     expect(record!.content).toMatch(inOrder('Go on.', question));
     expect(record!.content).toContain(CLAIM);
+  });
+
+  describe('that a model led', () => {
+    async function finishInterview(review: object = REVIEW) {
+      const { model, server } = await startModel(['Go on.', { write_debrief: review }]);
+      const group = await TestGroup.open({ platform: 'slack' });
+      Object.assign(group.services, { interviewerModel: model });
+      const ana = group.join('Ana');
+      await startInterview(ana, problem.id);
+      await ana.say(CLAIM);
+      await play(ana, '/mock end', 'My debrief');
+      return { ana, model, server };
+    }
+
+    it('sits beside a quiz on the topic of the model’s advice', async () => {
+      const points = [{ id: getTopic(problem, 'clarify').points[0]!.id, isMade: false }];
+      const { ana } = await finishInterview({ ...REVIEW, points, nextTopic: 'failure' });
+      expect(await ana.press('Practice now')).toContain(getTopic(problem, 'failure').question);
+    });
+
+    it('is refused during an exam', async () => {
+      const { ana } = await finishInterview();
+      await play(ana, '/assess start', 'Start exam');
+      await expect(ana.fill('Ask about this interview', { question })).rejects.toThrow('during an exam');
+    });
+
+    it('gets the notice first if the model has moved to another host', async () => {
+      const { ana, model, server } = await finishInterview();
+      Object.assign(ana.group.services, { interviewerModel: { ...model, destination: 'models.example' } });
+      const { channelRef } = ana.messages.findLast((message) => message.channelRef.thread)!;
+      const answer = await ana.forge({ kind: 'message', text: question, channelRef });
+      expect(toPlainText(answer!.blocks)).toContain('are sent to models.example');
+      expect(server.requests).toHaveLength(2);
+    });
   });
 
   it.each([
