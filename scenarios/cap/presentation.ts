@@ -1,7 +1,7 @@
 import type { SimulationRun } from '@quorum/sim';
 import {
   countReachableNodes,
-  describeRecovery,
+  describeOutage,
   describeRemainingNodes,
   getCompletedOperations,
   getFaultEvents,
@@ -87,8 +87,8 @@ function measureLargestSide(run: SimulationRun<CapParams>, atUs?: number) {
 
 export function explainCapFaults(run: SimulationRun<CapParams>): string | undefined {
   const { replicas, count, hasMajority } = measureLargestSide(run);
-  const recovery = describeRecovery(run, (atUs) => measureLargestSide(run, atUs).hasMajority);
-  const outage = recovery && `No side has a majority until ${recovery}, so requests fail in the meantime.`;
+  const period = describeOutage(run, (atUs) => measureLargestSide(run, atUs).hasMajority);
+  const outage = period && `No side has a majority ${period}, so requests fail in the meantime.`;
   if (count === replicas.length && run.params.mode === 'cp') return outage;
   if (count === replicas.length || count === 0) return undefined;
   const remaining = describeRemainingNodes(run, replicas, count, 'replicas');

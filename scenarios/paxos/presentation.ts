@@ -100,7 +100,7 @@ export function explainPaxosFaults(run: SimulationRun<PaxosParams>): string | un
   if (count >= majority)
     return run.params.multi || findChoiceTimeUs(run, buildTimeline(run)) !== undefined
       ? `${remaining}. That is still a majority, which is enough to choose a value.`
-      : `${remaining}. That is still a majority, but no ballot has been accepted by one yet.`;
+      : `${remaining}. That is still a majority, but no value has been chosen yet.`;
   // This preset crashes every acceptor in turn, so even a fault that Paxos tolerates can leave it without a majority.
   return run.runConfig.preset === 'acceptor-crash'
     ? `${remaining}, so there is no majority. To see your fault alone, try the preset “Basic Paxos with one proposer.”`
@@ -136,6 +136,8 @@ function formatMultiHeadline(run: SimulationRun<PaxosParams>, timeline: PaxosRun
   const { leaderCrash, leaderAfterCrash, leaders } = timeline;
   if (leaderCrash && !leaderAfterCrash) return `${leaderCrash.node} crashes and no new leader is elected`;
   if (leaderCrash && leaderAfterCrash) {
+    if (leaderAfterCrash.node === leaderCrash.node && hasCustomFaults(run))
+      return `${leaderCrash.node} is reelected after it restarts`;
     const hasFlexibleQuorums = getPhase1QuorumSize(run.params) !== getPhase2QuorumSize(run.params);
     if (hasFlexibleQuorums)
       return `Flexible Paxos: ${getPhase2QuorumSize(run.params)} acceptors to commit, ${getPhase1QuorumSize(run.params)} to elect a leader`;

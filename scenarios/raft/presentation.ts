@@ -4,7 +4,7 @@ import type { LiveSimulationState, SimulationRun } from '@quorum/sim';
 import {
   countReachableNodes,
   describeDurationDistribution,
-  describeRecovery,
+  describeOutage,
   describeRemainingNodes,
   getClusterStatus,
   getEventsOfKind,
@@ -124,9 +124,9 @@ const isLeftInMinority = (run: SimulationRun<RaftParams>, leader: string, atUs: 
 export function explainRaftFaults(run: SimulationRun<RaftParams>): string | undefined {
   if (isEveryMessageLost(run)) return 'No message arrives, so no new write can commit.';
   const { members, count, hasMajority } = measureMajority(run);
-  const recovery = describeRecovery(run, (atUs) => measureMajority(run, atUs).hasMajority);
+  const period = describeOutage(run, (atUs) => measureMajority(run, atUs).hasMajority);
   const outage =
-    recovery && `Raft needs a majority to elect a leader or commit a write, and has none until ${recovery}.`;
+    period && `Raft needs a majority to elect a leader or commit a write, and has none ${period}.`;
   if (count === members.length) return outage;
   const remaining = describeRemainingNodes(run, members, count, 'servers');
   if (hasMajority && outage) return `${outage} ${remaining}, which is a majority again.`;
@@ -250,6 +250,8 @@ function summarizeLeaderLoss(
   const heal = getFaultEvents(run, 'heal').find(({ at }) => loss.at < at && at <= successor.at);
   if (heal && hasCustomFaults(run) && !measureMajority(run, heal.at - 1).hasMajority)
     return { headline: 'A leader is elected only after the network heals' };
+  if (successor.node === loss.node && hasCustomFaults(run))
+    return { headline: `${loss.node} is reelected in term ${successor.term}` };
   const { preset, mutant } = run.runConfig;
   const waitsForNoOp = preset === 'fresh-leader-read' && !mutant && run.params.reads !== 'local';
   const firstRead = waitsForNoOp ? findFirstReadAfterElection(run, successor) : undefined;

@@ -37,19 +37,24 @@ export function explainInjectedFaults(run: SimulationRun, options?: SimulationOp
 }
 
 /**
- * Says what ended the last outage, as in `n5 restarts at 900 ms`, or returns undefined if none ended. The preset's faults
- * count too, because a learner's crash may do harm only once the preset adds a partition to it.
+ * Describes the last outage that ended after the learner first acted, as in `from 430 ms until n5 restarts at 900 ms`.
+ * The preset's faults count too, because a learner's crash may do harm only once the preset adds a partition to it.
  *
  * @param isAvailable Whether the system can serve at a time in µs, given the faults so far.
+ * @returns Undefined if there is no such outage.
  */
-export function describeRecovery(
+export function describeOutage(
   run: SimulationRun,
   isAvailable: (atUs: number) => boolean,
 ): string | undefined {
-  const repair = getFaultEvents(run, 'restart', 'resume', 'heal', 'partition', 'loss').findLast(
-    ({ at }) => isAvailable(at) && !isAvailable(at - 1),
+  const firstActionUs = Math.min(...run.runConfig.interventions.map(({ atUs }) => atUs));
+  const end = getFaultEvents(run, 'restart', 'resume', 'heal', 'partition', 'loss').findLast(
+    ({ at }) => at >= firstActionUs && isAvailable(at) && !isAvailable(at - 1),
   );
-  return repair && `${describeFaultEvent(repair)} at ${formatVirtualTime(repair.at)}`;
+  if (!end) return undefined;
+  const start = getEventsOfKind(run, 'fault').findLast(({ at }) => at < end.at && isAvailable(at - 1));
+  const repair = describeFaultEvent(end).replace(end.nodes.join(', '), joinWithAnd(end.nodes));
+  return `from ${formatVirtualTime(start?.at ?? 0)} until ${repair} at ${formatVirtualTime(end.at)}`;
 }
 
 /** Lists what the learner did in order of time, as in `crashed n1 and n2 at 430 ms`. */

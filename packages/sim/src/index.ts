@@ -55,7 +55,7 @@ export {
   mayAffect,
   rejectWipedDisks,
 } from './exemptions.ts';
-export { describeRecovery, explainInjectedFaults, listInjectedActions } from './fault-explanation.ts';
+export { describeOutage, explainInjectedFaults, listInjectedActions } from './fault-explanation.ts';
 export { REPAIR_BY_FAULT } from './fault-injection.ts';
 export { parseFaults } from './faults.ts';
 export { type KeyDistribution, parseKeyDistribution } from './keys.ts';
