@@ -259,9 +259,9 @@ function recognizeHeadNoun(phrase: string): Term | undefined {
         (word === 'replica' || (before.role === 'worker' && !before.isGeneric && !term.isGeneric))
       )
         return before;
-      // `Postgres users` is a table of people, whereas an `S3 uploader` or `Redis clients` call their store.
-      const namesRows = term.kind === 'client' && word !== 'client' && /s$/i.test(phrase.trim());
-      if (namesRows && isStorage(before) && !before?.isGeneric) return before;
+      // `Postgres users` is a table, whereas `S3 uploaders` and `Kafka users` are callers.
+      const isTable = /\b(?:user|customer|member)s\s*$/i.test(phrase) && before && !before.isGeneric;
+      if (isTable && (before.kind === 'redis' || STORED_CONTENT[before.kind] === 'data')) return before;
       return start === end - 1 && before && isWrapperOf(word, before)
         ? before
         : refineTerm(term, recognizeProduct(words.slice(0, start)));

@@ -44,7 +44,7 @@ function readDiagramLines(lines: readonly NumberedLine[]): ParsedDiagram | undef
   if (type !== undefined)
     throw new InvalidInputError(`A Mermaid \`${type}\` cannot be imported. ${supported}`);
   // In chat, a sentence often introduces a flowchart that has no code fence.
-  const start = lines.findIndex(({ text }) => FLOWCHART_HEADER.test(text));
+  const start = lines.findIndex(({ text }) => /^(?:graph|flowchart) +(?:TB|TD|BT|RL|LR)\b/.test(text));
   if (start > 0) return readDiagramLines(lines.slice(start));
   return lines.some(({ text }) => FLOWCHART_STATEMENT.test(text)) ? readFlowchart(lines) : undefined;
 }

@@ -286,6 +286,7 @@ describe('importing a text diagram', () => {
     ],
     ['a box drawing', '+-----+    +----+\n| API |--->| DB |\n+-----+    +----+', 'This is not a drawing'],
     ['a misspelled header', 'flowchat LR\nA --> B', '`flowchart LR`'],
+    ['a list', 'Options:\nrelational\ngraph\nkey-value', 'This is not a drawing'],
     ['a design', 'db: postgres\non buy:\n  return ok', 'This is not a drawing'],
     ['an empty diagram', createFlowchart(''), 'no boxes'],
     ['a long diagram', createFlowchart('a --> b\n'.repeat(3000)), 'at most 20,000 characters'],
@@ -313,7 +314,8 @@ describe('importing a text diagram', () => {
       'Postgres users': 'postgres',
       'Redis users': 'redis',
       'DynamoDB client': 'client',
-      'S3 uploader': 'client',
+      'S3 uploaders': 'client',
+      'Kafka users': 'client',
       'User Profiles': undefined,
     }),
   )('takes %s for %s', (name, kind) => {
