@@ -42,8 +42,12 @@ export const transcribeTelling = (telling: Telling): StoryContent => ({
     .join('\n\n'),
 });
 
-/** Returns the story as it was first told, because a round asks its follow-ups again. */
-export const removeFollowUps = (text: string): string => text.split(`\n\n${FOLLOW_UP_LABEL}`)[0] ?? text;
+/** Leaves out the paragraphs that quote a follow-up, because a round asks those again. */
+export const removeFollowUps = (text: string): string =>
+  text
+    .split('\n\n')
+    .filter((paragraph, i) => i === 0 || !paragraph.startsWith(FOLLOW_UP_LABEL))
+    .join('\n\n');
 
 /** The member's own judgment comes before a model's. */
 function describeAssessment(story: BehavioralStory): StoryAssessment | undefined {

@@ -58,9 +58,10 @@ it('practices a told story without its follow-ups, and never in place of a whole
   await ana.say('They cost $9,000 a month.');
   await ana.run('/mock stories');
   await ana.choose('Save a story that you told', /./);
+  await ana.fill('Edit', { text: `${(await loadStory()).text}\n\nI cut the bill by 60%.` });
   await expect(ana.press('Practice this story')).rejects.toThrow('round in progress');
   await play(ana, '/mock end', 'Practice this story');
-  expect(await ana.openDirectMessages().press('Tell it as written')).toMatch(/^(?!.*9,000).*too much/s);
+  expect(await ana.openDirectMessages().press('Tell it as written')).toMatch(/^(?!.*9,000).*too much.*60%/s);
 });
 
 it('edits a story that is too long for a form one part at a time, and never overwrites a newer text', async () => {
