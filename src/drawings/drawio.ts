@@ -183,9 +183,10 @@ function convertHtmlToText(html: string): string {
   let text = '';
   let isHidden = false;
   const handleTag = (name: string, isOpening: boolean) => {
-    // The parser also closes a `br`, and neighboring blocks share one line break.
-    if (name === 'br' ? isOpening : /^(?:div|p|li|tr|hr|h\d)$/.test(name) && !text.endsWith('\n'))
-      text += '\n';
+    // The parser also reports a closing tag for each `br`, which must not count twice.
+    if (name === 'br' && isOpening) text += '\n';
+    // Neighboring blocks share one line break.
+    if (/^(?:div|p|li|tr|hr|h\d)$/.test(name) && !text.endsWith('\n')) text += '\n';
     if (name === 'script' || name === 'style') isHidden = isOpening;
   };
   parseMarkup(html, false, {

@@ -188,7 +188,9 @@ function compareOutcomes(run: SimulationRun, original: SimulationRun): string {
   const compareSuccesses = (one: typeof before, other: typeof before) =>
     `with ${formatCountWithNoun(one.successCount, 'successful request')} instead of ${other.successCount}`;
   if (before.headline !== after.headline)
-    return `Before, the outcome was “${before.headline}${hasSameSuccesses ? '.”' : `,” ${compareSuccesses(before, after)}.`}`;
+    return hasSameSuccesses
+      ? `Before, the outcome was “${before.headline}.”`
+      : `Before, the outcome was “${before.headline},” ${compareSuccesses(before, after)}.`;
   // A headline tells only one thing. A check that stops failing says nothing, because a fault often suspends it.
   const [newFailure] = difference(after.failedChecks, before.failedChecks);
   if (newFailure) return `Before, the check “${newFailure}” passed.`;
