@@ -33,7 +33,8 @@ function FullAppInstructions() {
       </p>
       <pre>{'npm ci\nnpm start'}</pre>
       <p>
-        To bring it to your group, press <strong>Add to Discord or Slack</strong> there.
+        There, <strong>Try an example group</strong> shows the bot at work, and{' '}
+        <strong>Add to Discord or Slack</strong> brings it to your own group.
       </p>
     </>
   );
