@@ -99,7 +99,7 @@ async function findReasonCannotOpenThread(
   if (reason !== undefined) return reason;
   return THREAD_PARENT_TYPES.includes((await api.getChannel(channelRef.channel)).type)
     ? undefined
-    : 'This kind of channel has no threads. Use a regular text channel instead.';
+    : 'This kind of channel has no threads, which a regular text channel would have.';
 }
 
 /** Resolves to undefined for a user who is not in the server. Looking up a single member needs no privileged intent. */

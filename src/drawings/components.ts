@@ -69,7 +69,7 @@ export function describeImportedBox({
     return `${copies?.standbys ? 'a standby' : copies?.replicas === 1 ? 'a replica' : 'replicas'} of ${storeName}`;
   if (!type) return '';
   if (!isAdded) return `${name} is already in your design`;
-  return needsFlow ? `as ${name}, in a comment: remove its # once a flow runs in it` : `as ${name}`;
+  return needsFlow ? `as ${name}, commented out until you use it` : `as ${name}`;
 }
 
 /**

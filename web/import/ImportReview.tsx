@@ -26,8 +26,9 @@ export function ImportReview({ drawing, text, onConfirm, cancelLabel, onCancel }
   return (
     <>
       <p>
-        The drawing supplies your components. You add the tables and flows, and the arrows follow from those.
-        Clients, load balancers and third parties need no line, so they are left out.
+        The judge runs a design that is written as text. Your boxes become its components, under the names
+        below, and you then write its tables and steps. Clients, load balancers and third parties are built
+        in.
       </p>
       <ul>
         {rows.map((row, i) => (

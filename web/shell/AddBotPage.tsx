@@ -22,7 +22,7 @@ const STEPS = {
     'Under **Basic Information**, generate an app-level token with the `connections:write` scope, and give setup that too.',
     `On the same page, under **Display Information**, ${ICON_STEP}`,
     'Stop Quorum with Ctrl+C, and run `npm start` again.',
-    'Type `/invite @quorum` in your group’s channel.',
+    'Type `/invite @quorum` in your group’s channel. In Slack, every command starts with `/quorum`, as in `/quorum daily`.',
   ],
 };
 const LAST_STEP =
@@ -62,6 +62,11 @@ export default function AddBotPage() {
           Quorum has not yet run against the real {platform}, so go through the checklist in{' '}
           <code>docs/setup/first-run.md</code>. The bot answers only while Quorum is running. To keep it
           online, see <code>docs/operations/hosting.md</code>.
+        </p>
+        <p>
+          Interviews run in threads, where members draw by sharing a screen or posting a photo. To give them
+          the whiteboard and the interviewer’s room too, share this web app, as <code>docs/setup/web.md</code>{' '}
+          describes.
         </p>
       </section>
     </Page>

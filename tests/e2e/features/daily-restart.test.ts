@@ -1,8 +1,8 @@
 // @module-tag slow
 
 import { expect, it } from 'vitest';
+import { openStore } from '../../../src/app/store/index.ts';
 import { TestDeployment } from '../../load/deployment.ts';
-import { openStore } from '../../support/database/engine.ts';
 import { DiscordRejectionError } from '../../support/discord/rules.ts';
 import { waitFor } from '../../support/runner/wait.ts';
 

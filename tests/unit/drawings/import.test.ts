@@ -242,7 +242,7 @@ describe('importing a text diagram', () => {
     expect(importLines(createFlowchart(chart))).toEqual([
       'LB: left out',
       'App 1: service (as api)',
-      'App 2: service (as app_2, in a comment: remove its # once a flow runs in it)',
+      'App 2: service (as app_2, commented out until you use it)',
       'Cache: redis (as cache)',
       'Cache 2: redis (as cache_2)',
       'Email Worker: service (as worker)',

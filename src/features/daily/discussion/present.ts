@@ -116,7 +116,10 @@ export async function buildDiscussionBlocks(
     others.length > 0 &&
       !canRead &&
       `To read ${formatCountWithNoun(others.length, 'answer')} from your group, write your own, or wait until ${formatTimeTag(closesAt)}.`,
-    post && isOpen && ownAnswer && 'To see later answers, press **Previous** on the next post.',
+    post &&
+      isOpen &&
+      ownAnswer &&
+      'The next post’s **Previous** button will show any answers that come later.',
   ]);
   const controls = compact<Button | false | undefined>([
     post && createContinueButton(post.season?.unitId),
@@ -158,7 +161,7 @@ export async function buildDiscussionBlocks(
         kind: 'select',
         role: 'compact-menu',
         action: dailyActions.unshare.id({ kind, id }),
-        placeholder: 'Remove an answer',
+        placeholder: 'Remove an answer (organizers only)',
         options: shown.map(({ learner, name }) => ({
           value: String(learner),
           label: truncateAtWord(name, MENU_LIMITS.length),

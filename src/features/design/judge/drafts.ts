@@ -88,7 +88,7 @@ export async function buildImportReply(
   return privateReply(
     heading(`${formatTargetTitle(target)}: your drawing`),
     text(
-      'I added its components to your draft. Check their types, and then write the tables and flows, from which the arrows follow. Clients, load balancers and third parties need no line.',
+      'I added its components to your draft. Check their types, and then write the tables and flows, from which the arrows follow. Clients, load balancers and third parties are built in.',
     ),
     code(imported.lines.join('\n')),
     buttons(await createDraftButton(target, submission, context), NOTATION_BUTTON),

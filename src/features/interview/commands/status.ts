@@ -16,6 +16,7 @@ import { mockInterviewActions } from '../actions.ts';
 import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { buildTeamStatusBlocks } from '../card/details.ts';
 import { describeOutcome } from '../credit/outcome.ts';
+import { loadRoundByKey } from '../credit/round.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
 import { buildOwedFeedbackBlocks } from '../feedback/owed.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
@@ -51,15 +52,20 @@ export async function showInterviewStatus(
   );
 }
 
-function buildConductedBlocks(attendance: readonly Attendance[]): MessageBlock[] {
-  const lines = attendance
-    .filter(({ role, countedAs }) => role === 'interviewer' && countedAs)
-    .slice(-MAX_HISTORY_LINES)
-    .reverse()
-    .map(({ at, problem }) => {
-      const title = problem ? (findInterviewProblem({ problem })?.title ?? problem) : 'Behavioral round';
-      return `${formatTimeTag(at)} **${title}** completed`;
-    });
+async function buildConductedBlocks(
+  attendance: readonly Attendance[],
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const conducted = attendance.filter(({ role }) => role === 'interviewer').slice(-MAX_HISTORY_LINES);
+  const lines = [];
+  for (const { round: key, at, countedAs, problem: countedProblem, seenProblem } of conducted.reverse()) {
+    // The record outlives a round that its candidate erased.
+    const round = await loadRoundByKey(key, context);
+    const problem = countedAs ? countedProblem : seenProblem;
+    const title = problem ? (findInterviewProblem({ problem })?.title ?? problem) : 'Behavioral round';
+    const outcome = countedAs ? 'completed' : round && !round.isOver ? 'in progress' : 'didn’t count';
+    lines.push(`${formatTimeTag(round?.first.at ?? at)} **${title}** ${outcome}`);
+  }
   return lines.length > 0 ? [text(['**As an interviewer**', ...lines].join('\n'))] : [];
 }
 
@@ -69,7 +75,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
   const owed = await buildOwedFeedbackBlocks(context);
   const otherBlocks = [
     ...(await buildBehavioralHistoryBlocks(attendance, context)),
-    ...buildConductedBlocks(attendance),
+    ...(await buildConductedBlocks(attendance, context)),
   ];
   const records = await store.interviews.listByLearner(learner.id, MAX_SELECT_OPTIONS);
   if (records.length === 0 && owed.length + otherBlocks.length > 0)

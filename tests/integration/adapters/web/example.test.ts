@@ -188,6 +188,19 @@ it('has Dara join an invitation, and offers her own interview again after it end
   });
 });
 
+it('reports no outage for the time that it skips', async () => {
+  await post('close');
+  await post('open');
+  const first = await openRoom();
+  await post('next-day');
+  expect(await readText(actAs('visitor', 'interviews'))).not.toContain('offline');
+  // Nobody was in the first interview overnight, so it has closed.
+  const second = await openRoom();
+  expect(second).not.toEqual(first);
+  expect(await actAs('visitor').call('mock/room', second)).toMatchObject({ clock: { status: 'running' } });
+  await post('close');
+});
+
 it('posts at nine in the browser’s time zone, and stops at Monday’s board', async () => {
   await post('open');
   await Promise.all([1, 2, 3].map(() => post('next-day')));

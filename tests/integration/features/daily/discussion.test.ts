@@ -101,7 +101,7 @@ describe('a follow-up', () => {
     ['makes it private without typing it again', () => ana.fill(SAY, { audience: 'me' }), true],
     ['hides', () => ana.run('/settings public=off'), true],
     ['erases their data', () => erase(ana), false],
-    ['is moderated', () => olga.choose('Remove an answer', 'Ana'), true],
+    ['is moderated', () => olga.choose('Remove an answer (organizers only)', 'Ana'), true],
   ])('takes an answer away even from an organizer when its author %s', async (_, act, isKept) => {
     await write(ana, 'Fail over.');
     expect(await write(olga, 'Wait.')).toContain('Fail over.');
@@ -114,7 +114,7 @@ describe('a follow-up', () => {
     await write(ana, 'Fail over.');
     expect(await ana.fill(SAY, { answer: 'Wait.' })).toContain('replaces your earlier answer: “Fail over.”');
     await write(olga, 'Shed load.');
-    await olga.choose('Remove an answer', 'Ana');
+    await olga.choose('Remove an answer (organizers only)', 'Ana');
     expect(ana.read().at(-1)).toMatch(/An organizer removed your answer.*Wait/);
   });
 

@@ -303,6 +303,14 @@ describe('a round with stories', () => {
     await expectCredit(TEAM, ana, ben);
   });
 
+  it('lists a round that didn’t count in its interviewer’s history', async () => {
+    const { group, ana, ben } = await startPair('round=behavioral');
+    await hearTwoStories(group, ben, 3);
+    expect(await ben.run('/mock history')).toContain('**Behavioral round** in progress');
+    await ana.run('/mock end');
+    expect(await ben.run('/mock history')).toContain('**Behavioral round** didn’t count');
+  });
+
   it('counts only the stories if the partner left before the design', async () => {
     const { group, ana, ben } = await startPair('round=amazon');
     await group.advance({ minutes: 11 });
