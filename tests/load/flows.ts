@@ -48,7 +48,7 @@ export const GRADE_PATTERN = /\*(?:Correct|Partially correct|Incorrect)\.\*/;
  * or a part of the quiz's summary.
  */
 const RESULT_ENDING_PATTERN =
-  /^-# (?!.*· level \d)|^\*\*You already answered|started a streak|You’re on a|Upcoming reviews|send you a daily reminder/;
+  /^-# (?!.*· level \d)|^\*\*You already answered|You’re on a|Upcoming reviews|send you a daily reminder/;
 const keepLetters = (content: string) => content.replace(/[^a-z]/gi, '');
 
 /** Returns the label of the button to press, which is the correct choice if the question has one. */

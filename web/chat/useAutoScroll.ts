@@ -34,6 +34,7 @@ export function useAutoScroll(
     /** The last position that this hook set, which tells its own scroll events from the user's. */
     scrollTop: 0,
     isAtEnd: true,
+    height: 0,
     newestSeq: 0,
     /** The message whose control the user has used, and which the reply may edit in place. */
     awaited: undefined as WebChatMessage | undefined,
@@ -84,7 +85,13 @@ export function useAutoScroll(
   useLayoutEffect(() => followChanges(messages), [messages]);
 
   // Images, pending messages and a phone's keyboard all change heights without changing the messages.
-  const onResize = useEffectEvent(scrollToPin);
+  const onResize = useEffectEvent(() => {
+    const height = scroller.current?.clientHeight ?? 0;
+    // A growing message box must not cover the question that it answers.
+    if (view.isAtEnd && height > 0 && height < view.height && !view.game) view.pin = END;
+    view.height = height;
+    scrollToPin();
+  });
   useEffect(() => {
     const observer = new ResizeObserver(() => onResize());
     for (const element of [scroller.current, scroller.current?.firstElementChild])

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
-import useSWR from 'swr';
+import useSWR, { mutate } from 'swr';
 import { Link } from 'wouter';
 import type { PlanApi, PlanTask } from '../../src/features/plan/api.ts';
 import { createApiClient } from '../lib/api.ts';
@@ -15,6 +15,9 @@ export function useNextTask() {
     shouldRetryOnError: isTransientError,
   });
 }
+
+/** Updates the suggestions on this page, which may have been finished since they appeared. */
+export const reloadNextTask = () => mutate((key) => Array.isArray(key) && key[0] === 'plan/next');
 
 interface ContinueLinkProps {
   /** Another button on the page is the primary one. */

@@ -1,6 +1,7 @@
 /** Follows the reader through an article. */
-import { type RefObject, useEffect, useEffectEvent, useState } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { retry } from '../../src/lib/retry.ts';
+import { reloadNextTask } from '../components/NextTask.tsx';
 import { isTransientError } from '../lib/http.ts';
 import { courseApi, useReadingProgress } from './course-api.ts';
 
@@ -34,11 +35,25 @@ export function useRecordReading(lessonId: string, visibleIds: readonly string[]
     // The top section goes last, because the latest record is where the learner resumes.
     for (const pageId of pageIds.toReversed())
       await mutate(saveUntilDelivered(lessonId, pageId), { revalidate: false, throwOnError: false });
+    await reloadNextTask();
   });
+  /** When each section came into view, until it is recorded. */
+  const arrivals = useRef(new Map<string, number>()).current;
   useEffect(() => {
-    const timer = setTimeout(() => record(visibleIds), MIN_READING_TIME_MS);
+    const now = performance.now();
+    // For someone who scrolls steadily, the view changes too often for the timer below.
+    for (const [id, arrivedAt] of arrivals) {
+      if (visibleIds.includes(id)) continue;
+      arrivals.delete(id);
+      if (now - arrivedAt >= MIN_READING_TIME_MS) void record([id]);
+    }
+    for (const id of visibleIds) if (!arrivals.has(id)) arrivals.set(id, now);
+    const timer = setTimeout(() => {
+      arrivals.clear();
+      void record(visibleIds);
+    }, MIN_READING_TIME_MS);
     return () => clearTimeout(timer);
-  }, [visibleIds]);
+  }, [visibleIds, arrivals]);
 }
 
 const saveUntilDelivered = (lessonId: string, pageId: string) =>

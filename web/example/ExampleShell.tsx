@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
 import { Link, Redirect, useLocation, useRoute, useRouter } from 'wouter';
 import type { ExampleStatus } from '../../adapters/web/wire.ts';
-import { sendChatMessage } from '../chat/outbox.ts';
+import { sendChatMessage, useOutbox } from '../chat/outbox.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Page } from '../components/Page.tsx';
 import { interviewApi } from '../interviews/api.ts';
@@ -84,9 +84,10 @@ export default function ExampleShell() {
   );
 }
 
-/** Also deletes the drafts that this browser has kept for its members. */
+/** Also deletes the drafts and unsent text that this browser has kept for its members. */
 async function closeExample(status: ExampleStatus | undefined): Promise<void> {
   await postToExample('close');
+  useOutbox.setState({ entries: [] });
   for (const key of listStoredKeys(''))
     if (status?.memberIds.some((id) => key.includes(id))) writeStoredText(key, undefined);
 }

@@ -7,6 +7,7 @@ import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { PendingPage } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { todayApi } from '../today/api.ts';
 import { storyApi } from './api.ts';
 import { formatAssessment, PrivacyNotice } from './StoryParts.tsx';
 
@@ -29,6 +30,7 @@ export default function StoryListPage() {
   );
   return (
     <ListPage className="story-list" title="My stories" description={FIRST_STORY_ADVICE} actions={actions}>
+      <PlannedRound />
       <MissingPrinciples names={missing} />
       {covered.map((name) => (
         <ListSection key={name} title={name}>
@@ -45,6 +47,19 @@ export default function StoryListPage() {
       ))}
       <PrivacyNotice />
     </ListPage>
+  );
+}
+
+/** The plan sends the user here to prepare for a round, so its instructions come along. */
+function PlannedRound() {
+  const { data } = todayApi.useQuery('plan/today', {}, ALWAYS_RELOAD);
+  const task = data?.plan?.open.find(({ kind }) => kind === 'behavioral');
+  if (!task) return null;
+  return (
+    <section className="card stack" aria-label="Today’s task">
+      <h2>{task.title}</h2>
+      <p>{task.note}</p>
+    </section>
   );
 }
 

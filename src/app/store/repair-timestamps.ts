@@ -14,6 +14,7 @@ export async function repairFutureTimestamps(tx: Transaction, nowMs: number): Pr
   await tx.execute(sql`update sketches set at = ${now} where at > ${now}`);
   await tx.execute(sql`update simulation_views set at = ${now} where at > ${now}`);
   await tx.execute(sql`update page_views set at = ${now} where at > ${now}`);
+  await tx.execute(sql`update page_views set "firstAt" = null where "firstAt" > ${now}`);
   await tx.execute(sql`update daily_posts set "closesAt" = "closesAt" - (at - ${now}), at = ${now}
     where at > ${now} and "closesAt" > ${now} and "revealedAt" is null and "messageId" is not null`);
   await tx.execute(sql`update seasons set "startedAt" = ${now} where "startedAt" > ${now}`);

@@ -77,7 +77,10 @@ export const listOptionFeedback = (
       return {
         partIndex,
         explanation,
-        ...(isCorrect && { verdict: 'missed', label: 'Correct answer, not selected' }),
+        ...(isCorrect && {
+          verdict: 'missed',
+          label: chosen.length > 0 ? 'Correct answer, not selected' : 'Correct answer',
+        }),
       };
     return isCorrect
       ? { partIndex, explanation, verdict: 'right', label: 'Your answer, correct' }

@@ -45,8 +45,8 @@ export function startQuizOnLesson(
 }
 
 /**
- * Returns `pageViews`, followed by the sections of each lesson whose quiz the learner has passed, with the time of their
- * first pass. A section may appear in both parts.
+ * Returns `pageViews`, followed by the sections of each lesson whose quiz the learner has passed. Each has the time of its
+ * first view or pass, so that rereading doesn't move a finished task to today. A section may appear in both parts.
  *
  * @param answers Oldest first, without those that were undone.
  */
@@ -68,7 +68,7 @@ export function listReadPages(
     }
   }
   return [
-    ...pageViews,
+    ...pageViews.map(({ lesson, page, at, firstAt }) => ({ lesson, page, at: firstAt ?? at })),
     ...[...passTimes].flatMap(([{ id, pages }, at]) =>
       pages.map((page) => ({ lesson: id, page: page.id, at })),
     ),
@@ -103,7 +103,7 @@ export function describeQuizOutcome(
     const mark = getPassMark(own.length, minRightCount);
     // A quiz on a whole topic can pass a lesson, but it was no attempt at one.
     if (own.length === answers.length && mark <= own.length)
-      return `You didn’t pass this time: the pass mark for *${lesson.title}* is ${mark} of ${own.length}.`;
+      return `You didn’t pass this time: the pass mark for *${lesson.title}* is ${mark} of ${own.length}. Reading every section completes it too.`;
   }
   return undefined;
 }

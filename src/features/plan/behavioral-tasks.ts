@@ -24,7 +24,7 @@ const STAGES = {
   inventory: {
     label: 'story inventory',
     minutes: 70,
-    note: 'Before you start, add 10 to 12 projects, incidents, failures and disagreements to My stories, with their numbers, and choose which principles each one shows. Then outline these three, and start the round to tell them. Make one of them a failure of your own, with what you changed afterward.',
+    note: 'First add 10 to 12 projects, incidents, failures and disagreements to My stories, with their numbers, and choose which principles each one shows. Then outline these three, and take a behavioral round to tell them. Make one of them a failure of your own, with what you changed afterward.',
   },
   draft: {
     label: 'new stories',

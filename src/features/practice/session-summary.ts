@@ -62,12 +62,7 @@ export async function describeSession(
     // A daily question brings one review, and never mentions a backlog.
     session.filter.post || session.filter.isSingleReview ? undefined : learning.getReviewLoad(learner, now()),
   ]);
-  const streak =
-    lengthDays === 0
-      ? ''
-      : lengthDays === 1
-        ? 'You’ve started a streak.'
-        : `You’re on a **${lengthDays}-day** streak.`;
+  const streak = lengthDays === 0 ? '' : `You’re on a **${lengthDays}-day** streak.`;
   const result =
     session.questions.length > 1 && answers.length > 0
       ? formatSessionResult(answers, context, showsPoints)

@@ -77,6 +77,29 @@ describe('the course in the web app', () => {
     expect(await page.getByRole('alert').innerText()).toContain('There is no lesson named no-such-lesson');
   });
 
+  it('counts a section that stayed in view while its neighbors came and went', async () => {
+    const page = await workspace.openPage('Kai', '/learn/raft#leader-election');
+    await page.locator('#leader-election').getByRole('img').waitFor();
+    const contents = page.getByRole('navigation', { name: 'Contents' });
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 10_000);
+    async function readUntilNextScroll(sectionTopPx: number, firstInView: string) {
+      await page.locator('#log-replication').evaluate((section, topPx) => {
+        section.style.scrollMarginTop = `${topPx}px`;
+        section.scrollIntoView({ behavior: 'instant' });
+      }, sectionTopPx);
+      await contents.locator('[aria-current]', { hasText: firstInView }).waitFor();
+      await page.clock.runFor(1200);
+    }
+    await readUntilNextScroll(250, 'Split votes');
+    await readUntilNextScroll(0, 'Log replication');
+    await page.evaluate(
+      `document.getElementById('linearizable-reads').scrollIntoView({ behavior: 'instant' })`,
+    );
+    await contents.getByRole('link', { name: 'Log replication read' }).waitFor();
+    await page.context().close();
+  });
+
   it('shows a recorded chart, and says that it is one', async () => {
     const page = await workspace.openPage('Bo', '/learn/load-balancing#least-outstanding-requests');
     const figure = page.locator('#least-outstanding-requests .lesson-figure');

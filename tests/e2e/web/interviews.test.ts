@@ -425,6 +425,23 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await page.context().close();
 }, 240_000);
 
+it('keeps the question in view on a phone while its answer grows', async () => {
+  const page = await workspace.openPage('Noor', `/interviews?problem=${PROBLEM_ID}`, {
+    viewport: VIEWPORTS.phone,
+  });
+  await getButton(page, 'Start interview').click();
+  await press(page, 'Done');
+  const box = page.getByPlaceholder('Type your reply');
+  await getButton(page, 'Enter my figures').waitFor();
+  await box.fill('That makes a hundred payments per second. '.repeat(4));
+  expect((await box.boundingBox())!.width).toBeGreaterThan(VIEWPORTS.phone.width / 2);
+  await expect
+    .poll(() =>
+      page.locator('.scroller').evaluate((list) => list.scrollHeight - list.scrollTop - list.clientHeight),
+    )
+    .toBeLessThan(2);
+});
+
 it('shows the design live in a pair interview, and the guide only to the interviewer', async () => {
   const candidate = await workspace.openPage('Ben', `/interviews?problem=${PROBLEM_ID}`);
   const interviewer = await workspace.openPage('Cem', '/interviews');

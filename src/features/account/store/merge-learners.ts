@@ -84,9 +84,10 @@ export async function mergeLearners(
   await tx.execute(sql`insert into design_answer_views (learner, problem, "followUp", at)
     select ${targetId}, problem, "followUp", at from design_answer_views where learner = ${sourceId}
     on conflict (learner, problem, "followUp") do update set at = excluded.at where excluded.at > design_answer_views.at`);
-  await tx.execute(sql`insert into page_views (learner, lesson, page, at)
-    select ${targetId}, lesson, page, at from page_views where learner = ${sourceId}
-    on conflict (learner, lesson, page) do update set at = excluded.at where excluded.at > page_views.at`);
+  await tx.execute(sql`insert into page_views (learner, lesson, page, at, "firstAt")
+    select ${targetId}, lesson, page, at, "firstAt" from page_views where learner = ${sourceId}
+    on conflict (learner, lesson, page) do update
+    set at = excluded.at, "firstAt" = coalesce(page_views."firstAt", page_views.at) where excluded.at > page_views.at`);
   await tx.execute(sql`insert into learner_model_usage (learner, counter, tokens, "noticeEvent", at)
     select ${targetId}, counter, tokens, "noticeEvent", at from learner_model_usage where learner = ${sourceId}
     on conflict (learner, counter) do update set tokens = learner_model_usage.tokens + excluded.tokens`);

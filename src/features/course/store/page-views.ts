@@ -1,4 +1,4 @@
-import { desc, getTableColumns } from 'drizzle-orm';
+import { desc, getTableColumns, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
   type Database,
@@ -15,12 +15,14 @@ export interface LessonPageView {
   readonly page: string;
   /** When the page was last opened, in epoch milliseconds. */
   readonly at: number;
+  /** When it was first opened, if it has been opened again since. */
+  readonly firstAt?: number | null;
 }
 
 export const pageViewTables = defineTables((schema) => {
   const { table, integer, text, primaryKey } = schema;
 
-  /** Records when each learner last opened each page of a lesson. */
+  /** Records when each learner first and last opened each page of a lesson. */
   const pageViews = table(
     'page_views',
     {
@@ -28,6 +30,7 @@ export const pageViewTables = defineTables((schema) => {
       lesson: text().notNull(),
       page: text().notNull(),
       at: integer().notNull(),
+      firstAt: integer(),
     },
     (t) => [primaryKey(t.learner, t.lesson, t.page)],
   );
@@ -48,7 +51,10 @@ export function createPageViewRepository(database: Database) {
       .values(placeholdersFor(pageViews, 'learner', 'lesson', 'page', 'at'))
       .onConflictDoUpdate({
         target: [pageViews.learner, pageViews.lesson, pageViews.page],
-        set: { at: getUpsertIncomingValue(pageViews.at) },
+        set: {
+          at: getUpsertIncomingValue(pageViews.at),
+          firstAt: sql`coalesce(${pageViews.firstAt}, ${pageViews.at})`,
+        },
       }),
   );
   const selectByLearner = prepareQuery((db) =>
@@ -60,8 +66,8 @@ export function createPageViewRepository(database: Database) {
   );
 
   return {
-    /** Each page is stored once, with the time when it was last opened. */
-    async save(learner: number, reading: LessonPageView): Promise<void> {
+    /** Each page is stored once. */
+    async save(learner: number, reading: Omit<LessonPageView, 'firstAt'>): Promise<void> {
       await database.write((db) => upsertPageView(db, { learner, ...reading }));
     },
     /** Returns the most recently opened page first. */

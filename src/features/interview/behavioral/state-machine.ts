@@ -340,7 +340,7 @@ function getCurrentPrompt(state: BehavioralRoundState) {
 export function formatCurrentPrompt(state: BehavioralRoundState): string {
   const story = getCurrentStory(state);
   if (story.phase === 'finished')
-    return 'That’s all the time we have for this story. You can still add to it, and you’ll review it in private when the round ends.';
+    return 'I have no more questions about this story. You can still add to it, and you’ll review it in private when the round ends.';
   const { text } = getCurrentPrompt(state);
   if (story.phase === 'probing') return text;
   return `**Story ${story.number} of ${state.plan.length}: ${requireQuestion(story).principle.name}**\n${text}`;

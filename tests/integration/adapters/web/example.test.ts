@@ -181,6 +181,11 @@ it('has Dara join an invitation, and offers her own interview again after it end
   const first = await openRoom();
   expect(await openRoom()).toEqual(first);
   await visitor.call('mock/move', { ...first, type: 'end' });
+  await openRoom();
+  await visitor.send('/privacy erase');
+  await expect.poll(() => readText(visitor)).toContain('privacy:erase');
+  await visitor.press('privacy:erase');
+  await expect.poll(() => readText(visitor)).toContain('select your name');
   expect(await visitor.call('mock/room', await openRoom())).toMatchObject({
     role: 'interviewer',
     section: 'Design',

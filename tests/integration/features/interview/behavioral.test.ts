@@ -121,7 +121,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await answerAndFinish(ana, 'The p99 went from 3 s to 400 ms.')).toContain('outside your own team');
   expect(await ana.press('Skip')).toContain('differently');
   expect(await ana.runCommand('/mock status')).toContain('differently');
-  expect(await answerAndFinish(ana, 'Add an alarm first.')).toContain('all the time we have');
+  expect(await answerAndFinish(ana, 'Add an alarm first.')).toContain('no more questions about this story');
   expect(await ana.press('Next story')).toContain('Story 2 of 3');
   await ana.runCommand('/mock end');
 
@@ -210,7 +210,7 @@ describe('with a language model', () => {
     ]);
     expect(requests[2]!.messages[0]!.content).not.toContain('Brazil');
     for (const answer of ['One.', 'Two.', 'Three.', 'Four.']) await write(ana, answer);
-    expect(await write(ana, 'Five.')).toContain('all the time we have');
+    expect(await write(ana, 'Five.')).toContain('no more questions about this story');
     expect(requests).toHaveLength(7);
     await endRound(ana);
     await ana.press('My debrief');
@@ -455,7 +455,7 @@ describe('an Amazon round', () => {
       platform.posts.filter(({ reply }) => toPlainText(reply.blocks).includes('Time is up')),
     ).toHaveLength(1);
     await answerAndFinish(ana);
-    expect(await answerAndFinish(ana)).toContain('all the time we have');
+    expect(await answerAndFinish(ana)).toContain('no more questions about this story');
     await ana.press('Next story');
     await write(ana, TEAM_STORY);
     await ana.press('More');

@@ -7,6 +7,7 @@ import type { Platform } from '../../../../src/chat/index.ts';
 import { listTutorialIds, loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { listPuzzles, readPuzzle } from '../../../../src/content/puzzles.ts';
 import { toReviewCardId } from '../../../../src/content/questions/generated.ts';
+import { listUnits } from '../../../../src/content/syllabus.ts';
 import { getCurriculum, listReadPages, startQuizOnLesson } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
 import type { PlanList, PlanOverview, WholePlan } from '../../../../src/features/plan/api.ts';
@@ -170,6 +171,18 @@ describe('setting up a plan', () => {
 });
 
 describe('following a plan', () => {
+  it('keeps a reading on the day on which it was finished, even if it is read again', async () => {
+    const user = await submitGoal();
+    const read = async () => {
+      for (const { lessonId, pageId } of listUnits()[0]!.sections)
+        await user.callEndpoint('learn/read', { lessonId, pageId });
+      return (await loadPlan(user)).completedToday.map(({ kind }) => kind);
+    };
+    expect(await read()).toEqual(['reading']);
+    await group.advance({ days: 1 });
+    expect([await read(), await read()]).toEqual([[], []]);
+  });
+
   it('shows the time that a lesson has left', async () => {
     const user = await submitGoal();
     expect(await user.run('/plan')).toContain('design interview (16 min)');

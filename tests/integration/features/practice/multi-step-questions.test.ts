@@ -112,7 +112,7 @@ describe('study habits', () => {
     await ana.press('I don’t know');
     await missEveryQuestion();
     expect(ana.replyText).toContain(
-      '**0 of 5 correct.** You missed the most in *Consensus*.\nYou’ve started a streak. Upcoming reviews: 5 later today.',
+      '**0 of 5 correct.** You missed the most in *Consensus*.\nYou’re on a **1-day** streak. Upcoming reviews: 5 later today.',
     );
     ana.direct = true;
     expect(ana.button('Set up study plan').action).toBe('plan:setup');

@@ -83,7 +83,7 @@ it('copies every table to Postgres and back, survives being killed and reuses no
   withSqliteFile('source', (db) =>
     db.exec(`delete from lobby_notices where id = 3;
       with recursive n(i) as (select 1 union all select i + 1 from n where i < 4500)
-      insert into page_views select 1 + i % 3, char(65 + i % 50), i, i from n`),
+      insert into page_views (learner, lesson, page, at) select 1 + i % 3, char(65 + i % 50), i, i from n`),
   );
   const { url, query } = await postgres(true);
   const spawnMigration = () =>
