@@ -37,8 +37,8 @@ export const Message = memo(function Message({
     previousMessage.from.id === from.id &&
     previousMessage.to === to &&
     previousMessage.id !== openThreadId &&
-    // Without a header, a picture would seem to belong to the next message too.
-    !previousMessage.blocks.some(({ kind }) => kind === 'image') &&
+    // Without a header between them, two of a channel's posts would read as one.
+    (to !== undefined || previousMessage.blocks.at(-1)?.kind !== 'buttons') &&
     at - previousMessage.at < GROUPING_WINDOW_MS;
   const isPrivate = to !== undefined && !isPrivateChannel(channel);
   const threadPath = getConversationPath({ channel, thread: id });

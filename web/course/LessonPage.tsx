@@ -4,7 +4,9 @@ import { lazy, Suspense, useMemo, useRef } from 'react';
 import { Link, Redirect, useParams } from 'wouter';
 import type { LessonArticle } from '../../src/features/course/api.ts';
 import { FullAppLink } from '../components/FullAppLink.tsx';
+import { reloadNextTask } from '../components/NextTask.tsx';
 import { Loading, PendingPage, useDocumentTitle } from '../components/Page.tsx';
+import { RequestButton } from '../components/RequestButton.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useHasServer } from '../lib/session.ts';
 import { courseApi, useReadingProgress } from './course-api.ts';
@@ -60,6 +62,7 @@ function Lesson({ article }: ArticleProps) {
       </TableOfContents>
       <article ref={element}>
         <Sections article={article} header={header} />
+        <FinishReading article={article} />
         <Practice article={article} />
         <nav className="neighbors" aria-label="Lessons">
           {article.previous && (
@@ -101,6 +104,27 @@ function LessonHeader({ article: { topic, title, minutes, scenarioId } }: Articl
         )}
       </p>
     </header>
+  );
+}
+
+/** Skimming records nothing, so the reader has the last word. */
+function FinishReading({ article: { id: lessonId, sections, sectionCount } }: ArticleProps) {
+  const { data, mutate } = useReadingProgress();
+  if (!data) return null;
+  const readIds = data.readSections[lessonId] ?? [];
+  async function finish() {
+    for (const { id: pageId } of sections)
+      if (!readIds.includes(pageId)) await courseApi.call('learn/read', { lessonId, pageId });
+    await Promise.all([mutate(), reloadNextTask()]);
+  }
+  return (
+    <div className="toolbar" aria-live="polite">
+      {readIds.length < sectionCount ? (
+        <RequestButton onPress={finish}>Finish reading</RequestButton>
+      ) : (
+        <p className="hint">You have read this lesson.</p>
+      )}
+    </div>
   );
 }
 

@@ -75,5 +75,5 @@ export async function buildSplitBlocks(
     ...counts.map((count, index) => count > 0 && `${count} chose ${OPTION_LETTERS.charAt(index)}`),
     otherCount > 0 && `${otherCount}${sum(counts) > 0 ? ' more' : ''} missed it`,
   ];
-  return [footnote(`Of ${total} players in your group: ${parts.filter(Boolean).join(' · ')}`)];
+  return [footnote(`Of the first ${total} players in your group: ${parts.filter(Boolean).join(' · ')}`)];
 }

@@ -126,7 +126,7 @@ export function buildCardBlocks(
     );
   const lines = unit.marks.map(
     ({ share, label, detail }) =>
-      `- ${share === 1 ? '✓' : share > 0 ? '◐' : '○'} **${label}:** ${detail.replace('/daily', '`/daily`')}`,
+      `${share === 1 ? '✓' : share > 0 ? '◐' : '○'} **${label}:** ${detail.replace('/daily', '`/daily`')}`,
   );
   return [
     heading(`Unit ${unit.number} of ${state.units.length}: ${unit.title}`),

@@ -77,7 +77,7 @@ describe('the course in the web app', () => {
     expect(await page.getByRole('alert').innerText()).toContain('There is no lesson named no-such-lesson');
   });
 
-  it('counts a section that stayed in view while its neighbors came and went', async () => {
+  it('counts a section that stayed in view while its neighbors came and went, and lets a skimmer finish', async () => {
     const page = await workspace.openPage('Kai', '/learn/raft#leader-election');
     await page.locator('#leader-election').getByRole('img').waitFor();
     const contents = page.getByRole('navigation', { name: 'Contents' });
@@ -91,12 +91,17 @@ describe('the course in the web app', () => {
       await contents.locator('[aria-current]', { hasText: firstInView }).waitFor();
       await page.clock.runFor(1200);
     }
-    await readUntilNextScroll(250, 'Split votes');
-    await readUntilNextScroll(0, 'Log replication');
+    for (let round = 0; round < 2; round++) {
+      await readUntilNextScroll(250, 'Split votes');
+      await readUntilNextScroll(0, 'Log replication');
+    }
     await page.evaluate(
       `document.getElementById('linearizable-reads').scrollIntoView({ behavior: 'instant' })`,
     );
     await contents.getByRole('link', { name: 'Log replication read' }).waitFor();
+    await page.clock.resume();
+    await page.getByRole('button', { name: 'Finish reading' }).click();
+    await page.getByText('You have read this lesson.').waitFor();
     await page.context().close();
   });
 

@@ -213,7 +213,7 @@ export function buildOpeningBlocks(
 ): MessageBlock[] {
   const directions = problem.general
     ? ' After each answer, tick the points that you made.'
-    : ' To get a fact, write a question now. Later, More has Ask and Hint. Press Done when you have no more questions. You’ll get to compare each answer with a strong one.';
+    : ' To get a fact, write a question now. Later, you can press More to ask for one, or for a hint. Press Done when you have no more questions. You’ll get to compare each answer with a strong one.';
   const privacyNote =
     record.channelRef.isDirect || problem.id === PAST_PROJECT_ID
       ? ''

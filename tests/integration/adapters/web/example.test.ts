@@ -193,16 +193,14 @@ it('has Dara join an invitation, and offers her own interview again after it end
   });
 });
 
-it('reports no outage for the time that it skips', async () => {
+it('reports no outage for the time that it skips, and pauses an interview overnight', async () => {
   await post('close');
   await post('open');
   const first = await openRoom();
   await post('next-day');
   expect(await readText(actAs('visitor', 'interviews'))).not.toContain('offline');
-  // Nobody was in the first interview overnight, so it has closed.
-  const second = await openRoom();
-  expect(second).not.toEqual(first);
-  expect(await actAs('visitor').call('mock/room', second)).toMatchObject({ clock: { status: 'running' } });
+  expect(await openRoom()).toEqual(first);
+  expect(await actAs('visitor').call('mock/room', first)).toMatchObject({ clock: { status: 'paused' } });
   await post('close');
 });
 

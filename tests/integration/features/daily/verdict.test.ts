@@ -38,7 +38,7 @@ const readChannel = () =>
     .join();
 const listReviews = async (member: Member) => group.store.answers.listByLearner(await member.getLearnerId());
 const readSplit = async (member: Member) =>
-  /Of \d+ players.*/.exec(await member.forgePress('daily:mine:1'))?.[0];
+  /Of the first \d+ players.*/.exec(await member.forgePress('daily:mine:1'))?.[0];
 
 async function answerAsOthers(prefix: string, keys: readonly (typeof RIGHT)[]) {
   for (const [index, key] of keys.entries()) await answer(group.join(`${prefix}${index}`), key);

@@ -223,8 +223,8 @@ describe('with a language model', () => {
     expect(await write(ana, 'Does an internship count?')).toContain('It does.');
     await write(ana, GOOD_STORY);
     expect(await write(ana, 'What do you mean?')).toContain('Why three days?');
-    expect(await write(ana, 'I trusted the dashboard.')).toMatch(/^That’s all the time/);
-    expect(await write(ana, 'I also added an alarm.')).toMatch(/^That’s all the time/);
+    expect(await write(ana, 'I trusted the dashboard.')).toMatch(/^I have no more questions/);
+    expect(await write(ana, 'I also added an alarm.')).toMatch(/^I have no more questions/);
     expect(requests).toHaveLength(4);
   });
 
