@@ -327,4 +327,6 @@ it('opens no room for an interview in a thread under a private message [AUTH-4]'
   await expect(call(ben, 'mock/room', ROOM)).rejects.toThrow('someone else’s interview');
   expect(await call(ben, 'mock/interviews', {})).toMatchObject({ invitations: [] });
   expect(await ben.sendEvent({ kind: 'press', action: 'mock:join:1:observer' })).toContain('someone else’s');
+  // This waits for Start to finish updating its card, which must happen before the store closes.
+  await page.close();
 });
