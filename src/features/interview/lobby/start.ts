@@ -15,14 +15,15 @@ import type { RoundPart } from '../credit/round.ts';
 import { getRoundKey, isDesign } from '../credit/round.ts';
 import { isTeamInterview } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
-import type { RoundSetup } from '../store/lobbies.ts';
+import type { Lobby, RoundSetup } from '../store/lobbies.ts';
+import { loadLobby } from './access.ts';
 import { lobbyActions } from './actions.ts';
 import { beginRound } from './begin.ts';
 import { countSeats } from './card.ts';
 import { isPressOnCard, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';
 import { isLongBeforeBooking, markStarted, needsProblem } from './lifecycle.ts';
 import { isSharedPlace } from './places.ts';
-import { openLobbyThread } from './post.ts';
+import { openLobbyThread, syncLobbyCard } from './post.ts';
 
 interface StartRequest extends Pick<RoundSetup, 'usesWaitingRoom'> {
   readonly lobbyId: number;
@@ -41,7 +42,7 @@ export const startFromLobby = (
 ): Promise<Reply> =>
   lockOpenLobby(lobbyId, context, async (open) => {
     const { store, eventKey, now } = context;
-    const lobby = await takeCandidateSeat(open, context);
+    const lobby = await takeCandidateSeat(await finishPostingCard(open, context), context);
     const { setup, channelRef, startsAt, stage } = lobby;
     if (needsProblem(lobby)) throw new UserError('Choose the problem first.');
     if (isSharedPlace(channelRef) && !isRequestFromChannel(channelRef, context))
@@ -76,6 +77,13 @@ export const startFromLobby = (
     return reply(text(`The interview has started${place.thread ? ' in the card’s thread' : ''}.`), ...notes);
   });
 
+/** The thread goes under the card, whose message is unknown if posting it was interrupted. */
+async function finishPostingCard(lobby: Lobby, context: InterviewContext): Promise<Lobby> {
+  if (!lobby.card || lobby.card.message) return lobby;
+  await syncLobbyCard(lobby, context);
+  return loadLobby(lobby.id, context);
+}
+
 const askBeforeStarting = (lobbyId: number, confirmedAt: number, isAlone: boolean): Reply =>
   privateReply(
     text(
@@ -105,7 +113,8 @@ async function postOpening(
   const hasCard = isDesign(round) ? isTeamInterview(round.state) : round.state.cardPosts !== undefined;
   const blocks = hasThread && !hasCard ? firstMessage : firstMessageWithoutThread;
   try {
-    if (hasThread) await onOpened?.(channelRef);
+    // A thread is claimed together with its round, so a failure to record it again must not hold up the opening.
+    if (hasThread) await onOpened?.(channelRef).catch(() => undefined);
     if (hasCard)
       return await syncCard(
         (isDesign(round) ? createInterviewCardSource : createRoundCardSource)(round.id, context),

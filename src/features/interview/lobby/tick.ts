@@ -60,7 +60,10 @@ export async function finishTurnIfOver(id: number, services: InterviewServices):
   );
 }
 
-/** Shows a round's end on the channel's card at once. Any news waits for the tick, so that it follows the closing message. */
+/**
+ * Shows a round's end on the channel's card at once. Any news waits for the tick, so that it follows the closing message.
+ * The end is already saved, so a failure must not cost the member that message. The next tick repeats the work, and logs it.
+ */
 export async function showEndOnCard(round: RoundPart, services: InterviewServices): Promise<void> {
   const { lobbies } = services.store;
   const { id, stage } = (await lobbies.findByRound(getRoundKey(round))) ?? {};
@@ -69,7 +72,7 @@ export async function showEndOnCard(round: RoundPart, services: InterviewService
     await finishTurnIfOver(id, services);
     const lobby = await lobbies.get(id);
     if (lobby) await syncLobbyCard(lobby, services);
-  });
+  }).catch(() => undefined);
 }
 
 /** A booking from version 3.0 may have no problem yet, and a problem can leave the catalog. */

@@ -16,6 +16,8 @@ import { createTestApp } from '../../../support/app/test-app.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 
+const DISK_FULL = Object.assign(new Error('The disk is full'), { code: 'SQLITE_FULL' });
+
 async function openApp(url = 'file::memory:') {
   let now = Date.parse('2026-12-17T18:00:00Z');
   const platform = new FakePlatform(() => now, 'discord');
@@ -91,8 +93,7 @@ it('opens one interview when Start is pressed again after the disk filled up hal
   await ana.runCommand('/mock start');
   await ben.sendEvent({ kind: 'press', action: 'mock:lobby-join:1' });
   const start = { kind: 'press', action: 'mock:lobby-alone:1' };
-  const diskFull = Object.assign(new Error('The disk is full'), { code: 'SQLITE_FULL' });
-  vi.spyOn(site.store.lobbies, 'update').mockRejectedValueOnce(diskFull);
+  vi.spyOn(site.store.lobbies, 'update').mockRejectedValueOnce(DISK_FULL);
   expect(await ana.sendEvent(start)).toContain('try again');
   site.errors.length = 0;
   const { id } = await loadOwnInterview(ana);
@@ -100,6 +101,34 @@ it('opens one interview when Start is pressed again after the disk filled up hal
   await ana.sendEvent(start);
   expect(await site.store.lobbies.get(1)).toMatchObject({ stage: 'started', roundKey: String(id) });
   expect(platform.posts.filter(({ blocks }) => blocks[0]?.kind === 'heading')).toHaveLength(1);
+});
+
+it('starts in the card’s thread if the disk filled up just after the card was posted', async () => {
+  const { site, ana } = await openApp();
+  const { update } = site.store.lobbies;
+  vi.spyOn(site.store.lobbies, 'update').mockImplementationOnce(update).mockRejectedValueOnce(DISK_FULL);
+  expect(await ana.runCommand('/mock start')).toContain('in a minute');
+  await ana.sendEvent({ kind: 'press', action: 'mock:lobby-alone:1' });
+  const { card } = (await site.store.lobbies.get(1))!;
+  expect(card).toMatchObject({ postCount: 1, thread: (await loadOwnInterview(ana)).channelRef });
+});
+
+it('posts the opening if the disk fills up just after the interview was saved', async () => {
+  const { site, platform, ana } = await openApp();
+  await ana.runCommand('/mock start');
+  vi.spyOn(site.store.interviews, 'setChannel').mockRejectedValueOnce(DISK_FULL);
+  await ana.sendEvent({ kind: 'press', action: 'mock:lobby-alone:1' });
+  expect(toPlainText(platform.posts.at(-1)!.blocks)).toContain('interview takes');
+});
+
+it('confirms an end that was saved although the channel’s card can’t show it yet', async () => {
+  const { site, ana, passMinutes } = await openApp();
+  await ana.runCommand('/mock start');
+  await ana.sendEvent({ kind: 'press', action: 'mock:lobby-alone:1' });
+  vi.spyOn(site.store.lobbies, 'update').mockRejectedValueOnce(DISK_FULL);
+  expect(await ana.runCommand('/mock end')).toContain('[My debrief]');
+  await passMinutes(1);
+  expect(await site.store.lobbies.get(1)).toMatchObject({ stage: 'ended' });
 });
 
 it('gives the figures to a candidate who starts with the design', async () => {
