@@ -76,7 +76,7 @@ const program = new Command('npm run -s task -- chaos')
     createIntegerOption('--timeout <seconds>', 'time until a reply counts as lost', 1, 3600).default(600),
   )
   .option('--flows <names...>', 'perform only these flows, such as submission or reminder (default: all)')
-  .option('--log <file>', "where to write the bot's log")
+  .option('--log <file>', "where to write the bot's log, followed by the faults")
   .addHelpText('after', DETAILS);
 
 program.action(async (values) => {
@@ -92,10 +92,12 @@ program.action(async (values) => {
     const regulars = roles.map(({ pair }) => pair).filter(({ isNew }) => !isNew);
     await seedAnswerHistory(deployment.url, getPairUsers(regulars), 15);
     await deployment.start(processes, { LOG_LEVEL: 'info', ...GUEST_SETTINGS });
+    const faults = new FaultInjector(deployment, createRandomStream(seed, 'faults'));
     try {
-      return await runSoakTest(deployment, roles, { count, seed, timeoutMs });
+      return await runSoakTest(faults, roles, { count, seed, timeoutMs });
     } finally {
-      if (values.log) writeOutput(deployment.processes.map(({ output }) => output).join(''), values.log);
+      if (values.log)
+        writeOutput([...deployment.processes.map(({ output }) => output), faults.log].join(''), values.log);
     }
   });
 });
@@ -145,11 +147,10 @@ function assignRoles(deployment: TestDeployment, flowNames?: readonly string[]):
 }
 
 async function runSoakTest(
-  deployment: TestDeployment,
+  faults: FaultInjector,
   roles: readonly Role[],
   { count, seed, timeoutMs }: Record<'count' | 'seed' | 'timeoutMs', number>,
 ): Promise<number> {
-  const faults = new FaultInjector(deployment, createRandomStream(seed, 'faults'));
   const thinkTimeRng = createRandomStream(seed, 'reading');
   const episodeOptions: EpisodeOptions = {
     timeoutMs,

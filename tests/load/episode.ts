@@ -4,7 +4,6 @@
  * or extra.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { unionBy } from 'es-toolkit';
 import type {
   LoadTestChannel,
   LoadTestPlatform,
@@ -83,6 +82,7 @@ export class Episode {
   /** A description of the reply that never arrived, if any. */
   lost: string | undefined;
   readonly #ownsDirectMessages: boolean;
+  readonly #startedAt = Date.now();
 
   constructor(
     name: string,
@@ -111,15 +111,15 @@ export class Episode {
     return [...inChannel, ...direct].sort((a, b) => a.at - b.at);
   }
 
-  /** Returns the bot's refusals, by default those that ask for a retry. On Discord, one of a plain message is a direct message. */
+  /**
+   * Returns the bot's refusals, by default those that ask for a retry. They include direct messages, which is how Discord
+   * refuses a plain message, and how Slack refuses a press on a private copy.
+   */
   listRefusals(pattern = RETRY_REQUEST_PATTERN): PostedBotMessage[] {
-    const messages = this.listMessages();
-    const aboutThreads = this.people
+    const direct = this.people
       .flatMap((user) => user.listDirectMessages())
-      .filter(({ text }) =>
-        messages.some(({ thread }) => text.includes(`About your message in <#${thread}>`)),
-      );
-    return unionBy(messages, aboutThreads, ({ id }) => id).filter(({ text }) => pattern.test(text));
+      .filter(({ at }) => at >= this.#startedAt);
+    return [...this.channel.listMessages(), ...direct].filter(({ text }) => pattern.test(text));
   }
 
   /**

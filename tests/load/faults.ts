@@ -34,6 +34,8 @@ export class FaultInjector {
   /** The number of injected faults, by kind and then by affected component. */
   readonly injectedCounts: Record<string, Record<string, number>> = {};
   readonly uncertainWindows: UncertainWindow[] = [];
+  /** Each injected fault, with the time at which its injection ended, in the format of the bot's log. */
+  log = '';
   /** The number of failed process starts, which are retried as a service manager would retry them. */
   failedStarts = 0;
   readonly #deployment: TestDeployment;
@@ -103,6 +105,7 @@ export class FaultInjector {
       while (target === undefined)
         target = await Promise.race([inject(), usersFinished.then(() => false as const)]);
       if (target === false) break;
+      this.log += `${JSON.stringify({ time: new Date(), fault: name, target })}\n`;
       this.injectedCounts[name]![target] = (this.injectedCounts[name]![target] ?? 0) + 1;
     }
     this.#onCall = this.#onDelivery = undefined;

@@ -45,6 +45,8 @@ export const teamInterview: UserFlow = async (episode) => {
     /started a mock interview/,
     /already (?:have|started)/,
   );
+  // The delivery guarantees let a private copy stand in for a card that a full disk interrupted.
+  episode.expect(createMatcher('a copy of the opening', /couldn’t post its opening/, candidate), 0, 1);
   const first = await episode.waitFor('the first card', () => findPublic(/This is question 1/));
   episode.expect(createMatcher('the channel’s card', /started a mock interview/), 1);
   episode.expect(createMatcher('the first card', /interview takes/), 1);

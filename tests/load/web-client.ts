@@ -12,6 +12,7 @@ type Attempt = (signal?: AbortSignal) => Promise<string | undefined>;
 
 /** This stays within the limit on one user's requests. The interval grows during a long wait. */
 const POLL_INTERVAL_MS = 60;
+const TOOL_ERROR = '"isError":true';
 
 export type WebClient = Awaited<ReturnType<typeof signIn>>;
 
@@ -24,6 +25,7 @@ export async function signIn(
 ) {
   // Users at one address share a turn in the judge's queue, so each gets their own, as a proxy would report it.
   const address = `127.${[0, 1, 2].map(() => 1 + Math.floor(rng() * 254)).join('.')}`;
+  let lastRefusal = 'none';
 
   /** Resolves with undefined if the request should be repeated, and rejects if the server gave no clear reason. */
   async function send(
@@ -46,6 +48,8 @@ export async function signIn(
       }))
       .catch(() => undefined);
     if (!answer) return undefined;
+    if (answer.status !== 200 || answer.text.includes(TOOL_ERROR))
+      lastRefusal = `${answer.status} ${answer.text.slice(0, 300)}`;
     if (answer.text.includes('Something went wrong'))
       throw new Error(`a clear error from ${path}, but got ${answer.text}`);
     if (answer.text.includes('the disk is full')) episode.webRequests.refusedOnFullDisk++;
@@ -60,7 +64,7 @@ export async function signIn(
       if (result) return { result, tries };
       await sleep(1000);
     }
-    throw new Error(description);
+    throw new Error(`${description} (last refusal: ${lastRefusal})`);
   }
 
   /** Repeats a request until a process answers it, as the browser does. */
@@ -98,7 +102,7 @@ export async function signIn(
     (path: string, body: object, headers: object): Attempt =>
     async (signal) => {
       const answer = await send(path, body, headers, signal);
-      return answer?.status === 200 && !answer.text.includes('"isError":true') ? answer.text : undefined;
+      return answer?.status === 200 && !answer.text.includes(TOOL_ERROR) ? answer.text : undefined;
     };
 
   return {
