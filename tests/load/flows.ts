@@ -316,6 +316,8 @@ export const interview: UserFlow = async (episode, rng) => {
     matches: ({ text }) => tooLatePattern.test(text),
   };
   episode.expect(tooLate, 0, burst.length * second.tries - 1);
+  // After a crash, Discord can replay a form that was turned away, and that can come after the end too.
+  if (episode.platform.name === 'Discord') episode.expect(tooLate, 0, first.tries - 1);
   // One message can be refused while the other is answered.
   episode.expectStored(
     user,
