@@ -259,15 +259,19 @@ export async function startInterview(episode: Episode, problem: string): Promise
 
 export async function endInterview(episode: Episode, [user] = episode.people): Promise<PostedBotMessage> {
   const end = createMatcher('its end', /end of the interview/);
-  const receipt = await episode.actAndAwaitReply(
-    user,
-    typeCommand('/mock end'),
-    { ...createMatcher('its receipt', /Everyone can see the update/, user), isFollowUp: true },
-    createMatcher('it is over', /don’t have an interview in progress/, user),
+  const receipt = { ...createMatcher('its receipt', /Everyone can see the update/, user), isFollowUp: true };
+  // Discord gets the late reply to an unacknowledged command as a direct message, and a retry is then refused.
+  const listReceipts = () =>
+    [...episode.listMessages(), ...user.listDirectMessages()].filter(receipt.matches);
+  const earlierIds = listReceipts().map(({ id }) => id);
+  const { found, tries } = await episode.actUntilAnswered(receipt.name, user, typeCommand('/mock end'), () =>
+    listReceipts().find(({ id }) => !earlierIds.includes(id)),
   );
+  episode.expect(receipt, 0, tries);
+  episode.expect(createMatcher('it is over', /don’t have an interview in progress/, user), 0, tries - 1);
   // The delivery guarantees let a move stand without its post in the thread.
   episode.expect(end, 0, 1);
-  return receipt;
+  return found;
 }
 
 export const interview: UserFlow = async (episode, rng) => {
