@@ -158,8 +158,9 @@ describe('a pair', () => {
   it.each(['design', 'amazon'])('starts a %s round whose opening fails to post', async (round) => {
     await ana.press('More');
     await ana.choose(/^Round/, round);
-    vi.spyOn(group.chat, 'post').mockRejectedValueOnce(new Error('Bad Gateway'));
+    const post = vi.spyOn(group.chat, 'post').mockRejectedValue(new Error('Bad Gateway'));
     expect(await ana.press('Start')).toContain('couldn’t post');
+    post.mockRestore();
     expect(readCard()).toContain('in progress');
     await group.advance({ minutes: 1 });
     expect(readMentions(ben).at(-1)).toContain('is interviewing');
