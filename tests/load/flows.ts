@@ -241,6 +241,8 @@ export async function startInterview(episode: Episode, problem: string): Promise
     );
     episode.expect(lobby, 0, openTries);
     episode.expect(receipt, 0, openTries);
+    // After a crash, Discord can replay a command that was turned away, and that can come after the start too.
+    if (episode.platform.name === 'Discord') episode.expect(refusal, 0, openTries - 1);
     const since = Date.now();
     const { tries } = await episode.actUntilAnswered(
       opening.name,
