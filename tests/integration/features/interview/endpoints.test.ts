@@ -1,6 +1,6 @@
 /** Tests the endpoints of the problem pages and the interview room. */
 
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import type { AccountApi } from '../../../../src/features/account/api.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
@@ -36,10 +36,11 @@ beforeEach(async () => {
     () => outbox,
   );
   ana = createUser('Ana');
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
+  // These hooks run in reverse, so a test's web app finishes its last reply before the store closes.
+  onTestFinished(async () => {
+    await site.store.close();
+    expect(site.errors).toEqual([]);
+  });
 });
 
 const createUser = (name: string, platform?: 'discord') => new TeamMember(() => site, name, platform);
@@ -327,6 +328,4 @@ it('opens no room for an interview in a thread under a private message [AUTH-4]'
   await expect(call(ben, 'mock/room', ROOM)).rejects.toThrow('someone else’s interview');
   expect(await call(ben, 'mock/interviews', {})).toMatchObject({ invitations: [] });
   expect(await ben.sendEvent({ kind: 'press', action: 'mock:join:1:observer' })).toContain('someone else’s');
-  // This waits for Start to finish updating its card, which must happen before the store closes.
-  await page.close();
 });
