@@ -218,7 +218,8 @@ function createEventPipeline(
     if (t === Event.Ready && earlySessions) earlySessions.push(d);
     else if (t === Event.Ready) inFlight.track(catchUp(d));
     guilds.onEvent(event);
-    return onMembershipEvent(event);
+    const membershipChange = onMembershipEvent(event);
+    return membershipChange && inFlight.track(membershipChange);
   };
   const resume = async () => {
     await inbox.resume('discord', (pendingEvent) =>
@@ -239,7 +240,7 @@ function createEventPipeline(
   };
 }
 
-/** Tracks the replies that shutdown must wait for. */
+/** Tracks the replies and other work that shutdown must wait for. */
 function trackInFlightReplies(inbox: Inbox) {
   const pending = new Set<Promise<void>>();
   let state: 'open' | 'ending' | 'ended' = 'open';
