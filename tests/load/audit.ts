@@ -49,6 +49,9 @@ function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWin
       (QUEUE_NOTICE_PATTERN.test(text) || (only !== undefined && SLOW_NOTE_PATTERN.test(text))));
   const shown = episode.listMessages().filter((message) => !isNotice(message));
   const byMatcher = Map.groupBy(shown, (message) => matchers.find((matcher) => matcher.matches(message)));
+  // The delivery guarantees let a request that was turned away run after a restart, however far the user is by then.
+  const refusedRequests = new Set<unknown>(episode.listRefusals().flatMap(({ replyTo }) => replyTo ?? []));
+  const isReplay = ({ replyTo }: PostedBotMessage) => refusedRequests.has(replyTo);
   const isSlack = episode.platform.name === 'Slack';
   // On Discord, a reply in several parts can stay unfinished for seconds, so any kill before the next copy counts.
   const getUncertaintyReason = ({ at, only }: PostedBotMessage, next: PostedBotMessage) => {
@@ -57,12 +60,15 @@ function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWin
     return only !== undefined ? (uncertainWindows.find(explains)?.[2] ?? []) : [];
   };
   return [
-    ...(byMatcher.get(undefined) ?? []).map(
-      ({ text }): AuditFinding => ({ kind: 'stray', description: text.slice(0, 100) }),
-    ),
+    ...(byMatcher.get(undefined) ?? [])
+      .filter((message) => !isReplay(message))
+      .map(({ text }): AuditFinding => ({ kind: 'stray', description: text.slice(0, 100) })),
     ...matchers.flatMap((matcher): AuditFinding[] => {
       const matching = byMatcher.get(matcher) ?? [];
-      const max = Math.min(matcher.max, new Set(matching.map(({ replyTo, id }) => replyTo ?? id)).size);
+      const max = Math.min(
+        matcher.max + matching.filter(isReplay).length,
+        new Set(matching.map(({ replyTo, id }) => replyTo ?? id)).size,
+      );
       const extra = matching.length - max;
       const reasons = matching
         .slice(0, -1)

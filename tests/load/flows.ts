@@ -241,8 +241,6 @@ export async function startInterview(episode: Episode, problem: string): Promise
     );
     episode.expect(lobby, 0, openTries);
     episode.expect(receipt, 0, openTries);
-    // After a crash, Discord can replay a command that was turned away, and that can come after the start too.
-    if (episode.platform.name === 'Discord') episode.expect(refusal, 0, openTries - 1);
     const since = Date.now();
     const { tries } = await episode.actUntilAnswered(
       opening.name,
@@ -322,8 +320,6 @@ export const interview: UserFlow = async (episode, rng) => {
     matches: ({ text }) => tooLatePattern.test(text),
   };
   episode.expect(tooLate, 0, burst.length * second.tries - 1);
-  // After a crash, Discord can replay a form that was turned away, and that can come after the end too.
-  if (episode.platform.name === 'Discord') episode.expect(tooLate, 0, first.tries - 1);
   // One message can be refused while the other is answered.
   episode.expectStored(
     user,

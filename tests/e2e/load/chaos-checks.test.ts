@@ -66,6 +66,19 @@ it('the audit of `npm run task -- chaos` accepts tolerated faults and detects ev
     ]);
     for (const copy of copies) slack.world.remove(copy);
 
+    // A second reply is tolerated only if its own request was turned away, and only once.
+    const via = 'a replayed request';
+    const lateReply = Object.assign(duplicateMessage('streak is 1 day'), { via });
+    expect(listAuditResults()).toEqual(['doubled an answer is kept for Ana Slack 0: 2 for 1']);
+    const refusal = Object.assign(duplicateMessage('streak is 1 day'), {
+      via,
+      blocks: [createSlackSectionBlock('I can’t save anything right now.')],
+    });
+    expect(listAuditResults()).toEqual([]);
+    const lateCopy = Object.assign(duplicateMessage('streak is 1 day'), { via });
+    expect(listAuditResults()).toEqual(['doubled an answer is kept for Ana Slack 0: 3 for 2']);
+    for (const message of [lateReply, refusal, lateCopy]) slack.world.remove(message);
+
     discord.world.messages.delete(episodes[0]!.channel.listMessages()[0]!.id);
     expect(listAuditResults()).toEqual(['lost a question for Ana Discord 0: 0 of 1']);
 
