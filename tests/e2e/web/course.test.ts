@@ -78,10 +78,12 @@ describe('the course in the web app', () => {
   });
 
   it('counts a section that stayed in view while its neighbors came and went, and lets a skimmer finish', async () => {
-    const page = await workspace.openPage('Kai', '/learn/raft#leader-election');
+    const page = await workspace.openPage('Kai', '/learn');
+    // The fake clock can't cancel a real timer, so the lesson must not start one before the clock is installed.
+    await page.clock.install();
+    await page.goto('/learn/raft#leader-election');
     await page.locator('#leader-election').getByRole('img').waitFor();
     const contents = page.getByRole('navigation', { name: 'Contents' });
-    await page.clock.install();
     await page.clock.pauseAt(Date.now() + 10_000);
     async function readUntilNextScroll(sectionTopPx: number, firstInView: string) {
       await page.locator('#log-replication').evaluate((section, topPx) => {
