@@ -59,7 +59,7 @@ export class Walk {
       ...['Anastasia', 'Benedict', 'Cordelia', 'Demetrius'].map((name, i) =>
         group.join(name, { id: `U${i}`, isManager: i === 0 }),
       ),
-      group.join('Bennington', { id: 'U1' }, { platform: seed % 2 ? 'discord' : 'slack' }),
+      group.join('Bennington', { id: 'U1', isManager: false }, { platform: seed % 2 ? 'discord' : 'slack' }),
     ];
     group.chat.usersBlockingDms.add('U3');
     this.#properties = watchProperties(group, this.#members, sqlite, (property, evidence) => {
