@@ -61,7 +61,10 @@ function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWin
   };
   return [
     ...(byMatcher.get(undefined) ?? [])
-      .filter((message) => !isReplay(message))
+      .filter(
+        (message, _, all) =>
+          !isReplay(message) || message !== all.find(({ replyTo }) => replyTo === message.replyTo),
+      )
       .map(({ text }): AuditFinding => ({ kind: 'stray', description: text.slice(0, 100) })),
     ...matchers.flatMap((matcher): AuditFinding[] => {
       const matching = byMatcher.get(matcher) ?? [];

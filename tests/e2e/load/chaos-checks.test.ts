@@ -77,6 +77,10 @@ it('the audit of `npm run task -- chaos` accepts tolerated faults and detects ev
     expect(listAuditResults()).toEqual([]);
     const lateCopy = Object.assign(duplicateMessage('streak is 1 day'), { via });
     expect(listAuditResults()).toEqual(['doubled an answer is kept for Ana Slack 0: 3 for 2']);
+    // The same holds if the user has moved on, so that the reply is one that no step expects.
+    const unexpected = { blocks: [createSlackSectionBlock('That question has closed.')] };
+    for (const message of [lateReply, lateCopy]) Object.assign(message, unexpected);
+    expect(listAuditResults()).toEqual(['stray That question has closed.']);
     for (const message of [lateReply, refusal, lateCopy]) slack.world.remove(message);
 
     discord.world.messages.delete(episodes[0]!.channel.listMessages()[0]!.id);
