@@ -178,7 +178,7 @@ function createEventPipeline(
   const api = addPlainTextFallback(createDiscordApi(clients, id, followUpTracker), log);
   const guilds = createGuildCache(api, botUserId, receivesEventsFor);
   const outbox = createDiscordOutbox(guilds, api, messageContentIntent, log);
-  const inFlight = trackInFlightReplies(inbox);
+  const inFlight = trackInFlightWork(inbox);
   const files = createDiscordAttachmentOpener(options.apiUrl, options.fileTimeoutMs);
   // Discord sends an interaction to every session, and accepts one acknowledgment. A single refusal could be a glitch.
   const secondCopy = createSecondCopyAlarm('Discord', 2, log);
@@ -241,7 +241,7 @@ function createEventPipeline(
 }
 
 /** Tracks the replies and other work that shutdown must wait for. */
-function trackInFlightReplies(inbox: Inbox) {
+function trackInFlightWork(inbox: Inbox) {
   const pending = new Set<Promise<void>>();
   let state: 'open' | 'ending' | 'ended' = 'open';
   const confirmShown = async (answering: Promise<void>) => {
