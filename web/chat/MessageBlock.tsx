@@ -45,6 +45,15 @@ export type BlockOf<Kind> = Extract<WebMessageBlock, { readonly kind: Kind }>;
 export const listButtons = ({ blocks }: Pick<WebChatMessage, 'blocks'>) =>
   blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []));
 
+/**
+ * An edit can move a button while someone is pressing it, so its position must not identify it. Nor can its action,
+ * which changes at every step for a button such as Next, and would cost it the focus. Labels can repeat.
+ */
+function getButtonKey({ buttons }: BlockOf<'buttons'>, index: number): string {
+  const label = buttons[index]?.label;
+  return `${buttons.slice(0, index).filter((earlier) => earlier.label === label).length} ${label}`;
+}
+
 interface BlockProps<Block = WebMessageBlock> {
   readonly block: Block;
   readonly message: WebChatMessage;
@@ -85,7 +94,7 @@ export function MessageBlock({ block, message }: BlockProps) {
         <div className="toolbar buttons" data-moves={block.buttons.every(({ role }) => role === 'move')}>
           {block.buttons.map(({ action, label, style, disabled, role }, i) => (
             <ActionButton
-              key={i}
+              key={getButtonKey(block, i)}
               className={style}
               disabled={disabled}
               onActivate={async () => {
@@ -179,9 +188,9 @@ function SelectMenu({
   if (max === 1 && !isCompact && options.length <= MAX_INLINE_OPTIONS)
     return (
       <fieldset className="options" aria-label={placeholder}>
-        {options.map((option, i) => (
+        {options.map((option) => (
           <ActionButton
-            key={i}
+            key={option.value}
             className="option"
             data-value={option.value}
             onActivate={() => onChoose([option.value])}

@@ -9,6 +9,7 @@ import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { play, startInterview } from '../../../support/group/steps.ts';
 import { platformStarters } from '../../../support/platforms/platforms.ts';
+import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../../support/web/web-driver.ts';
 
 let group: TestGroup;
 let ana: Member;
@@ -163,3 +164,20 @@ it.each(Object.keys(platformStarters))(
     expect(await group.store.interviews.listParticipants(1)).toHaveLength(3);
   },
 );
+
+it('keeps the focus on Join when someone else’s join moves the button', { tags: 'slow' }, async () => {
+  await group.restart({ outbox: () => server });
+  const fixture = await createBrowserFixture();
+  onTestFinished(() => fixture.close());
+  const server: Awaited<ReturnType<typeof fixture.serve>> = await fixture.serve(group.bot);
+  onTestFinished(() => server.close());
+  const openPage = (name: string) => openUserPage(fixture.browser, server.url, name);
+  const [candidate, early, late] = await Promise.all([openPage('Ana'), openPage('Ben'), openPage('Cho')]);
+  await sendComposerMessage(candidate, '/mock start');
+  await late.getByRole('button', { name: 'Join', exact: true }).focus();
+  await early.getByRole('button', { name: 'Join', exact: true }).click();
+  await late.getByText('Ben will interview').waitFor();
+  expect(await late.locator(':focus').textContent()).toBe('Join');
+  await late.keyboard.press('Enter');
+  await candidate.getByText('Ben and Cho will interview').waitFor();
+});
