@@ -1,4 +1,4 @@
-import { indentWithTab } from '@codemirror/commands';
+import { indentWithTab, isolateHistory } from '@codemirror/commands';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { Annotation, Compartment, EditorState, type Extension, Prec } from '@codemirror/state';
 import { EditorView, keymap, tooltips } from '@codemirror/view';
@@ -130,8 +130,10 @@ export function CodeEditor({ label, value, onChange, onSubmit, extensions, viewR
 
   useEffect(() => {
     const current = view?.state.doc.toString() ?? value;
-    if (current !== value)
-      view?.dispatch({ changes: findChange(current, value), annotations: externalChange.of(true) });
+    if (current === value) return;
+    // CodeMirror would otherwise merge changes that are less than 500 ms apart into one step to undo, as it does keystrokes.
+    const annotations = [externalChange.of(true), isolateHistory.of('full')];
+    view?.dispatch({ changes: findChange(current, value), annotations });
   }, [view, value]);
 
   return (

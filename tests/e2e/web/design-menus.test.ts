@@ -273,6 +273,8 @@ describe('designing with menus', () => {
 
   it('works from the keyboard', async () => {
     const { page } = await openProblem('Cleo', 'payments');
+    // Undo must take back one edit, however quickly it followed the last.
+    await page.clock.setFixedTime(Date.now());
     const { keyboard } = page;
     async function tabTo(name: string | RegExp, role: 'button' | 'textbox' = 'button') {
       const focused = page.getByRole(role, { name, exact: true }).and(page.locator(':focus'));
