@@ -28,12 +28,13 @@ export const teamInterview: UserFlow = async (episode) => {
     /is setting up/,
     /posted your card/,
   );
+  // A press that a crash interrupted can be answered after these users, who never pause, have finished the interview.
   const joined = await advance(
     'joining',
     partner,
     pressButton(lobby, 'Join'),
     /will interview/,
-    /seat|already/,
+    /seat|already|This interview has ended/,
   );
   episode.expect(createMatcher('an earlier lobby', /is setting up/), 0, lobby.tries - 1);
   // News that is still unsent at the start is dropped, because it would tell the candidate to press Start.
@@ -43,7 +44,7 @@ export const teamInterview: UserFlow = async (episode) => {
     candidate,
     pressButton(joined, 'Start'),
     /started a mock interview/,
-    /already (?:have|started)/,
+    /already (?:have|started)|This interview has ended/,
   );
   // The delivery guarantees let a private copy stand in for a card that a full disk interrupted.
   episode.expect(createMatcher('a copy of the opening', /couldn’t post its opening/, candidate), 0, 1);
