@@ -17,11 +17,8 @@ RUN apt-get update \
 WORKDIR /app
 # Root owns the application files, so the bot can modify only its data.
 COPY --from=build /app .
-# Version 2.0 had its volumes at /app/data and /app/backups. The links put such a mount inside the home folder.
-# Engines mount shallower paths first, so the home folder must stay at the top level, or its volume could hide them.
 RUN install -d -o node -g node /quorum \
  && install -d -o node -g node -m 700 /quorum/data /quorum/backups \
- && ln -s ../quorum/data ../quorum/backups /app \
  && ln -s /app/bin/quorum.mjs /usr/local/bin/quorum
 WORKDIR /quorum
 # These override the settings file, so set only what the volume, the published port and the health check depend on.

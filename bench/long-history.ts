@@ -92,9 +92,7 @@ async function startGroup(root: string, cleanups: (() => unknown)[]) {
     return (await readSettledCpuMs(bot)) - beforeMs;
   };
   await measure(ORGANIZER, '/daily post at=10:00 timezone=UTC', /Schedule created/);
-  // Version 3.0 has no such table, and opens with the estimate that is now the second question.
-  if (database.prepare("select 1 from sqlite_master where name = 'seasons'").get())
-    database.exec(`update seasons set nextSlot = 1, postCount = 1, startedAt = ${Date.now()}`);
+  database.exec(`update seasons set nextSlot = 1, postCount = 1, startedAt = ${Date.now()}`);
   await measure(ORGANIZER, '/daily now', /20 million daily/);
   const post = requireDefined(
     channel.listMessages().find(({ buttons }) => buttons.includes('Answer')),

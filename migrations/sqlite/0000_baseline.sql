@@ -1,4 +1,4 @@
--- The schema of version 4.0. It has the timestamp of that version's last migration, so a 4.0 database skips it.
+-- The schema of version 5.0. It has the timestamp of that version's last migration, so a 5.0 database skips it.
 -- drizzle-kit cannot express WITHOUT ROWID, so it is written by hand. It saves a B-tree in tables that are read by key.
 CREATE TABLE `activity` (
 	`learner` integer NOT NULL,
@@ -11,6 +11,21 @@ CREATE TABLE `activity` (
 	PRIMARY KEY(`learner`, `day`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 ) WITHOUT ROWID;--> statement-breakpoint
+CREATE TABLE `announcements` (
+	`id` integer PRIMARY KEY NOT NULL,
+	`schedule` integer NOT NULL,
+	`kind` text NOT NULL,
+	`occasion` text NOT NULL,
+	`day` text NOT NULL,
+	`at` integer NOT NULL,
+	`season` text,
+	`messageId` text,
+	`refreshAt` integer,
+	`attemptCount` integer DEFAULT 0 NOT NULL,
+	FOREIGN KEY (`schedule`) REFERENCES `schedules`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `announcements_occasion` ON `announcements` (`schedule`,`kind`,`occasion`);--> statement-breakpoint
+CREATE INDEX `announcements_refresh` ON `announcements` (`refreshAt`);--> statement-breakpoint
 CREATE TABLE `assistant_tokens` (
 	`learner` integer PRIMARY KEY NOT NULL,
 	`tokenHash` text NOT NULL,
@@ -104,7 +119,6 @@ CREATE TABLE `daily_answers` (
 	`response` text NOT NULL,
 	`at` integer NOT NULL,
 	`day` text NOT NULL,
-	`changeCount` integer NOT NULL,
 	`session` integer,
 	`isInSplit` integer DEFAULT false NOT NULL,
 	PRIMARY KEY(`postId`, `learner`),
@@ -150,7 +164,6 @@ CREATE TABLE `design_answer_views` (
 	`problem` text NOT NULL,
 	`followUp` integer NOT NULL,
 	`at` integer NOT NULL,
-	`sharedHashes` text,
 	PRIMARY KEY(`learner`, `problem`, `followUp`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
@@ -162,7 +175,6 @@ CREATE TABLE `design_submissions` (
 	`event` text NOT NULL,
 	`at` integer NOT NULL,
 	`isAccepted` integer NOT NULL,
-	`isAssisted` integer NOT NULL,
 	`disputeNote` text,
 	`text` text NOT NULL,
 	`verdict` text NOT NULL,
@@ -274,6 +286,22 @@ CREATE TABLE `exercise_attempts` (
 );--> statement-breakpoint
 CREATE UNIQUE INDEX `exercise_attempts_event` ON `exercise_attempts` (`event`);--> statement-breakpoint
 CREATE INDEX `exercise_attempts_learner` ON `exercise_attempts` (`learner`,`at`);--> statement-breakpoint
+CREATE TABLE `group_questions` (
+	`id` integer PRIMARY KEY NOT NULL,
+	`schedule` integer NOT NULL,
+	`day` text NOT NULL,
+	`learner` integer,
+	`prompt` text,
+	`at` integer NOT NULL,
+	`messageId` text,
+	`dueAt` integer,
+	`attemptCount` integer DEFAULT 0 NOT NULL,
+	FOREIGN KEY (`schedule`) REFERENCES `schedules`(`id`) ON UPDATE no action ON DELETE cascade,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE set null
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `group_questions_day` ON `group_questions` (`schedule`,`day`);--> statement-breakpoint
+CREATE INDEX `group_questions_learner` ON `group_questions` (`learner`);--> statement-breakpoint
+CREATE INDEX `group_questions_due` ON `group_questions` (`dueAt`);--> statement-breakpoint
 CREATE TABLE `guest_sessions` (
 	`tokenHash` text PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
@@ -322,6 +350,23 @@ CREATE TABLE `installations` (
 	`scopes` text NOT NULL,
 	`at` integer NOT NULL
 );--> statement-breakpoint
+CREATE TABLE `interview_attendance` (
+	`learner` integer NOT NULL,
+	`round` text NOT NULL,
+	`role` text NOT NULL,
+	`seenProblem` text,
+	`teamMs` integer DEFAULT 0 NOT NULL,
+	`at` integer NOT NULL,
+	`usedAssistant` integer DEFAULT false NOT NULL,
+	`countedAs` text,
+	`problem` text,
+	`unitId` text,
+	`hasStories` integer DEFAULT false NOT NULL,
+	`isAmazonRound` integer DEFAULT false NOT NULL,
+	PRIMARY KEY(`learner`, `round`),
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `interview_attendance_round` ON `interview_attendance` (`round`);--> statement-breakpoint
 CREATE TABLE `interview_drawings` (
 	`interview` integer PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
@@ -338,9 +383,6 @@ CREATE TABLE "interviews" (
 	"channelRef" text NOT NULL,
 	"state" text NOT NULL,
 	"isOver" integer DEFAULT false NOT NULL,
-	"scorecard" text,
-	"selfAssessment" text,
-	"draft" text,
 	"at" integer NOT NULL,
 	"followUpAt" integer,
 	FOREIGN KEY ("learner") REFERENCES "learners"("id") ON UPDATE no action ON DELETE cascade
@@ -363,7 +405,6 @@ CREATE TABLE `learners` (
 	`timezone` text,
 	`hidden` integer DEFAULT false NOT NULL,
 	`interviewDate` text,
-	`retention` real,
 	`easyDays` text DEFAULT '[]' NOT NULL,
 	`preferences` text,
 	`createdAt` integer NOT NULL
@@ -398,8 +439,8 @@ CREATE TABLE `lobbies` (
 	"proposedBy" text,
 	"revision" integer DEFAULT 0 NOT NULL,
 	"calendarId" text,
-	"news" text,
-	"cardPosts" text,
+	`card` text,
+	`roundKey` text,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `lobbies_learner` ON `lobbies` (`learner`);--> statement-breakpoint
@@ -409,6 +450,7 @@ CREATE TABLE `lobby_interviewers` (
 	`lobby` integer NOT NULL,
 	`learner` integer NOT NULL,
 	`at` integer NOT NULL,
+	`hasJoined` integer DEFAULT false NOT NULL,
 	PRIMARY KEY(`lobby`, `learner`),
 	FOREIGN KEY (`lobby`) REFERENCES `lobbies`(`id`) ON UPDATE no action ON DELETE cascade,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
@@ -456,6 +498,7 @@ CREATE TABLE `page_views` (
 	`lesson` text NOT NULL,
 	`page` text NOT NULL,
 	`at` integer NOT NULL,
+	`firstAt` integer,
 	PRIMARY KEY(`learner`, `lesson`, `page`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
@@ -557,6 +600,7 @@ CREATE INDEX `reviews_card` ON `reviews` (`learner`,`question`);--> statement-br
 CREATE UNIQUE INDEX `reviews_session_item` ON `reviews` (`session`,`position`) WHERE session is not null;--> statement-breakpoint
 CREATE INDEX `reviews_at` ON `reviews` (`learner`,`at`);--> statement-breakpoint
 CREATE INDEX `reviews_board` ON `reviews` (`scope`,`creditedAt`,`learner`,`channel`,`points`) WHERE "creditedAt" is not null and "undoneAt" is null;--> statement-breakpoint
+CREATE INDEX `reviews_in_channel` ON `reviews` (`learner`,`at`) WHERE channel <> '';--> statement-breakpoint
 CREATE TABLE `runs` (
 	`id` text PRIMARY KEY NOT NULL,
 	`runConfig` text NOT NULL,
@@ -570,10 +614,23 @@ CREATE TABLE `saved_replies` (
 	`content` text NOT NULL,
 	`sharedBy` text,
 	`expiresAt` integer NOT NULL,
+	`isImpersonal` integer DEFAULT false NOT NULL,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `saved_replies_learner` ON `saved_replies` (`learner`);--> statement-breakpoint
 CREATE INDEX `saved_replies_expires` ON `saved_replies` (`expiresAt`);--> statement-breakpoint
+CREATE TABLE `saved_stories` (
+	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
+	`learner` integer NOT NULL,
+	`title` text NOT NULL,
+	`text` text NOT NULL,
+	`principles` text NOT NULL,
+	`origin` text NOT NULL,
+	`revision` text NOT NULL,
+	`at` integer NOT NULL,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `saved_stories_origin` ON `saved_stories` (`learner`,`origin`);--> statement-breakpoint
 CREATE TABLE `schedules` (
 	`id` integer PRIMARY KEY NOT NULL,
 	`kind` text NOT NULL,
@@ -619,13 +676,13 @@ CREATE TABLE `seasons` (
 	`scope` text PRIMARY KEY NOT NULL,
 	`schedule` integer NOT NULL,
 	`startedAt` integer,
-	`endedAt` integer,
 	`unitId` text NOT NULL,
 	`finishedUnitIds` text NOT NULL,
 	`nextSlot` integer NOT NULL,
 	`postCount` integer NOT NULL,
 	`unitEndsOn` text,
-	`lastPostedOn` text
+	`lastPostedOn` text,
+	`pastSpans` text
 );--> statement-breakpoint
 CREATE INDEX `seasons_schedule` ON `seasons` (`schedule`);--> statement-breakpoint
 CREATE TABLE `session_items` (
@@ -734,4 +791,19 @@ CREATE TABLE `workspaces` (
 	`removedAt` integer,
 	`homeChannel` text,
 	PRIMARY KEY(`platform`, `workspaceId`)
-);
+);--> statement-breakpoint
+CREATE TABLE `written_answers` (
+	`id` integer PRIMARY KEY NOT NULL,
+	`postId` integer,
+	`groupQuestionId` integer,
+	`learner` integer NOT NULL,
+	`text` text NOT NULL,
+	`isShared` integer NOT NULL,
+	`at` integer NOT NULL,
+	FOREIGN KEY (`postId`) REFERENCES `daily_posts`(`id`) ON UPDATE no action ON DELETE cascade,
+	FOREIGN KEY (`groupQuestionId`) REFERENCES `group_questions`(`id`) ON UPDATE no action ON DELETE cascade,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `written_answers_post` ON `written_answers` (`postId`,`learner`);--> statement-breakpoint
+CREATE UNIQUE INDEX `written_answers_group_question` ON `written_answers` (`groupQuestionId`,`learner`);--> statement-breakpoint
+CREATE INDEX `written_answers_learner` ON `written_answers` (`learner`);

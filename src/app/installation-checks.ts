@@ -57,7 +57,7 @@ export const createCertificateKeyCheck = (
   component: 'certificates',
   problem: 'the key that signed some stored certificates is missing',
   advice:
-    'They cannot be verified until you restore a backup that has the key. Only version 4.0 can import one from certificate-keys/. If the key is gone for good, revoke them and issue new ones.',
+    'They cannot be verified until you restore a backup that has the key. If the key is gone for good, revoke them and issue new ones.',
   hasProblem: async () =>
     certificates.hasAnySignedByOtherKey((await issuer.listKeys()).map(({ did }) => did)),
 });

@@ -58,11 +58,8 @@ export const crossFeatureActions = {
     open: z.object({ exerciseId: z.string().optional() }),
   }),
   leaderboard: defineActions('leaderboard', {
-    /**
-     * Shows the board of the season that started at `from` (epoch milliseconds), in a new private message. The buttons of
-     * version 4.0 don't say, and belong to the first season on record.
-     */
-    season: z.object({ from: integerArg.default(0) }),
+    /** Shows the board of the season that started at `from` (epoch milliseconds), in a new private message. */
+    season: z.object({ from: integerArg }),
   }),
   learn: defineActions('learn', {
     home: z.object({ tag: uniquenessTagArg }),

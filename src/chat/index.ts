@@ -297,8 +297,6 @@ export type BlockRole =
   | 'assessment'
   /** This heading starts a debrief, which has a view of its own. */
   | 'debrief'
-  /** It says that the interview is over. A thread from version 4.0 can repeat it, and the room shows it once. */
-  | 'closing'
   /** This menu stays a dropdown, however few its options are. */
   | 'compact-menu';
 

@@ -59,13 +59,8 @@ it('plays a season’s week', async () => {
       await answerQuestion(ben);
       await mia.fill(SAY, { answer: 'Ten times the average, because everyone orders at noon.' });
       await ben.fill(SAY, { answer: 'Five times, and I’d scale up before lunch.' });
-      await ben.fill('Ask the group', { question: 'How do you estimate a peak with no data?' });
     }
-    if (day === 'Wed') {
-      await mia.press('Previous');
-      await mia.press(SAY, 'asks the group');
-      await mia.submit({ answer: 'I’d guess the busiest hour’s share, and say that it’s a guess.' });
-    }
+    if (day === 'Wed') await mia.press('Previous');
     await group.advance({ days: 1 });
   }
   expect(await ben.press('Study this unit')).toContain('4 of 5 answered, 3 right');

@@ -95,6 +95,15 @@ describe('layers', () => {
     ).toEqual([]);
   });
 
+  // A migration stays for good, so it must do the same thing however the features change. Migrations are SQL, and
+  // whatever applies them must not reach a feature, even indirectly.
+  it('migrations import no feature code', () => {
+    const reached = new Set(['src/app/store/migrate.ts']);
+    for (const file of reached) for (const imported of importsByFile.get(file) ?? []) reached.add(imported);
+    expect([...reached].filter(getFeature)).toEqual([]);
+    expect(reached).toContain('src/infra/db/sql/migrations.ts');
+  });
+
   // Files in a cycle cannot be understood one at a time, and their initialization order depends on the entry point.
   // To break a cycle, move what both sides need into a third file.
   it('files do not import each other in a cycle', () => {

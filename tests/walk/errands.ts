@@ -31,7 +31,6 @@ const SHORT_TURN = `A Start, ${TALK}, A /mock end, A End now?, ${giveFeedback('B
 const ERASE = 'A /privacy export, A /privacy erase, A Erase everything';
 const playPost = (role: string) => `${role} [A-E]|Answer?, ${role} submit`;
 const sayIt = (role: string) => `${role} Say it in two sentences?, ${role} submit`;
-const ASK = `A Ask the group, A submit, C Read the answers?, ${sayIt('B')}`;
 
 export const ERRANDS: readonly Errand[] = [
   defineErrand('a pair', [1, 1, 0], PAIR, 'B Prep sheet, A Start', DESIGN),
@@ -84,13 +83,6 @@ export const ERRANDS: readonly Errand[] = [
     [0, 0, 0],
     `wait 1440, ${playPost('A')}, ${sayIt('A')}, ${playPost('B')}, ${sayIt('B')}, B follow`,
     `wait 1440, C Read the answers?, A Previous?, A follow, ${ERASE}, B Previous?`,
-  ),
-  defineErrand('a member’s question', [0, 0, 0], ASK, 'wait 10100, C Read the answers?', ERASE),
-  defineErrand(
-    'a removed question',
-    [0, 0, 0],
-    ASK,
-    'A Read the answers?, A Remove the question?, A Remove it?, B follow',
   ),
   defineErrand(
     'a daily post',

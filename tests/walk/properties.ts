@@ -13,8 +13,7 @@ import type { Member, TestGroup } from '../support/group/index.ts';
 import { findBlockErrors } from '../support/slack/blockkit.ts';
 
 /** Text from these sources is meant for the channel. */
-const PUBLIC_SOURCE =
-  /^(say|daily:ask:\d+ question|\/ask|\/simulate|\/mock|mock:(said|asked|figured|drawn|lobby-pick|star-answer))/;
+const PUBLIC_SOURCE = /^(say|\/ask|\/simulate|\/mock|mock:(said|asked|figured|drawn|lobby-pick|star-answer))/;
 /** These actions take back an answer, or what two linked accounts both earned. */
 const LOWERING_ACTION = /undo|merge|restore|unhide|flagged|reported/;
 const WRONG_ROLE =
@@ -78,12 +77,12 @@ export function watchProperties(
   const mayReadAnswer = (reader: Member, marker: string) =>
     select(
       `select 1 from (
-        select coalesce(p.closesAt, q.at + 7 * 86400000) <= :now as isClosed,
-          q.id or exists (select 1 from practice_sessions where learner = :reader and instr(filter, '"daily ' || p.id || '"')) as hasPlayed,
-          q.learner = :reader or exists (select 1 from written_answers own
-            where own.learner = :reader and (own.postId = p.id or own.groupQuestionId = q.id)) as hasWritten
+        select p.closesAt <= :now as isClosed,
+          exists (select 1 from practice_sessions where learner = :reader and instr(filter, '"daily ' || p.id || '"')) as hasPlayed,
+          exists (select 1 from written_answers own
+            where own.learner = :reader and own.postId = p.id) as hasWritten
         from written_answers a join learners author on author.id = a.learner
-        left join daily_posts p on p.id = a.postId left join group_questions q on q.id = a.groupQuestionId
+        join daily_posts p on p.id = a.postId
         where instr(a.text, :marker) and a.isShared and not author.hidden
       ) where (hasPlayed and (hasWritten or isClosed)) or (:isOrganizer and (hasPlayed or isClosed))`,
       { marker, now: group.now, reader: learnerIds.get(reader), isOrganizer: reader.user.isManager ? 1 : 0 },
@@ -95,7 +94,7 @@ export function watchProperties(
       const evidence = `${marker}, from ${source}, reached ${readerId ?? 'the channel'}`;
       if (isErased) fail('erased text is never shown', evidence);
       if (PUBLIC_SOURCE.test(source) || readerId === author.user.id) continue;
-      if (/^daily:(say|ask)/.test(source)) {
+      if (source.startsWith('daily:say')) {
         if (!members.some((one) => one.user.id === readerId && mayReadAnswer(one, marker)))
           fail('nobody reads an answer before they may', evidence);
         continue;

@@ -96,7 +96,7 @@ export class Walk {
       else if (wish === 'follow') await this.#follow(member);
       else if (!(isOptional && member.hasOpenForm)) {
         // Only a unit's opening or simulation may be older than the errand.
-        const since = ['Interview each other', 'Ask the group'].includes(wish) ? 0 : revision;
+        const since = wish === 'Interview each other' ? 0 : revision;
         const find = (pattern: string) =>
           member.controls.find(
             ({ label, message }) => message.revision > since && new RegExp(`^(${pattern})$`).test(label),

@@ -40,7 +40,6 @@ export function listTranscript(
   { thread, isInterviewer, isOver }: { thread: string; isInterviewer: boolean; isOver: boolean },
 ): WebChatMessage[] {
   const turnIndex = isOver ? messages.length : messages.findLastIndex(hasControls);
-  const lastClosing = messages.findLast((one) => hasRole(one, 'closing'));
   const hiddenRoles: Role[] = isInterviewer ? [] : ['interviewer-only'];
   const transcript: WebChatMessage[] = [];
   // Chat asks again after an interruption, such as a pause. If nobody spoke in between, the later copy is enough.
@@ -53,10 +52,7 @@ export function listTranscript(
     const blocks = listShownBlocks(
       message,
       i < turnIndex ? [...hiddenRoles, ...TURN_ROLES] : hiddenRoles,
-    ).filter((block) => {
-      if (block.role === 'closing') return message === lastClosing;
-      return block.kind !== 'text' || !laterBlocks.some((later) => isEqual(later, block));
-    });
+    ).filter((block) => block.kind !== 'text' || !laterBlocks.some((later) => isEqual(later, block)));
     if (from.bot) laterBlocks.push(...blocks);
     if (blocks.length > 0 || message.typed) transcript.unshift(replaceBlocks(message, blocks));
   }

@@ -160,8 +160,7 @@ async function load(ref: DraftRef, draft: LocalDraft | undefined) {
   if (readLocalDraft(ref)?.version !== draft?.version) return undefined;
   // If the browser's version is gone, it was replaced, deleted or erased elsewhere.
   const current = versions.find(({ version }) => version === draft?.version) ?? versions[0];
-  // An upgrade rewrites a text without giving it a new version.
-  if (current?.version !== draft?.version || current?.text !== draft?.text) adoptVersion(ref, current);
+  if (current?.version !== draft?.version) adoptVersion(ref, current);
   return versions.filter((other) => other !== current);
 }
 

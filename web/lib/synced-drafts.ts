@@ -13,10 +13,9 @@ import {
   syncDraft,
   useSyncStates,
 } from './draft-sync.ts';
-import { getDraftKey } from './drafts.ts';
 import { DEMO_USER_ID, useUserId } from './session.ts';
 import { useStableValue } from './stable-value.ts';
-import { readStoredText, useStoredText, writeStoredText } from './storage.ts';
+import { useStoredText } from './storage.ts';
 
 /** Connects the judge's diagram to the positions and notes of a draft. */
 export interface ArrangementBinding {
@@ -49,13 +48,6 @@ export function useSyncedDraft(name: string) {
   const drawing = useStableValue(getDrawing(draft?.whiteboard));
 
   useEffect(() => {
-    // Earlier versions kept only the text, and only in the browser.
-    const legacyKey = getDraftKey(ref.userId, ref.name);
-    const text = readStoredText(legacyKey);
-    if (text !== undefined) {
-      editDraft(ref, { text });
-      writeStoredText(legacyKey, undefined);
-    }
     const sync = () => void syncDraft(ref);
     void syncDraft(ref).then(() => setLoadedRef(ref));
     const listeners = new AbortController();

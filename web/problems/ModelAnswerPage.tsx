@@ -1,7 +1,7 @@
 import '../course/lesson.css';
 import './problems.css';
 import { Fragment, memo, useRef } from 'react';
-import { Link, Redirect, useParams } from 'wouter';
+import { Link, useParams } from 'wouter';
 import type { ProblemAnswer, ProblemDetails } from '../../src/features/interview/api.ts';
 import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { useVisibleSections } from '../course/reading.ts';
@@ -17,9 +17,6 @@ import { ReservedAnswerGate } from './ReservedAnswerGate.tsx';
 export default function ModelAnswerPage() {
   const { problem: name = '' } = useParams();
   const problem = interviewApi.useQuery('mock/problem', { problem: name });
-  // In version 4.0, the comparison was this page's last section.
-  if (location.hash === '#check-your-sketch')
-    return <Redirect replace href={`/problems/${name}/comparison`} />;
   if (!problem.data) return <PendingPage query={problem} />;
   return (
     <ReservedAnswerGate problem={problem.data.id} pageTitle={`${problem.data.title}: model answer`}>

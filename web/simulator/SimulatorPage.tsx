@@ -62,8 +62,6 @@ function Simulator({ id }: { readonly id: string }) {
     const time = playhead.current?.time;
     if (time === undefined || isRunning || error || !location.pathname.endsWith(path)) return;
     if (time === (url.atUs ?? 0)) return;
-    // Without a preset, a position would make the address read as an old bookmark, which means another run.
-    if (!url.request?.preset && !url.request?.isOldBookmark) return;
     // The other settings stay as they were typed, because rewriting them would run the simulation again.
     const pairs = search.split(/[?&]/).filter((pair) => pair && !pair.startsWith('t='));
     navigate(`${path}?${[...pairs, `t=${time / 1000}`].join('&')}`, { replace: true });

@@ -39,7 +39,6 @@ export function parseRunUrl(scenario: string, search: string): ParsedRunUrl {
       ...(preset && { preset }),
       ...(seed !== undefined && { seed: Number(seed) }),
       settings,
-      ...(!preset && t !== undefined && { isOldBookmark: true }),
       // A bare `contrast` is the main one, at index 0.
       ...(contrast !== undefined && { contrastIndex: Number(contrast) }),
     },

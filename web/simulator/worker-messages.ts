@@ -9,8 +9,6 @@ export interface RunSettings {
   readonly seed?: number;
   /** Parameter values as typed in chat, including `variant`, `faults` and `inject`. */
   readonly settings?: Readonly<Record<string, string>>;
-  /** Only earlier versions saved a position without a preset. Such an address keeps its run, which may not be featured. */
-  readonly isOldBookmark?: boolean;
   /** Which of the story's contrasts to run as well. The main one is 0. */
   readonly contrastIndex?: number;
 }

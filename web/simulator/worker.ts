@@ -2,7 +2,6 @@
 
 import type { Scenario } from '@quorum/sim';
 import {
-  createRunConfig,
   describeScenario,
   explainInjectedFaults,
   extendRunPastReaction,
@@ -43,11 +42,7 @@ async function respond(request: RunRequest): Promise<RunResponse> {
 }
 
 function chooseRun(scenario: Scenario, request: RunRequest): ReturnType<typeof resolveRunRequest> {
-  if ('interventions' in request) return { runConfig: request };
-  const { isOldBookmark, seed, settings } = request;
-  return isOldBookmark
-    ? { runConfig: createRunConfig(scenario, undefined, { seed, settings }) }
-    : resolveRunRequest(scenario, request);
+  return 'interventions' in request ? { runConfig: request } : resolveRunRequest(scenario, request);
 }
 
 function runScenario(scenario: Scenario, request: RunRequest): CompletedRun {

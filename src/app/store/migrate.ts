@@ -3,22 +3,13 @@ import { DatabaseOpenError, redactDatabaseUrl } from '../../infra/db/index.ts';
 import { toSqlitePath } from '../../infra/db/open.ts';
 import { DATABASE_RETRY_ATTEMPTS, DATABASE_RETRY_DELAY_MS } from '../../infra/db/sql/errors.ts';
 import { type Database, fetchFirstRowOrThrow, hasRows, type Transaction } from '../../infra/db/sql/index.ts';
-import {
-  applyPendingMigrations,
-  listPendingMigrations,
-  type RowConversions,
-} from '../../infra/db/sql/migrations.ts';
+import { applyPendingMigrations, listPendingMigrations } from '../../infra/db/sql/migrations.ts';
 import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
 import { retry } from '../../lib/retry.ts';
 
-const ROW_CONVERSIONS: RowConversions = {
-  2: async (tx) => (await import('./upgrade-attendance.ts')).storeAttendance(tx),
-  5: async (tx) => (await import('./upgrade-lobby-cards.ts')).moveCardsToLobbies(tx),
-};
-
 /** Brings a database's schema and rows up to date, after backing up an SQLite file. See `applyPendingMigrations`. */
 export const migrateDatabase = (database: Database): Promise<void> =>
-  applyPendingMigrations(database, ROW_CONVERSIONS, backUpSqliteFile);
+  applyPendingMigrations(database, backUpSqliteFile);
 
 /** The transaction holds the write lock, so the copy has exactly the rows that are about to be migrated. */
 async function backUpSqliteFile(tx: Transaction, isUpgrade: boolean): Promise<void> {

@@ -6,8 +6,8 @@ import type { Button } from '../../chat/index.ts';
 const dailyPostArgs = z.object({ postId: integerArg });
 export type DailyPostArgs = z.output<typeof dailyPostArgs>;
 
-const discussionArgs = z.object({ kind: z.enum(['post', 'group']), id: integerArg });
-const groupQuestionArgs = discussionArgs.extend({ kind: z.literal('group') });
+/** `kind` keeps its place, because the IDs of posted buttons have it. One with another kind has expired. */
+const discussionArgs = z.object({ kind: z.literal('post'), postId: integerArg });
 
 /** An empty id means the current channel, which may not have a schedule yet. */
 const optionalScheduleId = z.union([z.literal(''), integerArg]).default('');
@@ -41,13 +41,8 @@ export const dailyActions = {
     unshare: discussionArgs,
     /** Lists a channel's discussions. A select supplies the one to open. */
     moderate: z.object({ scheduleId: integerArg }),
-    ask: z.object({ scheduleId: integerArg }),
-    /** Removes a member's question. `withdrawn` confirms it. */
-    withdraw: groupQuestionArgs,
-    withdrawn: groupQuestionArgs,
     /** Shows the menu that supplies the value of `next-unit`. */
     season: z.object({ scheduleId: integerArg }),
-    'join-season': z.object({ scheduleId: integerArg }),
     'next-unit': z.object({ scheduleId: integerArg }),
     /** Withdraws a pending restart or choice of the next unit. */
     cancel: z.object({ scheduleId: integerArg }),
@@ -93,12 +88,7 @@ export const dailyActions = {
     }),
   ),
   more: {
-    ...defineAction(
-      'daily',
-      'more',
-      // Only the forms of version 2.0 set `holidays`.
-      z.object({ scheduleId: optionalScheduleId, holidays: z.literal('keep').optional(), shown }),
-    ),
+    ...defineAction('daily', 'more', z.object({ scheduleId: optionalScheduleId, shown })),
     opener: defineAction(
       'daily',
       'more',
@@ -120,11 +110,6 @@ export const SET_UP_BUTTON: Button = { action: dailyActions.start.id(), label: '
 export const createRestartButton = (scheduleId: number): Button => ({
   action: dailyActions.restart.id({ scheduleId }),
   label: 'Restart the season',
-});
-
-export const createAskGroupButton = (scheduleId: number): Button => ({
-  action: dailyActions.ask.id({ scheduleId }),
-  label: 'Ask the group',
 });
 
 export const createModerateButton = (scheduleId: number): Button => ({

@@ -7,9 +7,10 @@ import { MINUTE_MS } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { sendDurably, UNLEASED_CLAIM_MS } from '../../bot/durable-sender.ts';
 import type { Outbox } from '../../chat/adapter.ts';
+import { text } from '../../chat/index.ts';
 import { postOnce } from '../../chat/post-once.ts';
 import { buildWeeklyBoard, hasGroup, loadWeek } from './group.ts';
-import { buildOpening, buildSimulation, buildUpgradeNotice } from './season/present.ts';
+import { buildOpening, buildSimulation } from './season/present.ts';
 import type { DailyPostingServices } from './services.ts';
 import { type Announcement, type AnnouncementKey, NAMING_KINDS } from './store/announcements.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -19,11 +20,13 @@ import { isTooLateToPostOccurrence } from './timing.ts';
 /** A question waits for a failed announcement only if it could still be posted this much later. */
 const RETRY_MARGIN_MS = 90 * MINUTE_MS;
 
+/** An empty board is never posted, but a posted one empties if everyone on it hides. */
+const EMPTY_BOARD = text('Nobody is on this board anymore.');
+
 const BUILDERS = {
   opening: buildOpening,
   simulation: buildSimulation,
   board: buildWeeklyBoard,
-  upgrade: buildUpgradeNotice,
 };
 
 const getDedupeKey = ({ day, id }: Announcement): string => `a${day}-${id}`;
@@ -51,26 +54,17 @@ async function listAnnouncements(
   if (season) {
     // The post that replaces a lost one follows the same post, and so has the same occasion.
     const occasion = `${season.unitId} after ${previousDay}`;
-    // A unit that began before there were openings gets one too, because it leads to the interview.
-    const isOpening =
-      season.isFirst ||
-      season.unitId !== previous?.season?.unitId ||
-      !(await store.announcements.hasOpening(schedule.id));
+    const isOpening = season.isFirst || season.unitId !== previous?.season?.unitId;
     return compact<AnnouncementKey | false | undefined>([
       isOpening && { kind: 'opening', occasion },
       season.hasSimulation && { kind: 'simulation', occasion },
     ]);
   }
-  const isUpgraded =
-    schedule.content !== 'season' && previousDay === (schedule.mixedNoticeAfter ?? schedule.offerSeasonAfter);
   const hasBoard =
     previous &&
     (await hasGroup(post, services)) &&
     previous.at < (await loadWeek(post.at, schedule, services)).from;
-  return compact<AnnouncementKey | false | undefined>([
-    isUpgraded && { kind: 'upgrade', occasion: previousDay },
-    hasBoard && { kind: 'board', occasion: previousDay },
-  ]);
+  return hasBoard ? [{ kind: 'board', occasion: previousDay }] : [];
 }
 
 /**
@@ -132,8 +126,10 @@ export async function refreshAnnouncement(
             ? await outbox.findByDedupeKey(channelRef, getDedupeKey(announcement))
             : { channelRef, messageId };
         if (posted && messageId === null) await markPosted(id, posted.messageId);
-        if (posted && NAMING_KINDS.includes(kind))
-          await outbox.edit(posted, await buildMessage(announcement, schedule, services));
+        if (posted && NAMING_KINDS.includes(kind)) {
+          const { blocks, dedupeKey } = await buildMessage(announcement, schedule, services);
+          await outbox.edit(posted, { blocks: blocks.length > 0 ? blocks : [EMPTY_BOARD], dedupeKey });
+        }
         await finishRefresh(announcement);
       },
       postpone: finishRefresh,

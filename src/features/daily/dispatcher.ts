@@ -4,7 +4,6 @@ import type { AppLogger } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import { refreshAnnouncement } from './announce.ts';
 import { isScheduleIdle, sendDuePauseNotices } from './auto-pause.ts';
-import { drawDueGroupQuestions } from './discussion/group-question.ts';
 import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
 import { createPostWorkQueues, createRateLimitedOutbox, type PostWorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
@@ -110,7 +109,6 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
       hasBacklog = await retryExpiredClaims();
     await runFollowUps(closings, followUpQueues, services);
     if (!isStopped()) await sendDuePauseNotices(platform, services);
-    if (!isStopped()) await drawDueGroupQuestions(platform, services);
     await runFollowUps(refreshes, followUpQueues, services);
     await runFollowUps(announcements, followUpQueues, services);
   } finally {

@@ -2,11 +2,10 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
-import { buttons, type ChannelRef, type MessageBlock, text } from '../../chat/index.ts';
+import { buttons, type ChannelRef, type MessageBlock } from '../../chat/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { buildWeekBoardBlocks, createWeekRankButton, loadRanking } from '../leaderboard/index.ts';
 import { getWeekSpan } from '../season/index.ts';
-import { createAskGroupButton } from './actions.ts';
 import type { DailyPostingServices } from './services.ts';
 import type { Announcement } from './store/announcements.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -68,15 +67,12 @@ export async function loadLastBoard(
   return blocks.length > 0 ? { blocks, rankButton: createWeekRankButton(week) } : undefined;
 }
 
-/** Builds the message that starts the week in a channel without a season. */
+/** Builds the message that starts the week in a channel without a season, or no blocks if nobody is on the board. */
 export async function buildWeeklyBoard(
   announcement: Announcement,
   schedule: DailySchedule,
   services: DailyPostingServices,
 ): Promise<MessageBlock[]> {
   const board = await loadLastBoard(announcement, schedule, services);
-  const askButton = createAskGroupButton(schedule.id);
-  return board
-    ? [...board.blocks, buttons(board.rankButton, askButton)]
-    : [text('**A new week has started.** Nobody is on last week’s board.'), buttons(askButton)];
+  return board ? [...board.blocks, buttons(board.rankButton)] : [];
 }

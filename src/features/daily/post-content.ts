@@ -36,7 +36,7 @@ async function describeTurnout({ id, messageId }: DailyPost, { store }: ContentS
   if (messageId === undefined) return [];
   const [playerCount, writerCount] = await Promise.all([
     store.dailyPosts.countAnswers(id),
-    store.discussions.countShared({ kind: 'post', id }),
+    store.discussions.countShared(id),
   ]);
   return compact([
     playerCount > 0 && `${playerCount} played`,

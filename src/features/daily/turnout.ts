@@ -13,7 +13,7 @@ import {
 } from '../../chat/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { getWeekSpan } from '../season/index.ts';
-import { createAskGroupButton, createModerateButton, dailyActions, SET_UP_BUTTON } from './actions.ts';
+import { createModerateButton, dailyActions, SET_UP_BUTTON } from './actions.ts';
 import { describePosition } from './season/status.ts';
 import type { DailyContext } from './services.ts';
 import { describeNextPostTime } from './setup/settings.ts';
@@ -71,7 +71,7 @@ export async function showTurnout(context: DailyContext): Promise<Reply> {
               ? `The schedule is ${describeNextPostTime(schedule)}.`
               : `The next post is due ${formatTimeTag(schedule.nextDueAt)}.`,
           ),
-          buttons(createAskGroupButton(schedule.id), createModerateButton(schedule.id), {
+          buttons(createModerateButton(schedule.id), {
             action: dailyActions.manage.id({ scheduleId: schedule.id }),
             label: 'Edit schedule',
           }),

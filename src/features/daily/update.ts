@@ -5,14 +5,13 @@
 
 import { MINUTE_MS } from '@quorum/util';
 import { sendDurably } from '../../bot/durable-sender.ts';
-import { buttons, getDatabaseUnwritableReason, text } from '../../chat/index.ts';
+import { getDatabaseUnwritableReason } from '../../chat/index.ts';
 import { openThreadOnce } from '../../chat/post-once.ts';
 import { planThread } from './discussion/thread.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
 import { buildChannelPost } from './post.ts';
 import { buildClosedPost } from './post-content.ts';
-import { buildOwnAnswerButton, getPostDedupeKey } from './present.ts';
-import { buildEnding } from './season/present.ts';
+import { getPostDedupeKey } from './present.ts';
 import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
@@ -53,12 +52,11 @@ export async function closeDailyPost(post: DailyPost, services: DailyPostingServ
   const { channelRef } = schedule;
   const outbox = services.outbox(channelRef.platform);
   if (outbox === undefined) return;
-  const canOpenThread = (post.threadOpenedAt ?? post.resultMessageId ?? channelRef.thread) === undefined;
+  const canOpenThread = (post.threadOpenedAt ?? channelRef.thread) === undefined;
   const thread = canOpenThread ? await planThread(post, services) : undefined;
   const posted = { channelRef, messageId: post.messageId };
   const editClosedPost = async () => {
-    const blocks = (await buildEnding(post, schedule, services)) ?? (await buildClosedPost(post, services));
-    const closed = { blocks, dedupeKey: getPostDedupeKey(post) };
+    const closed = { blocks: await buildClosedPost(post, services), dedupeKey: getPostDedupeKey(post) };
     if (thread) {
       const keyedThread = { ...thread, dedupeKey: `t${post.day}-${post.id}` };
       await openThreadOnce(outbox, keyedThread, post.attemptCount > 0, (emptyThread) =>
@@ -67,15 +65,6 @@ export async function closeDailyPost(post: DailyPost, services: DailyPostingServ
     } else await outbox.edit(posted, closed);
     // The decision is final, or a redraw weeks later could open a thread for a late answer.
     if (canOpenThread) await store.dailyPosts.markThreadOpened(post.id, now());
-  };
-  // A result that version 1.1 posted by itself may name a member who has since hidden.
-  const updateSeparateResult = async ({ resultMessageId: messageId }: DailyPost) => {
-    if (messageId === undefined) return;
-    const blocks = [
-      text(`**Results for ${post.day}**\n${await store.dailyPosts.countAnswers(post.id)} played.`),
-      buttons(buildOwnAnswerButton(post)),
-    ];
-    await outbox.edit({ channelRef, messageId }, { blocks });
   };
   const markRevealed = () => store.dailyPosts.markRevealed(post.id, now());
   await sendDurably<DailyPost>(services, {
@@ -88,15 +77,8 @@ export async function closeDailyPost(post: DailyPost, services: DailyPostingServ
         ? { ...post, leaseExpiresAt }
         : undefined;
     },
-    send: () => runAllDespiteErrors([editClosedPost, () => updateSeparateResult(post)]).then(markRevealed),
+    send: () => editClosedPost().then(markRevealed),
     postpone: store.dailyPosts.renewLease,
     giveUp: markRevealed,
   }).catch((err) => log?.warn({ err, postId: post.id }, 'failed to update a closed daily question'));
-}
-
-/** Runs the steps in sequence, even if some fail, and then throws the first error. */
-async function runAllDespiteErrors(steps: readonly (() => Promise<unknown>)[]): Promise<void> {
-  const failures: unknown[] = [];
-  for (const step of steps) await step().catch((error) => failures.push(error));
-  if (failures.length > 0) throw failures[0];
 }

@@ -73,4 +73,4 @@ export const findCurrentDesignAttempt = (
 ): DesignAttempt | undefined =>
   findPassedDesignAttempt(attempts) ??
   attempts.find(({ passed, at }) => passed !== null && now < at + DESIGN_WAITING_PERIOD_MS) ??
-  attempts.find(({ passed, task }) => passed === null && task !== null);
+  attempts.find(({ passed }) => passed === null);

@@ -76,11 +76,11 @@ export interface DesignAttempt {
   readonly learner: number;
   /** When the design was graded, or until then, when the attempt began. */
   readonly at: number;
-  /** It is null in attempts from before the judge graded the exam. */
+  /** It is null in finished attempts from before the judge graded the exam. */
   readonly task: DesignTask | null;
   /** The index of the task's variant, by which forms name it. Without a task, it is the seed of that run's faults. */
   readonly seed: number;
-  /** The graded design. While the attempt is open, it is empty, or the one that was excused after an upgrade. */
+  /** The graded design. While the attempt is open, it is empty. */
   readonly text: string;
   readonly verdict: Verdict | null;
   /** It is null until the design is graded. */

@@ -14,8 +14,8 @@ import { storyActionSchemas } from './stories/actions.ts';
 const interviewArgs = z.object({ interviewId: integerArg });
 export type InterviewIdArgs = z.output<typeof interviewArgs>;
 
-/** `position` is the question that the button leaves. See `getPosition`. Buttons from earlier versions have none. */
-const nextArgs = interviewArgs.extend({ position: z.string().optional() });
+/** `position` is the question that the button leaves. See `getPosition`. */
+const nextArgs = interviewArgs.extend({ position: z.string() });
 /** A select supplies the ticked points, and a button none. */
 const assessArgs = interviewArgs.extend({ topic: z.string(), tag: uniquenessTagArg });
 
@@ -112,8 +112,6 @@ const ownActions = defineActions('mock', {
   sheet: interviewArgs.extend({ page: integerArg.default(0) }),
   /** Opens the points of the topic that a select supplies, without going there. */
   points: interviewArgs,
-  /** The buttons that version 4.0 posted open the guide by this name. */
-  kit: interviewArgs,
   /** Opens the interviewer guide or, with a `page`, turns to that. With a `topic`, page 0 is the full guide to it. */
   guide: interviewArgs.extend({
     page: integerArg.optional(),

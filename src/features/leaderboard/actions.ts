@@ -5,10 +5,7 @@ import { crossFeatureActions } from '../../bot/links.ts';
 export const periodSchema = z.enum(['week', 'season', 'all']);
 
 const boardArgs = z.object({
-  // Older messages have buttons for a day's board.
-  period: z
-    .enum([...periodSchema.options, 'last-week', 'day', 'yesterday'])
-    .transform((period) => (period === 'day' || period === 'yesterday' ? 'week' : period)),
+  period: z.enum([...periodSchema.options, 'last-week']),
   of: z.enum(['all', 'channel']),
 });
 export interface BoardArgs extends z.output<typeof boardArgs> {

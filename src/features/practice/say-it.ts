@@ -22,7 +22,7 @@ export function offerSayIt(item: QuizItem): Button | undefined {
   };
 }
 
-/** @param followUp It is absent for a member's own question, which has no strong answer. */
+/** @param followUp It is absent if the question has left the bank since its button was posted. */
 export const buildSayItForm = (action: string, followUp: string | undefined, value?: string): Form => ({
   action,
   title: SAY_IT_LABEL,
@@ -34,7 +34,7 @@ export const buildSayItForm = (action: string, followUp: string | undefined, val
       label: 'Your answer',
       value,
       maxLength: MAX_MEMBER_TEXT_LENGTH,
-      ...(followUp ? { hint: 'Leave it blank to see only a strong answer.' } : { required: true }),
+      hint: 'Leave it blank to see only a strong answer.',
     },
   ],
 });

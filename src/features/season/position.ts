@@ -63,10 +63,7 @@ export interface SeasonPost {
   readonly hasSimulation?: boolean;
   /** Whether it asks the twin of its slot's question, if there is one. */
   readonly usesTwins?: boolean;
-  /**
-   * The season that has just finished its units, on the first post of the next. Version 4.0 gave an ending a post of its
-   * own, which has no question.
-   */
+  /** The season that has just finished its units, on the first post of the next. */
   readonly ending?: SeasonSpan;
 }
 

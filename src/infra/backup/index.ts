@@ -24,7 +24,7 @@ const manifestSchema = z.object({
   automatic: z.enum(['nightly', 'before-upgrade']).optional(),
   /** A short fingerprint that detects a changed `SECRET_KEY` without revealing it. */
   secretKey: z.string().optional(),
-  /** Maps paths that cannot escape the folder to SHA-256 checksums. Version 4.0 could list more than the database. */
+  /** Maps paths that cannot escape the folder to SHA-256 checksums. A backup that is too old may list subfolders, and must parse to be told how to upgrade. */
   files: z.record(z.string().regex(/^([\w-]+\/)?\w[\w.-]*$/), z.string()),
 });
 
@@ -99,7 +99,7 @@ export async function restoreBackup({ backupDriver, secretKey }: DeploymentStora
     throw new BackupError('This backup is from a newer version of Quorum. Restore it with that version.');
   if (schema === 'too-old')
     throw new BackupError(
-      `This backup is older than Quorum 4.0, which must restore and upgrade it. Nothing was changed. Move any current database out of the way first. ${describeUpgradeSteps(`npm run quorum -- restore ${quoteForShell(folder)}`)}`,
+      `This backup is older than Quorum 5.0, so an earlier release must restore and upgrade it. Nothing was changed. Move any current database out of the way first. ${describeUpgradeSteps(schemaTime, `npm run quorum -- restore ${quoteForShell(folder)}`)}`,
     );
   const replacedFolder = await backupDriver.load(copy);
   return {

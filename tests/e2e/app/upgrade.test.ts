@@ -1,6 +1,6 @@
 // @module-tag slow
 
-/** Starts the server on a used 4.0 database. Every cookie and first button here was issued by version 2.0. */
+/** Starts the server on a used 5.0 database. Every cookie and first button here was issued by version 2.0. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

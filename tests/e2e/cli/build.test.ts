@@ -34,7 +34,7 @@ it("runs a copied build, but not with another version's files", () => {
   expect(start().stdout).toBe('started\n');
   write('migrations/sqlite/meta/_journal.json', '{}');
   expectRefusal('npm ci --include=dev');
-  // Builds of versions 2.0 and 3.0 have no digest.
+  // An interrupted build leaves no digest.
   fs.rmSync(join(clone, 'dist/.digest'));
   expectRefusal('npm ci --include=dev');
 });

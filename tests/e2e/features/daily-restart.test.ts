@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { TestDeployment } from '../../load/deployment.ts';
+import { query } from '../../support/database/used-database.ts';
 import { DiscordRejectionError } from '../../support/discord/rules.ts';
 import { waitFor } from '../../support/runner/wait.ts';
 
@@ -45,8 +46,10 @@ it.each([
       await killed;
       expect(readChannel()).toEqual(['Unit 1']);
 
+      expect((await query(url, 'select 1 from announcements where "messageId" is not null'))[0]).toHaveLength(
+        isRecorded ? 1 : 0,
+      );
       const store = await openStore(url);
-      expect(await store.announcements.hasOpening(1)).toBe(isRecorded);
       // This saves waiting for the dead process's claim to expire.
       await store.dailyPosts.renewLease((await store.dailyPosts.get(1))!, 0);
       await store.close();

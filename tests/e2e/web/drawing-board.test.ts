@@ -18,7 +18,7 @@ beforeAll(async () => {
 afterEach(() => expect(workspace.pageErrors.splice(0)).toEqual([]));
 afterAll(() => workspace.close());
 
-const SKETCH_PATH = '/answers/chat';
+const SKETCH_PATH = '/problems/chat/sketch';
 const findButton = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const findBox = (page: Page, name: string) => page.getByRole('group', { name: new RegExp(`^${name},`) });
 const pollItems = (page: Page, kind: 'node' | 'edge') =>

@@ -43,7 +43,7 @@ it('keeps a sketch through a reload, a restart and a conflict with a second devi
   await getEditor(laptop).press('ControlOrMeta+End');
   await laptop.keyboard.insertText('\nearlier: s3');
   await laptop.getByText('Draft saved').waitFor();
-  await laptop.goto('/answers/url-shortener');
+  await laptop.goto('/problems/url-shortener/sketch');
   await addBox(laptop, 'cache', 'Hot links');
   await addBox(laptop, 'service', 'Shortener');
   await click(laptop, 'Connect');

@@ -199,11 +199,11 @@ describe('a story', () => {
     expect(await page.getByLabel('Preset').inputValue()).toBe('leader-crash');
   });
 
-  it('comes first in the menu, but does not change the run of an old bookmark', async () => {
+  it('comes first in the menu, and also runs for an address with only a position', async () => {
     await page.goto('/simulate/raft?t=100');
     await getButton('Play').waitFor();
     const presets = page.getByLabel('Preset');
-    expect(await presets.inputValue()).toBe('election');
+    expect(await presets.inputValue()).toBe('leader-crash');
     expect(await presets.locator('option').first().getAttribute('value')).toBe('leader-crash');
   });
 

@@ -232,7 +232,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     };
     await store.designSubmissions.save((await findLearner(page)).id, 'solution', solution);
     const rows = page.getByRole('list', { name: 'Design problems' }).getByRole('listitem');
-    await page.goto('/answers');
+    await page.goto('/practice?kind=problem');
     await rows.first().waitFor();
     expect(await rows.first().getByRole('link').allInnerTexts()).toEqual([
       'Sketch',

@@ -226,11 +226,11 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   victim: [
     ['assess', 'tap none write written rate reset', '1:1:x'],
     ['assess', 'revoke', '<certificate>'],
-    ['daily', 'start manage content stop stopped setup more early season join-season', '1'],
+    ['daily', 'start manage content stop stopped setup more early season', '1'],
     ['daily', 'cancel move restart restarted', '1'],
     ['daily', 'manage', '=1'],
     ['daily', 'moderate', '1=post:1'],
-    ['daily', 'unshare withdraw withdrawn', 'group:1'],
+    ['daily', 'unshare', 'post:1'],
     ['daily', 'next-unit', '1=sagas'],
     ['design', 'dispute retry resize', '1'],
     ['design', 'pasted', 'payments:<design>:<victim>'],
@@ -245,7 +245,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['exercise', 'trace', '<attempt>'],
     ['mock', 'answer said draw drawn hint next pause resume extend forgive end quit', '1'],
     ['mock', 'ask asked done test swap-roles', '1'],
-    ['mock', 'kit guide advance feedback feedback-sent leave alone', '1'],
+    ['mock', 'guide advance feedback feedback-sent leave alone', '1'],
     ['mock', 'card details ask-about colleague quiz review transcript compare test-drawing', '1'],
     ['mock', 'card star-summary', '=1'],
     ['mock', 'fact', '1:users'],
@@ -430,7 +430,6 @@ async function createVictim(): Promise<Record<string, string>> {
   await ana.forge({ kind: 'message', text: '/simulate lock', private: true });
   await play(ana, '/daily post at=23:59 runs=0 content=season', '/daily now', '/quiz level=5');
   await ana.fill('Answer', words);
-  await ana.fill('Ask the group', { question: 'Why cells?' });
   await ana.fill('Say it in two sentences', { answer: PRIVATE_MARKER, audience: 'me' });
   // This lobby stays open, because one that has started refuses everyone. Without Ben, any member could pair up with her.
   await ana.run('/mock start chat @Ben');

@@ -171,7 +171,7 @@ it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slo
     '1:0:1:1',
     '1:1',
     '1:yes',
-    'group:1:0',
+    'post:1:0',
     '1:0:end',
     '1:0:A',
     '1:clarify',
@@ -280,14 +280,13 @@ it.each<[string, () => Promise<unknown>, string, string[]]>([
     () => startInterview(ana, '', ben),
     'Ben',
     [
-      'mock:kit:1',
       'mock:more:1',
       'mock:guide:1:0',
       'mock:cue:1:0:clarify.question',
       'mock:tick:1:clarify:on:0',
       'mock:reference:1',
       'mock:transcript:1',
-      'mock:next:1',
+      'mock:next:1:0',
       'mock:end:1',
       'mock:quit:1',
       'mock:feedback:1',
@@ -299,7 +298,12 @@ it.each<[string, () => Promise<unknown>, string, string[]]>([
     'Ben',
     ['mock:lobby-sheet:1', 'mock:sheet:1', 'mock:leave:1'],
   ],
-  ['a candidate', () => startInterview(ana, '', ben), 'Ana', ['mock:said:1', 'mock:next:1', 'mock:alone:1']],
+  [
+    'a candidate',
+    () => startInterview(ana, '', ben),
+    'Ana',
+    ['mock:said:1', 'mock:next:1:0', 'mock:alone:1'],
+  ],
   [
     'a behavioral partner',
     () => startInterview(ana, 'behavioral', ben),
@@ -364,11 +368,6 @@ const WARNINGS: Record<string, () => Promise<() => Promise<unknown>>> = {
     await ana.run('/daily post at=23:00');
     return () => ana.press('Stop');
   },
-  async 'daily:withdrawn'() {
-    await play(ana, '/daily post at=23:00', '/daily now');
-    await ana.fill('Ask the group', { question: 'Why cells?' });
-    return () => play(ana, 'Read the answers', 'Remove the question');
-  },
   async 'design:deleted'() {
     await ana.run('/design problem\nproblem "Lockers"');
     return () => ana.press(/^Delete/);
@@ -413,10 +412,9 @@ it.each(Object.keys(WARNINGS))(
     await expectExpired(action);
     group.now -= 10 * 60_000;
     expect((await press(ana, action)).isRejection).toBeUndefined();
-    // A canceled card, or a removed question or story, refuses every press before its confirmation is looked at.
+    // A canceled card, or a removed story, refuses every press before its confirmation is looked at.
     const refusal = {
       'mock:lobby-cancel': 'This card has expired',
-      'daily:withdrawn': 'no longer available',
       'mock:story-deleted': 'deleted',
     }[name];
     expect(toPlainText((await press(ana, action)).blocks)).toContain(

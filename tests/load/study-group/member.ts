@@ -86,7 +86,7 @@ export class Member {
     return this.press(message, new RegExp(`^${line?.[1]}$`), VERDICT);
   }
 
-  /** Shares an answer to a verdict's follow-up or a member's question, and returns the reply. */
+  /** Shares an answer to a verdict's follow-up, and returns the reply. */
   write = (message: VisibleMessage) =>
     this.press(message, /^Say it/, /\[Delete mine\]/, {
       answer: `@everyone, ${this.name} would add a cache.`,

@@ -119,10 +119,6 @@ async function playDay(cast: Cast, day: number): Promise<void> {
   if (day === DEPARTURE) cast.group.removeMember(leaver.name);
   for (const post of listNewPosts(cast)) {
     cast.posts.push({ ...post, day });
-    if (post.buttons.includes('Ask the group'))
-      await diligent.write(
-        await postsOnly.press(post, /^Ask the group$/, /asks the group/, { question: 'Why cells?' }),
-      );
     if (!isQuestion(post)) continue;
     for (const [index, member] of listPresent(cast, day).entries()) {
       const verdict =
@@ -210,8 +206,6 @@ async function audit({ group, members, posts }: Cast, simulation: Simulation): P
   // What came before the move went with the deleted channel.
   const countPublic = (pattern: RegExp) =>
     group.channel.listMessages().filter(({ only, text }) => !only && pattern.test(text)).length;
-  const countSinceMove = (label: string) =>
-    posts.filter(({ day, buttons }) => day >= MOVE && buttons.includes(label)).length;
   const comparisons = group.channel
     .listMessages()
     .filter(
@@ -219,7 +213,6 @@ async function audit({ group, members, posts }: Cast, simulation: Simulation): P
     );
   // The last post is still open.
   check('threads', countPublic(/2 of you wrote answers/), comparisons.length - 1);
-  check('members’ questions', countPublic(/Ben asks the group/), countSinceMove('Ask the group'));
   check(
     'public messages with an answer or the hidden member’s marks',
     countPublic(/would add a cache|\d\*+ Emeka/),

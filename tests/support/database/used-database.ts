@@ -1,4 +1,4 @@
-/** Databases as version 4.0 left them, with activities in progress, and ways to read them with the drivers alone. */
+/** Databases as version 5.0 left them, with activities in progress, and ways to read them with the drivers alone. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,8 +20,8 @@ const isSqlite = (url: string) => url.startsWith('file:');
 
 function buildSchemaSql(dialect: SqlDialect): string {
   const { sql, folderMillis } = readMigrations(dialect)[0]!;
-  // Version 4.0 recorded 16 migrations where a new database records one.
-  const journal = Array.from({ length: 16 }, (_, age) => `('', ${folderMillis - age})`).reverse();
+  // Version 5.0 recorded 13 migrations where a new database records one baseline.
+  const journal = Array.from({ length: 13 }, (_, age) => `('', ${folderMillis - age})`).reverse();
   return `${sql.join('\n')}
     create table ${MIGRATIONS_TABLE} (id serial primary key, hash text not null, created_at numeric);
     insert into ${MIGRATIONS_TABLE} (hash, created_at) values ${journal}`;

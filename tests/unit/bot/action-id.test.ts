@@ -108,7 +108,6 @@ it.each([
       holidayRanges: '+',
     },
   ],
-  ['daily:more:3:keep', dailyActions.more, { scheduleId: 3, holidays: 'keep' }],
   ['assess:tap:4:12:Zm9vYg', examActions.tap, { attemptId: 4, questionNumber: 12, optionKey: 'Zm9vYg' }],
   [
     'exercise:move:same-token:m-7.1:1500:0',

@@ -12,7 +12,6 @@ import {
   lockRowsForDelete,
   type TableGroup,
 } from '../../../infra/db/sql/index.ts';
-import { removeGroupQuestions } from '../../daily/store/discussions.ts';
 import { markLearnerPostsForRerender } from '../../daily/store/stale-messages.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
@@ -52,7 +51,6 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
       database.transaction(async (tx) => {
         await lockRowsForDelete(tx, learners.id, [id]);
         await markLearnerPostsForRerender(tx, id);
-        await removeGroupQuestions(tx, 'learner', id);
         for (const { key } of await selectLearnerUnansweredEvents(tx, id))
           if (key !== requestEventKey) await tx.delete(inbox).where(eq(inbox.key, key));
         await deleteRepliesThatMayName(tx, id, ['share', 'details']);

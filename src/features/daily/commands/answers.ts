@@ -165,10 +165,10 @@ export const dailyAnswerHandlers = {
 } satisfies Partial<ActionHandlers<typeof dailyActions, DailyServices>>;
 
 async function showPrevious(post: DailyPost, context: DailyContext): Promise<MessageBlock[]> {
-  const discussion = await loadDiscussion({ kind: 'post', id: post.id }, context);
+  const discussion = await loadDiscussion(post.id, context);
   if (discussion) {
     const { hasPlayed, ownAnswer } = await loadAccess(discussion, context);
-    if (hasPlayed && (ownAnswer || (await context.store.discussions.countShared(discussion)) > 0))
+    if (hasPlayed && (ownAnswer || (await context.store.discussions.countShared(post.id)) > 0))
       return buildDiscussionBlocks(discussion, context);
   }
   return showPostOrVerdict(post, context, { isDetailed: true });

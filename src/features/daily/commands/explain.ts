@@ -8,7 +8,7 @@ import { isSeparateRequest, loadAnswerPolicy, WITHHELD_ANSWER_MESSAGE } from '..
 import { getPostedQuestion } from '../post-content.ts';
 import { buildSolutionBlocks, buildWithdrawnPostBlocks, getPostShuffleSeed } from '../present.ts';
 import type { DailyContext } from '../services.ts';
-import { type DailyPost, isPlayable } from '../store/daily-posts.ts';
+import type { DailyPost } from '../store/daily-posts.ts';
 import { isOpen, showPostOrVerdict, showSolution } from './answers.ts';
 
 const PLAY_FIRST = privateReply(text('That one is still open. Play it first, and then ask me again.'));
@@ -26,7 +26,7 @@ export async function explainDailyPost(
     ? await store.schedules.findByOwner(learner.id, 'personal')
     : await store.schedules.findByChannel(channelRef);
   const post = schedule && (await store.dailyPosts.findByMessage(schedule.id, messageId));
-  if (!post || !isPlayable(post)) return undefined;
+  if (!post) return undefined;
   if (await store.exams.isTakingExam(learner.id, now())) return WITHHELD;
   if (post.session === undefined) return explainChannelPost(post, context);
   const item = await learning.findItem(post.session, 0, now());

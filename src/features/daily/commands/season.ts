@@ -16,11 +16,10 @@ import { listUnitsAhead, type Season, type SeasonChoice } from '../../season/ind
 import { createRestartButton, dailyActions } from '../actions.ts';
 import { assertCanPost, postTodaysQuestionNow } from '../post-now.ts';
 import { announceMove, moveSeason } from '../season/move.ts';
-import { buildSeasonConflict, buildSeasonStatus, describePosition, loadSeason } from '../season/status.ts';
+import { buildSeasonStatus, describePosition, loadSeason } from '../season/status.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import { buildScheduleReply } from '../setup/list.ts';
 import { requireScheduleById, scheduleManagerPolicy } from '../setup/resolve-schedule.ts';
-import { parseScheduleSettings, saveSchedule } from '../setup/settings.ts';
 
 type ScheduleHandler = ActionHandler<DailyServices, { scheduleId: number }>;
 
@@ -150,20 +149,7 @@ const move: ScheduleHandler = {
   },
 };
 
-const joinSeason = createManagerHandler(async ({ args }, context) => {
-  const existing = await requireScheduleById(args.scheduleId, context);
-  const settings = parseScheduleSettings({ content: 'season' }, existing.channelRef, existing, context);
-  const saved = await saveSchedule(settings, existing, context, true);
-  const conflict = await buildSeasonConflict(saved, context);
-  if (conflict.length > 0) return privateReply(...conflict);
-  return privateReply(
-    text('This channel follows the season from its next post, on the same days and at the same time.'),
-    buttons({ action: dailyActions.manage.id(args), label: 'Edit' }),
-  );
-});
-
 export const seasonHandlers = {
-  'join-season': joinSeason,
   season: showChoices,
   'next-unit': chooseNextUnit,
   cancel: cancelChoice,

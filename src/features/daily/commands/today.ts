@@ -21,7 +21,6 @@ import { postTodaysQuestionNow } from '../post-now.ts';
 import type { DailyContext } from '../services.ts';
 import { resolveNamedOrCurrentChannel } from '../setup/resolve-schedule.ts';
 import { getPostNoun } from '../setup/settings.ts';
-import { isPlayable } from '../store/daily-posts.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 import { showPostOrVerdict } from './answers.ts';
 
@@ -46,7 +45,7 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
   const todays = await store.dailyPosts.findByDay(schedule.id, day);
   // The season has no question here on a day when it posted before moving.
   const isElsewhere = !todays && (await store.seasons.findBySchedule(schedule.id))?.lastPostedOn === day;
-  if ((todays && !isPlayable(todays)) || isElsewhere) return showQuestionWithoutSchedule(context);
+  if (isElsewhere) return showQuestionWithoutSchedule(context);
   if (todays?.messageId !== undefined) return privateReply(...(await showPostOrVerdict(todays, context)));
   const previous = await store.dailyPosts.findPrevious(schedule.id, day);
   // Slack can be slow to report a role. It is worth waiting for only while there is no question to show.

@@ -3,7 +3,6 @@
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit';
 import { cacheFormText } from '../../../bot/form-drafts.ts';
-import { getLocalDate } from '../../../bot/learner-days.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import { disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -17,30 +16,27 @@ import {
 import type { Question } from '../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { buildComparisonBlocks, escapeMemberText, SAY_IT_LABEL } from '../../practice/index.ts';
-import { createAskGroupButton, dailyActions } from '../actions.ts';
+import { dailyActions } from '../actions.ts';
 import { assertNotOpenAgain } from '../post-content.ts';
 import { buildOwnAnswerButton } from '../present.ts';
 import type { DailyContext } from '../services.ts';
-import { isStopped } from '../setup/settings.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
-import type { DiscussionKey } from '../store/discussions.ts';
 import { type Discussion, loadAccess, loadDiscussion } from './discussion.ts';
 
 const PAGE_SIZE = 5;
 /** These are Discord's limit on a menu's options, and Slack's on the length of one. */
 const MENU_LIMITS = { options: 25, length: 75 };
 
-export const createSayButton = ({ kind, id }: DiscussionKey, question?: Question): Button => ({
-  action: dailyActions.say.id({ kind, id, questionId: question?.id }),
+const createSayButton = (postId: number, question: Question): Button => ({
+  action: dailyActions.say.id({ kind: 'post', postId, questionId: question.id }),
   label: SAY_IT_LABEL,
-  style: 'primary',
 });
 
 /** Names the text that Edit mine opens with, in the cache from which forms are built. */
-export const getAnswerTextName = ({ kind, id }: DiscussionKey): string => `answer/${kind}/${id}`;
+export const getAnswerTextName = (postId: number): string => `answer/${postId}`;
 
-export const createReadButton = ({ kind, id }: DiscussionKey): Button => ({
-  action: dailyActions.answers.id({ kind, id }),
+export const createReadButton = (postId: number): Button => ({
+  action: dailyActions.answers.id({ kind: 'post', postId }),
   label: 'Read the answers',
 });
 
@@ -51,22 +47,8 @@ export async function offerFollowUp(
   { store, learner }: DailyContext,
 ): Promise<Button | undefined> {
   if (!question.followUp) return undefined;
-  const key = { kind: 'post', id } as const;
-  return (await store.discussions.findAnswer(key, learner.id))
-    ? { ...createReadButton(key), style: 'primary' }
-    : createSayButton(key, question);
-}
-
-/** The week's first message soon scrolls away, so a member who has written is offered its button, if they could use it. */
-async function offerAskGroup(
-  post: DailyPost,
-  { store, learner, channelRef, now }: DailyContext,
-): Promise<Button | undefined> {
-  const schedule = await store.schedules.get(post.schedule);
-  if (!schedule || isStopped(schedule) || learner.hidden) return undefined;
-  if (getWorkspaceScope(schedule.channelRef) !== getWorkspaceScope(channelRef)) return undefined;
-  const isTaken = await store.discussions.hasQuestion(schedule.id, getLocalDate(schedule.timezone, now()));
-  return isTaken ? undefined : createAskGroupButton(schedule.id);
+  const hasWritten = await store.discussions.findAnswer(id, learner.id);
+  return { ...(hasWritten ? createReadButton(id) : createSayButton(id, question)), style: 'primary' };
 }
 
 /**
@@ -80,25 +62,22 @@ export async function buildDiscussionBlocks(
   page: number | 'none' = 0,
 ): Promise<MessageBlock[]> {
   const { store, learner } = context;
-  const { kind, id, prompt, closesAt, channelRef } = discussion;
-  const { post, question } = discussion.kind === 'post' ? discussion : {};
-  const { isOpen, isOrganizer, isAsker, ownAnswer, hasPlayed, canRead, canWrite } = await loadAccess(
-    discussion,
-    context,
-  );
-  if (post && !hasPlayed && !canRead)
+  const { post, question, title, closesAt, channelRef } = discussion;
+  const args = { kind: 'post', postId: post.id } as const;
+  const { isOpen, isOrganizer, ownAnswer, hasPlayed, canRead } = await loadAccess(discussion, context);
+  if (!hasPlayed && !canRead)
     return [
       text(
         'Play the question first, because the answers would give it away. Then press **Read the answers** again.',
       ),
       buttons({ ...buildOwnAnswerButton(post), label: 'Play it', style: 'primary' }),
     ];
-  if (post && !hasPlayed) await assertNotOpenAgain(post, context);
-  if (ownAnswer) cacheFormText(getAnswerTextName(discussion), ownAnswer.text, context);
+  if (!hasPlayed) await assertNotOpenAgain(post, context);
+  if (ownAnswer) cacheFormText(getAnswerTextName(post.id), ownAnswer.text, context);
   // The exam draws on the same questions.
-  const isWithheld = post && (await store.exams.isTakingExam(learner.id, context.now()));
+  const isWithheld = await store.exams.isTakingExam(learner.id, context.now());
   const shared = disambiguateNames(
-    await store.discussions.listShared(discussion, getWorkspaceScope(channelRef)),
+    await store.discussions.listShared(post.id, getWorkspaceScope(channelRef)),
   );
   const others = shared.filter((answer) => answer.learner !== learner.id);
   const pages = chunk(others, PAGE_SIZE);
@@ -116,51 +95,41 @@ export async function buildDiscussionBlocks(
     others.length > 0 &&
       !canRead &&
       `To read ${formatCountWithNoun(others.length, 'answer')} from your group, write your own, or wait until ${formatTimeTag(closesAt)}.`,
-    post &&
-      isOpen &&
-      ownAnswer &&
-      'The next post’s **Previous** button will show any answers that come later.',
+    isOpen && ownAnswer && 'The next post’s **Previous** button will show any answers that come later.',
   ]);
   const controls = compact<Button | false | undefined>([
-    post && createContinueButton(post.season?.unitId),
-    canWrite && !ownAnswer && { ...createSayButton(discussion, question), ...(post && { style: undefined }) },
-    page === 'none' && canRead && others.length > 0 && createReadButton(discussion),
+    createContinueButton(post.season?.unitId),
+    hasPlayed && !ownAnswer && createSayButton(post.id, question),
+    page === 'none' && canRead && others.length > 0 && createReadButton(post.id),
     isPaged && {
-      action: dailyActions['answer-page'].id({ kind, id, page: index + 1 }),
+      action: dailyActions['answer-page'].id({ ...args, page: index + 1 }),
       label: index + 1 < pages.length ? 'Older answers' : 'Newest answers',
     },
-    post && !isOpen && { ...buildOwnAnswerButton(post), ...(!hasPlayed && { label: 'Play it' }) },
-    canWrite &&
+    !isOpen && { ...buildOwnAnswerButton(post), ...(!hasPlayed && { label: 'Play it' }) },
+    hasPlayed &&
       ownAnswer && {
         action: dailyActions.say.id({
-          kind,
-          id,
-          questionId: question?.id,
+          ...args,
+          questionId: question.id,
           editing: ownAnswer.isShared ? 'channel' : 'me',
         }),
         label: 'Edit mine',
       },
-    ownAnswer && { action: dailyActions['delete-answer'].id({ kind, id }), label: 'Delete mine' },
-    post && isOpen && ownAnswer && (await offerAskGroup(post, context)),
-    kind === 'group' &&
-      (isAsker || isOrganizer) && {
-        action: dailyActions.withdraw.id({ kind, id }),
-        label: 'Remove the question',
-      },
+    ownAnswer && { action: dailyActions['delete-answer'].id(args), label: 'Delete mine' },
   ]);
   return compact<MessageBlock | false>([
-    text(prompt),
+    text(`**${title}**\n*${question.followUp}*`),
     ...(index === 0
-      ? buildComparisonBlocks(ownAnswer?.text, isWithheld ? undefined : question?.strongAnswer)
+      ? buildComparisonBlocks(ownAnswer?.text, isWithheld ? undefined : question.strongAnswer)
       : []),
     ...shown.map((answer) => text(`**${escapeDisplayName(answer.name)}:** ${escapeMemberText(answer.text)}`)),
     notes.length > 0 && footnote(notes.join(' ')),
-    controls.length > 0 && buttons(...controls),
+    buttons(...controls),
     isOrganizer &&
       shown.length > 0 && {
         kind: 'select',
         role: 'compact-menu',
-        action: dailyActions.unshare.id({ kind, id }),
+        action: dailyActions.unshare.id(args),
         placeholder: 'Remove an answer (organizers only)',
         options: shown.map(({ learner, name }) => ({
           value: String(learner),
@@ -176,14 +145,14 @@ export async function buildDiscussionMenu(
   context: DailyContext,
 ): Promise<MessageBlock[]> {
   const options = [];
-  for (const { answerCount, ...key } of await context.store.discussions.listLatest(
+  for (const { postId, answerCount } of await context.store.discussions.listLatest(
     scheduleId,
     MENU_LIMITS.options,
   )) {
-    const discussion = await loadDiscussion(key, context);
+    const discussion = await loadDiscussion(postId, context);
     if (discussion)
       options.push({
-        value: `${key.kind}:${key.id}`,
+        value: `post:${postId}`,
         label: truncateAtWord(discussion.title, MENU_LIMITS.length),
         description: formatCountWithNoun(answerCount, 'answer'),
       });

@@ -19,7 +19,7 @@ export async function planThread(
   services: DailyPostingServices,
 ): Promise<ReplyThread | undefined> {
   const { store } = services;
-  const discussion = await loadDiscussion({ kind: 'post', id: post.id }, services);
+  const discussion = await loadDiscussion(post.id, services);
   if (!discussion) {
     if (!(await hasGroup(post, services)) || (await store.dailyPosts.countAnswers(post.id)) === 0)
       return undefined;
@@ -33,7 +33,7 @@ export async function planThread(
     };
   }
   const { title, channelRef } = discussion;
-  const writers = await store.discussions.listShared(discussion, getWorkspaceScope(channelRef));
+  const writers = await store.discussions.listShared(post.id, getWorkspaceScope(channelRef));
   if (writers.length === 0) return undefined;
   const users: NamedUser[] = [];
   const { members } = await takeCurrentMembers(writers, MAX_MENTIONED_WRITERS, channelRef, services);
@@ -47,7 +47,7 @@ export async function planThread(
         ? 'One of you wrote an answer. What would the others add? Reply here.'
         : `${writers.length} of you wrote answers. Where do you disagree? Reply here.`,
     ),
-    buttons(createReadButton(discussion)),
+    buttons(createReadButton(post.id)),
   ];
   // A mention adds the writers to the thread. A lone writer has nothing new to read.
   if (writers.length > 1 && users.length > 0) firstMessage.unshift({ kind: 'mention', users });

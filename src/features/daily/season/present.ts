@@ -9,11 +9,10 @@ import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { findUnit, listUnits, type Unit } from '../../../content/syllabus.ts';
 import { buildRunImageBlock, runOverviewJob } from '../../run-view/index.ts';
 import { DESIGN_REVIEW_SLOT } from '../../season/index.ts';
-import { createAskGroupButton, createRestartButton, dailyActions } from '../actions.ts';
 import { hasGroup, loadLastBoard, loadTopThree } from '../group.ts';
 import type { DailyPostingServices } from '../services.ts';
 import type { Announcement } from '../store/announcements.ts';
-import { type DailyPost, isPlayable } from '../store/daily-posts.ts';
+import type { DailyPost } from '../store/daily-posts.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 
 const INTRODUCTION =
@@ -52,20 +51,18 @@ export async function buildOpening(
   const isNewChannel = (await services.store.dailyPosts.findPrevious(schedule.id, day)) === undefined;
   const isAlone = !isNewChannel && !(ending?.isGroup ?? (await hasGroup(announcement, services)));
   const board = isAlone ? undefined : await loadLastBoard(announcement, schedule, services);
+  const controls = compact([
+    unit && { ...createInterviewButton(unit), style: 'primary' as const },
+    ...(ending?.buttons ?? [board?.rankButton]),
+    isAlone && SET_UP_PLAN_BUTTON,
+  ]);
   return compact([
     ending && text(ending.markdown),
     unit && text(`${ending ? 'The next season starts now.\n' : ''}${describeUnit(unit, season.number)}`),
     isNewChannel && text(INTRODUCTION),
     ...(board?.blocks ?? []),
     isAlone && text(PLAN_OFFER),
-    buttons(
-      ...compact([
-        unit && { ...createInterviewButton(unit), style: 'primary' as const },
-        ...(ending?.buttons ?? [board?.rankButton]),
-        isAlone && SET_UP_PLAN_BUTTON,
-        createAskGroupButton(schedule.id),
-      ]),
-    ),
+    controls.length > 0 && buttons(...controls),
   ]);
 }
 
@@ -99,7 +96,7 @@ export async function buildSimulation(
 
 /** Returns what a message says and offers about the season that has just ended, if one has. */
 async function loadEnding(
-  message: Announcement | DailyPost,
+  message: Announcement,
   { channelRef }: DailySchedule,
   services: DailyPostingServices,
 ) {
@@ -121,26 +118,3 @@ async function loadEnding(
     ]),
   };
 }
-
-/** Builds a post of version 4.0 that has a season's ending and no question, or returns `undefined` for any other. */
-export async function buildEnding(
-  post: DailyPost,
-  schedule: DailySchedule,
-  services: DailyPostingServices,
-): Promise<MessageBlock[] | undefined> {
-  const ending = isPlayable(post) ? undefined : await loadEnding(post, schedule, services);
-  return ending && [text(ending.markdown), buttons(...ending.buttons, createRestartButton(schedule.id))];
-}
-
-/** Tells a channel, before its first post after an upgrade, that seasons exist or that it no longer has one. */
-export const buildUpgradeNotice = (
-  _announcement: Announcement,
-  { id, mixedNoticeAfter }: DailySchedule,
-): MessageBlock[] => [
-  text(
-    mixedNoticeAfter === undefined
-      ? `**New: a ${listUnits().length}-week season,** with a problem, a simulation and an interview each week. An organizer can switch to it.`
-      : '**This channel now gets mixed questions,** because a group has one season, and yours continues in another channel. Everyone keeps their points. An administrator can move the season here.',
-  ),
-  buttons({ action: dailyActions['join-season'].id({ scheduleId: id }), label: 'Switch to the season' }),
-];

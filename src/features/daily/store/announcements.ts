@@ -1,11 +1,10 @@
 /** The messages that come before a day's question. Times are epoch milliseconds. */
 
-import { and, eq, isNotNull, isNull, lte, sql } from 'drizzle-orm';
+import { and, eq, isNull, lte, sql } from 'drizzle-orm';
 import type { Platform } from '../../../chat/index.ts';
 import {
   type Database,
   fetchFirstRow,
-  hasRows,
   placeholderFor,
   prepareQuery,
   type RowOf,
@@ -70,23 +69,6 @@ export function createAnnouncementRepository(database: Database) {
         db.update(announcements).set({ messageId, attemptCount: 0 }).where(eq(announcements.id, id)),
       );
     },
-    /** Returns whether the schedule has ever posted a unit's opening. */
-    hasOpening: (schedule: number): Promise<boolean> =>
-      database.read((db) =>
-        hasRows(
-          db
-            .select({ id: announcements.id })
-            .from(announcements)
-            .where(
-              and(
-                eq(announcements.schedule, schedule),
-                eq(announcements.kind, 'opening'),
-                isNotNull(announcements.messageId),
-              ),
-            )
-            .limit(1),
-        ),
-      ),
     /** Returns a platform's announcements that are out of date or unconfirmed, most overdue first. */
     listDueToRefresh: (platform: Platform, now: number, limit: number): Promise<readonly Announcement[]> =>
       database.read((db) => selectDue(db, { platform, now, limit })),

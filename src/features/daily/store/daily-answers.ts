@@ -29,12 +29,7 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import {
-  type AnswerSplit,
-  dailyAnswerTables,
-  dailyPostTables,
-  IS_PLAYABLE_POST,
-} from '../../season/store/post-tables.ts';
+import { type AnswerSplit, dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { REFRESH_DUE } from './stale-messages.ts';
 
@@ -111,11 +106,7 @@ export function createDailyAnswerRepository(database: Database) {
   const selectCount = prepareQuery((db) =>
     db.select({ total: count() }).from(dailyAnswers).where(equalsPlaceholder(dailyAnswers.postId)),
   );
-  const isDeliveredPost = and(
-    equalsPlaceholder(dailyPosts.schedule),
-    isNotNull(dailyPosts.messageId),
-    IS_PLAYABLE_POST,
-  );
+  const isDeliveredPost = and(equalsPlaceholder(dailyPosts.schedule), isNotNull(dailyPosts.messageId));
   const selectPlayerCount = prepareQuery((db) => {
     const day = placeholderFor(dailyPosts.day);
     // A post counts itself before it is delivered, so that its announcement is drawn the same way afterward.

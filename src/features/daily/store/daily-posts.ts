@@ -20,7 +20,7 @@ import {
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
 import type { SeasonPost } from '../../season/index.ts';
-import { type AnswerSplit, dailyPostTables, IS_PLAYABLE_POST } from '../../season/store/post-tables.ts';
+import { type AnswerSplit, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { recordSeasonPost } from '../../season/store/seasons.ts';
 import { type QuestionUsage, setScheduleDueTimes } from './schedules.ts';
@@ -54,14 +54,9 @@ export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
   readonly dropReason?: string;
   readonly refreshAt?: number;
   readonly revealedAt?: number;
-  readonly resultMessageId?: string;
   readonly threadOpenedAt?: number;
   readonly split?: AnswerSplit;
 }
-
-/** Applies `IS_PLAYABLE_POST` to a post that is already loaded. */
-export const isPlayable = ({ season, question, puzzle }: DailyPost): boolean =>
-  !season?.ending || (question ?? puzzle) !== undefined;
 
 type PostRow = RowOf<typeof dailyPostTables, 'dailyPosts'>;
 
@@ -96,9 +91,7 @@ export function createDailyPostRepository(database: Database) {
     db
       .select()
       .from(dailyPosts)
-      .where(
-        and(equalsPlaceholder(dailyPosts.schedule), lt(dailyPosts.day, dayParam), isPosted, IS_PLAYABLE_POST),
-      )
+      .where(and(equalsPlaceholder(dailyPosts.schedule), lt(dailyPosts.day, dayParam), isPosted))
       .orderBy(desc(dailyPosts.day))
       .limit(1),
   );

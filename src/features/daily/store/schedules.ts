@@ -26,7 +26,6 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { SeasonChoice } from '../../season/index.ts';
-import { IS_PLAYABLE_POST } from '../../season/store/post-tables.ts';
 import {
   type DailyContent,
   type DailyQuestionOrReminderKind,
@@ -73,8 +72,6 @@ export interface ScheduleSettings {
 
 export interface DailySchedule extends ScheduleSettings {
   readonly id: number;
-  readonly offerSeasonAfter?: string;
-  readonly mixedNoticeAfter?: string;
   /** When the next post is due. It is absent if the schedule is stopped. */
   readonly nextDueAt?: number;
   /** The reason why the last post failed. */
@@ -122,7 +119,7 @@ export async function setScheduleDueTimes(
 const NOT_AUTO_PAUSED = { autoPausedAt: null, pauseNoticeDueAt: null, pauseNoticeAttemptCount: null };
 
 const matchLatestPost = (id: number) =>
-  sql`schedule = ${id} and day = (select max(day) from daily_posts where schedule = ${id} and ${IS_PLAYABLE_POST})`;
+  sql`schedule = ${id} and day = (select max(day) from daily_posts where schedule = ${id})`;
 
 export type ScheduleRepository = ReturnType<typeof createScheduleRepository>;
 

@@ -37,24 +37,12 @@ const INTRODUCTION = [
   '- Once you start, the practice problems’ stress test and other design aids are off until your design is graded, or for a day at most.',
 ].join('\n');
 
-const DESIGN_EXAM_CHANGED_NOTICE =
-  'The design exam has changed: the judge now grades it, in the notation of the practice problems. Your work on the old task used up no attempt unless it was graded.';
-
-const UPGRADE_NOTICE =
-  'The judge was updated after you began, so check its notation, speeds and prices again. Your first rejection doesn’t count.';
-
 /** Returns the learner's current attempt, or an introduction if they have none. It changes nothing. */
 export async function loadDesignExam(context: ExamContext): Promise<DesignExam> {
   assertSenderCan('take-design-exam', context);
   const attempts = await context.store.exams.listDesignAttempts(context.learner.id);
   const attempt = findCurrentDesignAttempt(attempts, context.now());
-  if (attempt) return describeAttempt(attempt);
-  const wasInterrupted = attempts[0]?.task === null && attempts[0].passed === null;
-  return {
-    status: 'not-started',
-    introduction: INTRODUCTION,
-    ...(wasInterrupted && { notice: DESIGN_EXAM_CHANGED_NOTICE }),
-  };
+  return attempt ? describeAttempt(attempt) : { status: 'not-started', introduction: INTRODUCTION };
 }
 
 /** Begins an attempt. If the learner has a current one, it returns that one instead. */
@@ -93,16 +81,12 @@ export async function submitExamDesign(
     const open = attempt;
     attempt = await store.transaction(async () => {
       await recordPractice(context, at);
-      return store.exams.updateDesignAttempt(open, at, ({ task, text: excusedText, undecidedCount }) => {
+      return store.exams.updateDesignAttempt(open, at, ({ undecidedCount }) => {
         if (isUndecided && undecidedCount < MAX_FREE_UNDECIDED) return { undecidedCount: undecidedCount + 1 };
-        // The text is kept so that a repeated request doesn't count as the second rejection.
-        if (verdict.verdict === 'rejected' && task?.predatesUpgrade && ['', text].includes(excusedText))
-          return { text };
         return { at, text, verdict, passed: verdict.verdict === 'accepted' };
       });
     });
-    if (attempt?.seed === taskId && attempt.passed === null)
-      return (isUndecided ? describeUndecided : describeExcused)(attempt, text, verdict);
+    if (attempt?.seed === taskId && attempt.passed === null) return describeUndecided(attempt, text, verdict);
   }
   if (attempt?.seed === taskId && attempt.text === text) return describeAttempt(attempt);
   throw new UserError(
@@ -114,7 +98,7 @@ const isFreeToRetry = ({ verdict, test, passedTests }: Verdict): boolean =>
   test === 'Paths' || (verdict === 'not-judged' && !passedTests.includes('Races'));
 
 async function judgeInWorker(task: DesignTask, text: string, { workers }: ExamContext): Promise<Verdict> {
-  const { monthlyBudget, predatesUpgrade: _predatesUpgrade, ...variant } = task;
+  const { monthlyBudget, ...variant } = task;
   // If prices have risen since the task was given, it must still be possible to pass.
   const budget = Math.max(monthlyBudget, await workers.run(examBudgetJob, variant));
   try {
@@ -159,21 +143,11 @@ function describeUndecided(
   );
 }
 
-/** Only the test is named, because the whole verdict would solve the task for the candidate. */
-const describeExcused = (attempt: DesignAttempt, text: string, { test, notJudged }: Verdict): DesignExam =>
-  describeUngraded(
-    attempt,
-    text,
-    createUnjudgedVerdict(`This design wouldn’t pass the ${test} test.`, notJudged),
-    'The judge was updated after you began, so this didn’t use up your attempt. Your next design is graded.',
-  );
-
 function describeAttempt({ at, task, seed, text, verdict, passed }: DesignAttempt): DesignExam {
   return {
     status: passed === null ? 'open' : passed ? 'passed' : 'failed',
     ...(task && { task: describeTask(seed, task) }),
     ...(verdict && { submission: { text, verdict } }),
-    ...(task?.predatesUpgrade && text === '' && { notice: UPGRADE_NOTICE }),
     ...(passed === false && {
       notice: `You can try again with a new task after ${formatTimeTag(at + DESIGN_WAITING_PERIOD_MS)}.`,
     }),

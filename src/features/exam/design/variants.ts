@@ -20,8 +20,6 @@ export interface DesignVariant {
 export interface DesignTask extends DesignVariant {
   /** US dollars per month. */
   readonly monthlyBudget: number;
-  /** Present if the attempt was open during the upgrade from version 2.0, which changed the judge's rules. */
-  readonly predatesUpgrade?: true;
 }
 
 const LIMITS: readonly DesignVariant['limit'][] = [

@@ -319,14 +319,11 @@ async function buildClosingCard(team: TeamInterview, services: StoreServices): P
     section: 'over',
     alert: hasNews ? String(isReminder ? 'reminder' : arrivalTimes.length) : undefined,
     summary: [
-      {
-        role: 'closing',
-        ...text(
-          wasRemoved
-            ? 'The interview ended because I was removed from this channel.'
-            : 'That’s the end of the interview.',
-        ),
-      },
+      text(
+        wasRemoved
+          ? 'The interview ended because I was removed from this channel.'
+          : 'That’s the end of the interview.',
+      ),
     ],
     status: [
       ...(hasNews ? await buildMentionBlocks(isReminder ? owing : [candidate], channelRef, services) : []),

@@ -416,7 +416,6 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     'lobby-sheet': { policy: lobbyInterviewerPolicy, ackMode: 'private', run: showLobbySheet },
     sheet: { policy: interviewerGuidePolicy, ackMode: 'private', run: showInterviewSheet },
     points: { policy: interviewTickPolicy, ackMode: 'update', run: showInterviewerGuide },
-    kit: { policy: interviewerGuidePolicy, ackMode: 'private', run: showInterviewerGuide },
     guide: {
       policy: interviewerGuidePolicy,
       ackMode: 'update',

@@ -22,8 +22,8 @@ export async function loadRow(
 /**
  * Replaces the candidate's ticks in a row.
  *
- * @param ticked The ids of the points. A menu that version 4.0 posted gives their positions instead.
- * @throws UserError if there is no such row, and InvalidInputError if someone else has assessed all of it.
+ * @param ticked The ids of the points.
+ * @throws UserError if there is no such row or point, and InvalidInputError if someone else has assessed all of it.
  */
 export async function saveOwnTicks(
   ref: DebriefRef,
@@ -37,9 +37,8 @@ export async function saveOwnTicks(
       state: recordSelfAssessment(state, story.index, ticked),
     }));
   else if ('interviewId' in ref) {
-    const indexes = points.flatMap(({ id }, i) =>
-      ticked.includes(id) || ticked.includes(String(i)) ? i : [],
-    );
+    const indexes = ticked.map((id) => points.findIndex((point) => point.id === id));
+    if (indexes.includes(-1)) throw new UserError('This menu has expired. Open the debrief again.');
     await saveMove(ref.interviewId, { type: 'assess', topic: rowId, indexes }, context);
   }
 }

@@ -75,7 +75,7 @@ export async function showEndOnCard(round: RoundPart, services: InterviewService
   }).catch(() => undefined);
 }
 
-/** A booking from version 3.0 may have no problem yet, and a problem can leave the catalog. */
+/** A problem can leave the catalog between the booking and the interview. */
 async function replaceMissingProblem({ learner, setup, channelRef }: Lobby, services: InterviewServices) {
   if (findInterviewProblem(setup)) return undefined;
   const drawn = await drawProblem(learner, setup.level, services, { scope: getWorkspaceScope(channelRef) });

@@ -115,7 +115,7 @@ export const lobbyTables = defineTables((schema) => {
       proposedBy: text().$type<LobbySide>(),
       /** The calendar entry's SEQUENCE. */
       revision: integer().notNull().default(0),
-      /** The calendar entry's UID, if version 3.0 issued it. */
+      /** The calendar entry's UID, if it isn't the one derived from the lobby, as for a pair's second turn. */
       calendarId: text(),
       /** This is null where the bot can't post, so that the card is a reply, whose message is unknown. */
       card: json<LobbyCard>(),

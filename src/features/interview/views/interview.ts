@@ -137,7 +137,7 @@ export function formatInterviewTimeLeft(interview: InterviewState, now: number):
 
 /** The actions that need only an interview's id. */
 type ButtonName =
-  | InterviewControlAction
+  | Exclude<InterviewControlAction, 'next'>
   | 'ask'
   | 'guide'
   | 'brief'

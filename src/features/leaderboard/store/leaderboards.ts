@@ -5,12 +5,7 @@ import { takeWhile } from 'es-toolkit';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import { parseWorkspaceScope } from '../../../infra/db/scope.ts';
 import { type Database, fetchFirstRowOrThrow } from '../../../infra/db/sql/index.ts';
-import {
-  dailyAnswerTables,
-  dailyPostTables,
-  discussionTables,
-  IS_PLAYABLE_POST,
-} from '../../season/store/post-tables.ts';
+import { dailyAnswerTables, dailyPostTables, discussionTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { reviewTables } from './review-tables.ts';
 
@@ -72,7 +67,6 @@ export function createLeaderboardRepository(database: Database) {
       eq(schedules.workspaceId, workspaceId),
       eq(schedules.kind, 'channel'),
       isNotNull(dailyPosts.messageId),
-      IS_PLAYABLE_POST,
       gte(dailyPosts.at, from),
       lt(dailyPosts.at, to),
     );

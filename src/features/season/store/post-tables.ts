@@ -1,7 +1,7 @@
 /** The tables of posts and who took part in them. `daily/` writes them, and they are defined here so that boards can read them. */
 
 import { sql } from 'drizzle-orm';
-import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
+import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import { defineTables } from '../../../infra/db/sql/index.ts';
 import type { SeasonPost } from '../position.ts';
 import { scheduleTables } from './schedule-tables.ts';
@@ -13,9 +13,6 @@ export interface AnswerSplit {
   /** How many chose each wrong option, by its key. Some wrong answers may be left out. */
   readonly wrongByOption: Readonly<Record<string, number>>;
 }
-
-/** Matches every row of `daily_posts` but the one with which version 4.0 ended a season, which nobody can play. */
-export const IS_PLAYABLE_POST = sql`(daily_posts.season is null or coalesce(daily_posts.question, daily_posts.puzzle) is not null)`;
 
 export const dailyPostTables = defineTables((schema) => {
   const { table, id, integer, text, json, index, uniqueIndex } = schema;
@@ -38,7 +35,7 @@ export const dailyPostTables = defineTables((schema) => {
       closesAt: integer(),
       /** When the open post is due to be edited, or null if it is up to date. Every change alters the value. */
       refreshAt: integer(),
-      /** The ID of a written or generated question, or null for a puzzle, a season's ending or a daily reminder. */
+      /** The ID of a written or generated question, or null for a puzzle or a daily reminder. */
       question: text(),
       puzzle: text(),
       season: json<SeasonPost>(),
@@ -54,8 +51,6 @@ export const dailyPostTables = defineTables((schema) => {
       dropReason: text(),
       /** When the explanation was shown. */
       revealedAt: integer(),
-      /** The ID of the separate result that version 1.1 and earlier posted. */
-      resultMessageId: text(),
       /** When the discussion thread was opened, or the post closed without needing one. */
       threadOpenedAt: integer(),
       split: json<AnswerSplit>(),
@@ -83,7 +78,7 @@ export const dailyPostTables = defineTables((schema) => {
       schedule: integer()
         .notNull()
         .references(() => schedules.id, { onDelete: 'cascade' }),
-      kind: text().$type<'opening' | 'simulation' | 'board' | 'upgrade'>().notNull(),
+      kind: text().$type<'opening' | 'simulation' | 'board'>().notNull(),
       /** Identifies what is announced, such as a week, so that it is announced once. */
       occasion: text().notNull(),
       /** This and the next two are copied from the post that it was claimed for. */
@@ -135,43 +130,16 @@ export const dailyAnswerTables = defineTables((schema) => {
 
 export const discussionTables = defineTables((schema) => {
   const { table, id, integer, text, boolean, index, uniqueIndex } = schema;
-  const { learners } = learnerTables(schema);
-  const { schedules } = scheduleTables(schema);
   const { dailyPosts } = dailyPostTables(schema);
 
-  /** An open question that a member has asked their channel. The row outlives its removal, so that its message can be blanked. */
-  const groupQuestions = table(
-    'group_questions',
-    {
-      id: id(),
-      schedule: integer()
-        .notNull()
-        .references(() => schedules.id, { onDelete: 'cascade' }),
-      /** The schedule's local date. */
-      day: text().notNull(),
-      /** The author and the prompt are null once the question has been removed. */
-      learner: integer().references(() => learners.id, { onDelete: 'set null' }),
-      prompt: text(),
-      at: integer().notNull(),
-      messageId: text(),
-      /** When the message is next due to be posted or edited. */
-      dueAt: integer(),
-      attemptCount: integer().notNull().default(0),
-    },
-    (t) => [
-      uniqueIndex('group_questions_day').on(t.schedule, t.day),
-      index('group_questions_learner').on(t.learner),
-      index('group_questions_due').on(t.dueAt),
-    ],
-  );
-
-  /** What a member wrote in reply to either a post's follow-up or a group question. */
+  /** What a member wrote in reply to a post's follow-up. */
   const writtenAnswers = table(
     'written_answers',
     {
       id: id(),
-      postId: integer().references(() => dailyPosts.id, { onDelete: 'cascade' }),
-      groupQuestionId: integer().references(() => groupQuestions.id, { onDelete: 'cascade' }),
+      postId: integer()
+        .notNull()
+        .references(() => dailyPosts.id, { onDelete: 'cascade' }),
       learner: defineLearnerForeignKey(schema).notNull(),
       text: text().notNull(),
       /** Whether the channel may read it, which also requires that its author is not hidden. */
@@ -180,10 +148,9 @@ export const discussionTables = defineTables((schema) => {
     },
     (t) => [
       uniqueIndex('written_answers_post').on(t.postId, t.learner),
-      uniqueIndex('written_answers_group_question').on(t.groupQuestionId, t.learner),
       index('written_answers_learner').on(t.learner),
     ],
   );
 
-  return { groupQuestions, writtenAnswers };
+  return { writtenAnswers };
 });

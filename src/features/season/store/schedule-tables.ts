@@ -51,13 +51,6 @@ export const scheduleTables = defineTables((schema) => {
       content: text().$type<DailyContent>(),
       /** The post that applies the choice clears it. */
       seasonChoice: json<SeasonChoice>(),
-      /**
-       * For a schedule that is older than seasons, the date of its last post at the upgrade, or an empty string if it
-       * had none. The post that follows it offers the season.
-       */
-      offerSeasonAfter: text(),
-      /** Works the same way for a schedule that lost its season at an upgrade. The post that follows says why. */
-      mixedNoticeAfter: text(),
       topic: text(),
       minLevel: integer().notNull(),
       maxLevel: integer().notNull(),

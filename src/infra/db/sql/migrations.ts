@@ -24,9 +24,6 @@ const journal = sql.identifier(MIGRATIONS_TABLE);
 export const readMigrations = (dialect: SqlDialect): MigrationMeta[] =>
   readMigrationFiles({ migrationsFolder: findMigrationsFolder(dialect) });
 
-/** Changes to existing rows that SQL can't express, by the number of the migration that each one follows. */
-export type RowConversions = Readonly<Record<number, (tx: Transaction) => Promise<void>>>;
-
 /**
  * Applies all pending migrations in one transaction.
  *
@@ -35,7 +32,6 @@ export type RowConversions = Readonly<Record<number, (tx: Transaction) => Promis
  */
 export async function applyPendingMigrations(
   database: Database,
-  conversions: RowConversions,
   prepare?: (tx: Transaction, isUpgrade: boolean) => Promise<void>,
 ): Promise<void> {
   if ((await database.read(listPendingMigrations)).length === 0) return;
@@ -47,12 +43,10 @@ export async function applyPendingMigrations(
       );
       // Another process may have applied them while this one waited for the lock.
       const pending = await listPendingMigrations(tx);
-      const appliedCount = readMigrations(tx.dialect).length - pending.length;
-      const isUpgrade = appliedCount > 0 && pending.length > 0;
+      const isUpgrade = pending.length < readMigrations(tx.dialect).length;
       if (pending.length > 0) await prepare?.(tx, isUpgrade);
-      for (const [index, { sql: statements, hash, folderMillis }] of pending.entries()) {
+      for (const { sql: statements, hash, folderMillis } of pending) {
         for (const statement of statements) await tx.execute(sql.raw(statement));
-        if (isUpgrade) await conversions[appliedCount + index]?.(tx);
         await tx.execute(sql`insert into ${journal} (hash, created_at) values (${hash}, ${folderMillis})`);
       }
     },
@@ -101,17 +95,41 @@ export function classifySchema(
   return lastApplied > Math.max(...times) ? 'too-new' : 'supported';
 }
 
-/** Explains in one line how to bring older data up to the baseline. `preparation` runs before version 4.0 starts. */
-export function describeUpgradeSteps(...preparation: string[]): string {
-  const commands = ['git checkout 52b8efd11', 'npm ci', ...preparation, 'npm start'].join(' && ');
-  return `In your clone, run \`${commands}\`. Once Quorum is running, stop it and run \`git checkout - && npm ci\`. For Docker, the package and what the upgrade deletes, see "From before 4.0" in docs/operations/hosting.md.`;
+/**
+ * Each of these releases upgrades data from the one before it, and refuses anything older. `schemaTime` is the timestamp
+ * of its last SQLite migration. The one for Postgres is a few seconds later, so the comparison holds for both. Anything
+ * that is refused needs the last release.
+ */
+const REQUIRED_RELEASES = [
+  { commit: '93c149558', version: '2.0', schemaTime: 1798608700824 },
+  { commit: '52b8efd11', version: '4.0', schemaTime: 1798855127354 },
+  { commit: 'c71354574', version: '5.0', schemaTime: Infinity },
+];
+
+/**
+ * Explains in one line how to bring older data up to the baseline.
+ *
+ * @param lastApplied The timestamp of the data's newest migration.
+ * @param preparation Commands to run before the first release starts.
+ */
+export function describeUpgradeSteps(lastApplied: number, ...preparation: string[]): string {
+  const releases = REQUIRED_RELEASES.filter(({ schemaTime }) => schemaTime > lastApplied);
+  const steps = releases.map(({ commit, version }, index) => {
+    const commands =
+      index === 0
+        ? [`git checkout ${commit}`, 'npm ci', ...preparation]
+        : ['git checkout -', `git checkout ${commit}`, 'npm ci'];
+    return `\`${commands.join(' && ')} && npm start\`. Once Quorum ${version} is running, stop it and run `;
+  });
+  return `In your clone, run ${steps.join('')}\`git checkout - && npm ci\`. For Docker, the package and what the upgrades delete, see "From before 5.0" in docs/operations/hosting.md.`;
 }
 
 /** @throws DatabaseOpenError if the database is older than the baseline migration. */
 export async function assertUpgradable(db: DatabaseConnection): Promise<void> {
-  if (classifySchema(db.dialect, await readLastAppliedTime(db)) === 'too-old')
+  const lastApplied = await readLastAppliedTime(db);
+  if (classifySchema(db.dialect, lastApplied) === 'too-old')
     throw new DatabaseOpenError(
-      `this database is older than Quorum 4.0, which must upgrade it first. Nothing was changed. ${describeUpgradeSteps()}`,
+      `this database is older than Quorum 5.0, which must upgrade it first. Nothing was changed. ${describeUpgradeSteps(lastApplied)}`,
     );
 }
 

@@ -146,30 +146,6 @@ it('has written answers to the follow-ups as they are now worded', () => {
   );
 });
 
-it('keeps a question to its group out of the form for a real one with the same ID', async () => {
-  await post('open');
-  const real = (await WebUser.join(app.url, 'Ravi')).inChannel('general');
-  await real.send('/daily post at=09:00 timezone=UTC content=season');
-  await real.send('/daily now');
-  for (const [user, question] of [
-    [real, 'A real question?'],
-    [actAs('visitor'), 'A made-up question?'],
-  ] as const) {
-    await expect.poll(() => readText(user)).toContain('daily:ask:');
-    await user.press('daily:ask:', { question });
-    await expect.poll(() => readText(user)).toContain('stays open for a week');
-  }
-  const place = { platform: 'page', workspaceId: 'page' } as const;
-  const mode = core.bot.getAckMode({
-    id: 'press',
-    kind: 'press',
-    action: 'daily:say:group:1',
-    user: { ...place, id: real.session.id, name: 'Ravi' },
-    channelRef: { ...place, channel: 'general' },
-  });
-  expect(mode).toMatchObject({ form: { about: expect.stringContaining('A real question?') } });
-});
-
 it('has Dara join an invitation, and offers her own interview again after it ends', async () => {
   await post('open');
   const visitor = actAs('visitor');

@@ -1,6 +1,6 @@
 import { DAY_MS } from '@quorum/util';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { text, toPlainText } from '../../../../src/chat/index.ts';
+import { toPlainText } from '../../../../src/chat/index.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { listControls } from '../../../support/group/chat.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
@@ -24,7 +24,7 @@ const listLabels = (index: number) => listControls(listSent().at(index)!).map(({
 const KINDS = {
   opening: /Unit \d+ of/,
   simulation: /Explore it/,
-  board: /Ask the group/,
+  board: /My rank/,
   Q: /Play privately/,
 };
 const readKinds = (messages = listSent()) =>
@@ -53,7 +53,7 @@ it('gives a question two other buttons and the role, and leaves the rest to its 
   expect(listLabels(1)).toEqual(['Play for practice', 'See the answer', 'Study this unit']);
   expect(read(1)).toMatch(inOrder('**A**', 'Closed · 2 played'));
   expect(listLabels(4)).toEqual(['Explore it', 'Interview each other']);
-  expect(listLabels(7)).toEqual(['Interview each other', 'My rank', 'Ask the group']);
+  expect(listLabels(7)).toEqual(['Interview each other', 'My rank']);
   const naming = listSent().filter(({ reply, edits }) =>
     [reply, ...edits].some(({ blocks }) => /\b(Ana|Ben|got it)\b/.test(toPlainText(blocks))),
   );
@@ -70,12 +70,15 @@ it.each([
   expect(readKinds()).toBe(expected);
 });
 
-it('posts the board once a week without a season', async () => {
+it('posts the board once a week without a season, unless nobody is on it', async () => {
   await playMonday();
   await mia.run('/daily post content=questions days=tue,thu');
   await group.advance({ days: 15 });
-  expect(readKinds().replace('opening Q ', '')).toBe('Q Q board Q Q board Q');
+  expect(readKinds().replace('opening Q ', '')).toBe('Q Q board Q Q Q');
   expect(read(4)).toMatch(inOrder('Last week', 'Ana', 'Ben', '[My rank]'));
+  for (const member of [ana, ben]) await member.run('/settings public=off');
+  await group.advance({ minutes: 1 });
+  expect(read(4)).toBe('Nobody is on this board anymore.');
 });
 
 it('shows a closing time only if it comes before the next post', async () => {
@@ -84,27 +87,6 @@ it('shows a closing time only if it comes before the next post', async () => {
   await mia.run('/daily post close=8h');
   await group.advance({ days: 1 });
   expect(read(-1)).toContain('Play privately · closes 2027-03-02 17:00');
-});
-
-it('redraws an ending that has no question when a winner hides', async () => {
-  await playMonday();
-  // Only version 4.0 made such posts.
-  const { now, store, chat } = group;
-  const season = {
-    ...(await store.dailyPosts.get(1))!.season!,
-    isFirst: false,
-    ending: { from: 0, to: now + 1 },
-  };
-  const post = { schedule: 1, day: '2027-03-02', at: now, closesAt: now, leaseExpiresAt: 0, season };
-  const { id } = (await store.dailyPosts.claim([{ post, nextDueAt: undefined }]))[0]!;
-  const { messageId } = await chat.post(mia.channelRef, { blocks: [text('**Winners:** Ana, Ben')] });
-  await store.dailyPosts.markPosted(id, messageId);
-  await store.dailyPosts.markRevealed(id, now);
-  await ana.run('/settings public=off');
-  await group.advance({ minutes: 1 });
-  expect(read(-1)).toMatch(inOrder('**Winners:** Ben (5 points)', '[My season]'));
-  await group.advance({ days: 1 });
-  expect(await ana.run('/daily')).not.toContain('withdrawn');
 });
 
 describe('the second unit’s opening', () => {

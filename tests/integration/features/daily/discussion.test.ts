@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { toDiscordMarkdown } from '../../../../adapters/discord/text.ts';
 import { toMrkdwnChunks } from '../../../../adapters/slack/mrkdwn.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
@@ -189,98 +189,31 @@ describe('a follow-up', () => {
     await linkAccounts(ana, ben);
     expect((await write(olga, 'Wait.')).match(/Fail over/g)).toHaveLength(1);
   });
-});
-
-describe('a member’s question', () => {
-  const QUESTION = 'How do you change a shard key?';
-  const ask = (member: Member, question = QUESTION) =>
-    member.fill('Ask the group', { question, answer: 'Write to both.' });
-
-  it('takes answers for a week, and then shows them to everyone', async () => {
-    expect(await ask(ana)).toContain(`**Ana asks the group:**\n${QUESTION}`);
-    expect(await ben.press(READ)).not.toContain('Write to both.');
-    expect(await ben.fill(SAY, { answer: 'Copy the log.' })).toContain('**Ana:** Write to both.');
-    expect(await ana.press(READ)).toContain('Copy the log.');
-    await ben.press(SAY);
-    expect(ben.form.about).toContain(QUESTION);
-    const forged = ben.visit({ channel: 'random' }).createEvent({ kind: 'press', action: ben.form.action });
-    expect(JSON.stringify(group.bot.getAckMode(forged))).not.toContain(QUESTION);
-    await group.advance({ days: 7 });
-    await expect(ben.submit({ answer: 'One more thing.' })).rejects.toThrow(/has closed.*One more thing/s);
-    expect(readChannel()).toContain('Closed · 2 answered');
-    expect(await group.join('Cem').press(READ)).toContain('Copy the log.');
-    expect(await exportData(ana)).toContain(QUESTION);
-    expect(await exportData(ben)).not.toMatch(/"(reviews|cards)"/);
-  });
-
-  it('is offered under a written answer, to a visible member, until someone has asked that day', async () => {
-    await olga.run('/settings public=off');
-    expect(await write(olga, 'Wait.')).not.toContain('[Ask the group]');
-    expect(await write(ana, 'Fail over.')).toContain('[Ask the group]');
-    await ask(ana);
-    expect(await play(ana, '/daily', READ)).not.toContain('[Ask the group]');
-    await group.advance({ hours: 14 });
-    expect(await play(ana, '/daily', READ)).toContain('[Ask the group]');
-  });
-
-  it('is the channel’s only one that day, and needs words and a visible author', async () => {
-    await expect(ask(ana, ' ')).rejects.toThrow('Write a question');
-    await expect(ask(ana, '\u2060 \u3164\u2800')).rejects.toThrow('Write a question');
-    await olga.run('/settings public=off');
-    await expect(ask(olga)).rejects.toThrow('you’re hidden');
-    await ask(ana);
-    await expect(ask(ben, 'Why cells?')).rejects.toThrow(/tomorrow.*Why cells/s);
-    await group.advance({ hours: 14 });
-    expect(await ask(ben, 'Why cells?')).toContain('Ben asks the group');
-  });
-
-  it.each<[string, () => Promise<unknown>]>([
-    ['its author removes it', () => play(ana, READ, 'Remove the question', 'Remove it')],
-    ['an organizer removes it', () => play(olga, READ, 'Remove the question', 'Remove it')],
-    ['its author hides', () => ana.run('/settings public=off')],
-    ['its author erases their data', () => erase(ana)],
-  ])('is blanked when %s', async (_, act) => {
-    await ask(ana);
-    const button = ben.findControl(READ);
-    expect(await ben.forgePress('daily:withdraw:group:1')).toContain('Only its author or an organizer');
-    await act();
-    await group.advance({ minutes: 1 });
-    expect(readChannel()).not.toMatch(/Ana|shard key/);
-    await expect(ben.press(button)).rejects.toThrow('no longer available');
-  });
 
   it('can’t make the bot show a mention, a command, a link or an invitation', async () => {
-    const shown = await ask(
+    await write(
       ana,
       '> 5 `<@1> @everyone` \\<#2> {command:privacy erase:3} <https:evil.example> discord.gg/x Map<id:int>',
     );
+    const shown = await write(ben, 'Wait.');
     expect.soft(toDiscordMarkdown(shown)).not.toMatch(/^>|<[@#/]|@everyone|discord\.gg\//m);
     expect(toMrkdwnChunks(shown).join().replaceAll('\u200b', '')).toMatch(/&gt; 5 [^<]*Map&lt;id:int&gt;/);
   });
 
-  it('is posted even if it ends in half of an emoji', async () => {
-    expect(await ask(ana, 'Why cells? \ud83d')).toContain('Your question is in');
+  it('drops half of an emoji, and saves no answer that is invisible', async () => {
+    expect(await write(ana, 'Use cells. \ud83d')).toContain('**You:** Use cells.\n');
+    expect(await write(ben, '\u2060 \u3164\u2800')).not.toContain('**You:**');
   });
+});
 
-  it('keeps no answer that arrives while it is being removed', async () => {
-    await ask(ana);
-    const { discussions } = group.store;
-    vi.spyOn(discussions, 'saveAnswer').mockImplementationOnce(async (...args) => {
-      await play(olga, READ, 'Remove the question', 'Remove it');
-      return discussions.saveAnswer(...args);
-    });
-    await expect(ben.fill(SAY, { answer: 'Copy the log.' })).rejects.toThrow('no longer available');
-    expect(await discussions.countShared({ kind: 'group', id: 1 })).toBe(0);
-  });
-
-  it.each([true, false])('is posted once after a timeout (delivered: %s)', async (isDelivered) => {
-    vi.spyOn(group.chat, 'post').mockImplementationOnce(async (...args) => {
-      if (isDelivered) await group.chat.post(...args);
-      throw new Error('Timed out');
-    });
-    expect(await ask(ana)).toContain('on its way');
-    await group.restart();
-    await group.advance({ minutes: 5 });
-    expect(readChannel().match(/asks the group/g)).toHaveLength(1);
-  });
+it('offers no way to ask the group, and says that the buttons for it have expired', async () => {
+  expect((await write(ana, 'Fail over.')) + readChannel()).not.toContain('Ask the group');
+  for (const action of [
+    'ask:1',
+    'say:group:1',
+    'answers:group:1',
+    'delete-answer:group:1',
+    'withdraw:group:1',
+  ])
+    expect(await ana.forgePress(`daily:${action}`), action).toContain('expired');
 });

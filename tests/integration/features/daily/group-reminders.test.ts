@@ -25,8 +25,6 @@ it('brings the question that is posted in the same minute, to be played in the r
   expect(readReminder()).toMatch(/1 review due.*\[Review now\]/s);
   expect(await answerQuestion(ana, true, listReminders()[0])).toContain('20 points');
   expect(await ana.run('/leaderboard')).toContain('🟦🟦 **25** Ana');
-  // A member asks the group from its server, to which a direct message doesn't belong.
-  expect(await ana.fill('Say it in two sentences', { answer: 'Wait.' })).not.toContain('[Ask the group]');
 });
 
 it('leaves out a question that was played, or whose channel the member can’t read', async () => {

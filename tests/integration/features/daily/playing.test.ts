@@ -1,6 +1,6 @@
 import { DAY_MS } from '@quorum/util';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { text, toPlainText } from '../../../../src/chat/index.ts';
+import { toPlainText } from '../../../../src/chat/index.ts';
 import { buildTodaysPostBlocks } from '../../../../src/features/daily/index.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
@@ -101,20 +101,6 @@ it('removes members who hide, erase their data or leave, even if they never play
   await group.advance({ minutes: 1 });
   expect(readPosts().join()).not.toMatch(/Ana|Ben|Cy/);
   expect(listPosts()).toHaveLength(4);
-});
-
-it('removes the names from a result that was posted separately', async () => {
-  const { messageId } = await group.chat.post(ana.channelRef, { blocks: [text('2 of 2 got it: Ana, Ben.')] });
-  // Only upgraded databases have such results, so the store has no method that records one.
-  const { dailyPosts } = group.store;
-  const { listDueToClose } = dailyPosts;
-  vi.spyOn(dailyPosts, 'listDueToClose').mockImplementation(async (...args) =>
-    (await listDueToClose(...args)).map((post) => ({ ...post, resultMessageId: messageId })),
-  );
-  for (const member of [ana, ben]) await answerPost(member);
-  await group.advance({ days: 1 });
-  expect(readPosts()[1]).toMatch(inOrder('Results for 2026-12-17', '2 played'));
-  expect(readPosts()[1]).not.toMatch(/Ana|Ben/);
 });
 
 it('logs the day of a written answer, whenever it is graded', async () => {

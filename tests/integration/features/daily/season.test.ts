@@ -191,21 +191,6 @@ describe('an organizer', () => {
     });
   });
 
-  it.each([
-    ['offerSeasonAfter', `a ${units.length}-week season`],
-    ['mixedNoticeAfter', 'now gets mixed questions'],
-  ])('is told once after an upgrade that set %s', async (column, notice) => {
-    await mia.run('/daily post content=questions');
-    const { schedules } = group.store;
-    const upgraded = { ...(await schedules.get(1))!, [column]: '' };
-    await schedules.save(upgraded, upgraded.nextDueAt);
-    await passDays(2);
-    expect(listAll().map(({ blocks }) => toPlainText(blocks).includes(notice))).toEqual([true, false, false]);
-    await mia.press('Switch to the season');
-    await passDays(1);
-    expect(await listSlots()).toEqual([undefined, undefined, 2]);
-  });
-
   it('is refused a topic that the season would ignore', async () => {
     await expect(mia.run('/daily post topic=consensus')).rejects.toThrow('content=questions');
   });
@@ -239,8 +224,6 @@ describe('a second channel', () => {
     expect(await submitSetup(organizer)).toMatch(OFFER);
     expect(await organizer.run('/daily post content=season runs=0')).toMatch(OFFER);
     expect(await organizer.fill('Content', { content: ['season'] })).toMatch(OFFER);
-    const joined = await organizer.forge({ kind: 'press', action: 'daily:join-season:2' });
-    expect(toPlainText(joined!.blocks)).toMatch(OFFER);
     await organizer.press('Keep mixed questions');
     expect(await listSlots()).toEqual([0, undefined]);
     expect(await group.store.schedules.get(2)).toMatchObject({ content: 'questions' });
@@ -374,7 +357,6 @@ describe('the ending', { tags: 'slow' }, () => {
       'My season',
       'Take the exam',
       'Season leaderboard',
-      'Ask the group',
     ]);
     expect(ben.findControl('My season').action).toBe(
       `plan:summary:${Date.parse('2027-01-04T09:00-08:00')}:${Date.parse('2027-04-05T00:00-07:00')}`,

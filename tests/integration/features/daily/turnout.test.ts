@@ -28,7 +28,7 @@ it('counts the visible members who took part in each of four weeks, and gives on
     Hidden members aren’t counted.
     The season is at unit 2 of 13, **Rate limits and shared counters**.
     The next post is due 2027-03-23 09:00 UTC.
-    [Ask the group] [Read answers] [Edit schedule]"
+    [Read answers] [Edit schedule]"
   `);
   expect(mia.reply?.private).toBe(true);
   expect(await play(ana, '/progress', 'Group’s progress')).toContain('2 · 0 · 0 · 1');

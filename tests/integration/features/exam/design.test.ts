@@ -1,4 +1,3 @@
-import { createUnjudgedVerdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
 import { sql } from 'drizzle-orm';
 import { expect, it } from 'vitest';
@@ -64,33 +63,6 @@ it('grades one design per attempt, and gives a new task a day after a failure', 
     'Design exam: passed',
   );
   expect(await ana.runCommand('/assess')).toContain('✓ Pass the design exam');
-});
-
-it.each([
-  ['that is right', 'right', 'passed'],
-  ['that is wrong', 'another', 'not passed'],
-])('excuses one rejection after an upgrade, and then grades a design %s', async (_name, design, result) => {
-  const { ana, id, tools, clock, workers, getVariant, submit } = await createFixture();
-  workers.stub(examBudgetJob, () => 1000);
-  workers.stub(examJudgeJob, ({ text }) => ({
-    ...createUnjudgedVerdict('It needs 9 instances.', []),
-    ...(text === 'right'
-      ? ({ verdict: 'accepted' } as const)
-      : ({ verdict: 'rejected', test: 'Capacity' } as const)),
-  }));
-  const task = { ...getVariant(0), monthlyBudget: 1000, predatesUpgrade: true } as const;
-  await tools.store.exams.startDesignAttempt({
-    learner: id,
-    at: clock.now,
-    task,
-    seed: DESIGN_VARIANTS.indexOf(getVariant(0)),
-  });
-  expect(await ana.runCommand('/assess design')).toContain('first rejection doesn’t count');
-  for (const reply of [await submit('wrong'), await submit('wrong')]) {
-    expect(reply).toMatch(/wouldn’t pass the Capacity test.*didn’t use up/s);
-    expect(reply).not.toContain('9 instances');
-  }
-  expect(await submit(design)).toContain(`Design exam: ${result}`);
 });
 
 it('returns the starter, a notation mistake and a design that times out ungraded', {

@@ -38,12 +38,6 @@ it.each([
   },
 );
 
-it('opens the guide from a button of version 4.0', async () => {
-  const [ana, ben] = await openPair();
-  await startInterview(ana, 'chat', ben);
-  expect(await ben.forgePress('mock:kit:1')).toContain('[Full guide]');
-});
-
 it('gives a candidate who is alone one way to answer and one to move on, and the rest under More', async () => {
   const [ana] = await openPair();
   await startInterview(ana, 'payments');

@@ -139,8 +139,11 @@ it('follows the ticks however often they change afterward', { tags: 'slow' }, as
   const countReviews = async () => (await site.store.answers.listByLearner((await ana.learner()).id)).length;
   await press(ana, 'mock:reassess:1:codes');
   const before = await countReviews();
-  // Version 4.0's menus give positions. One more tick leaves the question missed, which is no second failure.
-  await ana.sendEvent({ kind: 'choose', action: 'mock:reassess:1:codes', values: ['0'] });
+  const tick = (value: string) =>
+    ana.sendEvent({ kind: 'choose', action: 'mock:reassess:1:codes', values: [value] });
+  expect(await tick('0')).toContain('This menu has expired');
+  // One more tick leaves the question missed, which is no second failure.
+  await tick(codes.points[0]!.id);
   expect(await ana.press('Details')).toContain(`✓ Made: ${codes.points[0]!.term}`);
   expect(await countReviews()).toBe(before);
 });

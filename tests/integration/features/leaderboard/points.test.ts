@@ -102,10 +102,10 @@ describe('the board', () => {
     );
   });
 
-  it('answers an old button for a day and a topic with the week in that channel', async () => {
+  it('limits the week’s board to a channel', async () => {
     await earnPoints(ana);
     await sketch(ana.visit({ channel: 'random' }));
-    expect(await ana.forgePress('leaderboard:period:yesterday:channel:clocks')).toMatch(
+    expect(await ana.forgePress('leaderboard:period:week:channel')).toMatch(
       /this week in this channel.*Ana · 2 points/s,
     );
   });

@@ -46,8 +46,7 @@ describe('a restarted season', () => {
   it('alternates the pairs, and pays for every post again on a board of its own', async () => {
     expect(await playWeek()).toEqual(originals.map(toTwin));
     expect(await ana.run('/leaderboard season')).toMatch(inOrder('Ana · 100', 'Since January 11'));
-    // This button is on the posts of version 4.0.
-    await ana.forgePress('leaderboard:season');
+    await ana.forgePress(`leaderboard:season:${Date.parse('2027-01-05')}`);
     expect(ana.replyText).toMatch(inOrder('Final', 'Ana · 25', 'January 4 to 11'));
     const cards = await group.store.cards.listByLearner((await ana.loadLearner()).id);
     expect(cards.map(({ question }) => question).sort()).toEqual(originals.toSorted());

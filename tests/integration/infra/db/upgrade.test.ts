@@ -1,6 +1,6 @@
 // @module-tag slow
 
-/** Upgrades used 4.0 databases. Rows are read with the drivers alone, so that no table can be missed. */
+/** Upgrades used 5.0 databases. Rows are read with the drivers alone, so that no table can be missed. */
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,12 +10,12 @@ import { createAppCore } from '../../../../src/app/create-core.ts';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { copyStoreToDatabase } from '../../../../src/app/store/move.ts';
 import type { ChatUser } from '../../../../src/chat/index.ts';
-import { toPlainText } from '../../../../src/chat/index.ts';
-import { prepareDailyPost } from '../../../../src/features/daily/post.ts';
+import { text, toPlainText } from '../../../../src/chat/index.ts';
+import { listUnits } from '../../../../src/content/syllabus.ts';
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
 import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/cli.ts';
+import type { StoryInventory } from '../../../../src/features/interview/api.ts';
 import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
-import { listQuestionsOnMissedConcepts } from '../../../../src/features/practice/missed.ts';
 import { createBackup, restoreBackup } from '../../../../src/infra/backup/index.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { listTableNames, MIGRATIONS_TABLE } from '../../../../src/infra/db/sql/migrations.ts';
@@ -33,12 +33,12 @@ import {
   readSchema,
   readTables,
 } from '../../../support/database/used-database.ts';
-import { fullBank, TestGroup } from '../../../support/group/index.ts';
+import { TestGroup } from '../../../support/group/index.ts';
 import { play } from '../../../support/group/steps.ts';
 import { runCliAsync } from '../../../support/processes/process.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 
-const TOO_OLD = '52b8efd11';
+const TOO_OLD = 'git checkout c71354574';
 const listUpgradeBackups = (folder: string) => globSync(`${folder}/backups/*-before-upgrade/quorum.db`);
 const upgrade = async (url: string) => (await openStore(url)).close();
 
@@ -51,7 +51,7 @@ async function startApp(url: string, time: string) {
   return { ...core, store };
 }
 
-describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
+describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
   beforeEach(({ skip }) =>
     skip(engine === 'Postgres' && isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE),
   );
@@ -60,7 +60,7 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     ['from-2.0', from2],
     ['played', played],
   ] as const)(
-    'shows each member of %s what 4.0 showed, and verifies its certificate',
+    'shows each member of %s what 5.0 showed, and verifies its certificate',
     async (name, recorded) => {
       const { url } = await createUsedDatabase(engine, name);
       const before = await readTables(url);
@@ -75,28 +75,19 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
         );
         const learner = (await store.learners.find(user))!.id;
         const cards = await store.cards.listByLearner(learner);
-        // The same marks are a smaller share of a course that has gained units since.
-        const earned = member.shown.marks
-          .map((mark) => Number(mark.split(' ')[2]))
-          .reduce((a, b) => a + b, 0);
-        const percent = output.caption.endsWith('units')
-          ? Math.floor((100 * earned) / (5 * output.units.length))
-          : member.shown.percent;
-        // A retired question is no longer due, whether it has a card or a failed exercise recommended it.
-        const retiredCount = [
-          ...cards.flatMap(({ question, due }) => (due <= Date.parse(recorded.stoppedAt) ? question : [])),
-          ...(await listQuestionsOnMissedConcepts(learner, store, () => true)),
-        ].filter((question) => fullBank.get(question)?.retired).length;
+        const inventory = await bot.callEndpoint({ ...call, endpoint: 'mock/stories' });
+        const stories = (inventory as { output: StoryInventory }).output.saved.map(({ title }) => title);
         expect
-          .soft({ ...output, marks, cardCount: cards.length }, user.name)
-          .toMatchObject({ ...member.shown, percent, due: member.shown.due - retiredCount });
+          .soft({ ...output, marks, cardCount: cards.length, stories }, user.name)
+          .toMatchObject(member.shown);
       }
 
       const after = await readTables(url);
       for (const table of ['cards', 'reviews', 'activity'])
         expect(after[table]).toMatchObject(before[table]!);
       for (const [table, rows] of Object.entries(before))
-        expect(after[table]!.length, table).toBeGreaterThanOrEqual(rows.length);
+        if (!['group_questions', 'written_answers'].includes(table))
+          expect(after[table]!.length, table).toBeGreaterThanOrEqual(rows.length);
 
       const credential = (await store.certificates.get(String(before.certificates![0]!.code)))!.credential!;
       const published = await buildIssuerKeysAndRevocations(issuer, store.certificates, 0);
@@ -108,56 +99,65 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     },
   );
 
-  it('pauses an invitation that has been waiting since version 2.0', async () => {
+  it('loses its members’ questions and their answers, and keeps the answers to a follow-up', async () => {
     const { url } = await createUsedDatabase(engine, 'played');
+    // The fixture's group is on Slack, so this stands in for the question's message in the web chat.
+    const body = { at: 1, blocks: [{ kind: 'text', words: [{ tag: 'p', has: ['When is SQS better?'] }] }] };
     await query(
       url,
-      `update interviews set state = replace(state, '"status":"running"', '"status":"waiting"')`,
+      `insert into web_messages (id, rev, channel, thread, author, replies, body)
+        select "messageId", 1, 'general', '', 'quorum', 0, '${JSON.stringify(body)}' from group_questions`,
     );
+    const DELETED = /is SQS better|order does not matter|message is a job/g;
+    expect(JSON.stringify(await readTables(url)).match(DELETED)).toHaveLength(4);
     const store = await openStore(url);
-    const record = await store.interviews.get(9).finally(() => store.close());
-    expect(record?.state.clock.status).toBe('paused');
+    const rows = JSON.stringify(await readTables(url));
+    expect(rows).not.toMatch(DELETED);
+    expect(rows).toContain('question is no longer shown');
+    const group = await TestGroup.open({ store, platform: 'slack', startsAt: played.stoppedAt });
+    expect(await play(group.join('Ben'), '/daily', 'Read the answers')).toMatch(
+      /You:.*the daily total.*Ana:.*add headroom.*Only you can read/s,
+    );
   });
 
-  it('stops a season that had ended, with its board and mixed questions, until it is restarted', async () => {
+  it('still removes a winner who hides from a season’s ending that had a post of its own', async () => {
     const { url } = await createUsedDatabase(engine, 'played');
+    const at = Date.parse(played.stoppedAt);
+    const season = { unitId: listUnits()[0]!.id, number: 12, slot: 0, ending: { from: 0, to: at } };
     await query(
       url,
-      `update seasons set "endedAt" = ${Date.parse('2026-12-21')}`,
-      "update schedules set topic = 'consensus'",
+      `insert into daily_posts (schedule, day, at, "leaseExpiresAt", "revealedAt", "messageId", season)
+        values (1, '2026-12-01', ${at}, 0, ${at}, 'ending', '${JSON.stringify(season)}')`,
     );
     const store = await openStore(url);
-    const group = await TestGroup.open({ store, platform: 'slack', startsAt: '2026-12-22T08:59Z' });
-    const ana = group.join('Ana', { isManager: true });
-    expect(await ana.run('/season')).toContain('season is stopped');
-    expect(await ana.run('/leaderboard season')).toMatch(/Final.*Ana.*December 17 to 20/s);
-    expect(await store.schedules.get(1)).not.toHaveProperty('topic');
-    const prepare = async () =>
-      (await prepareDailyPost((await store.schedules.get(1))!, group.services, true)).post;
-    expect(await prepare()).toHaveProperty('question');
-    expect(await prepare()).not.toHaveProperty('season');
-    await play(ana, '/setup schedules', 'Restart the season', 'Restart from unit 1');
-    expect(await prepare()).toMatchObject({
-      season: { number: 1, isFirst: true, usesTwins: true, ending: undefined },
-    });
+    expect(await store.dailyPosts.findByDay(1, '2026-12-01')).toBeUndefined();
+    const group = await TestGroup.open({ store, platform: 'slack', startsAt: played.stoppedAt });
+    const ben = group.join('Ben');
+    await group.chat.add(ben.channelRef, { blocks: [text('**Winners:** Ben')] }, { messageId: 'ending' });
+    await ben.run('/settings public=off');
+    await group.advance({ minutes: 1 });
+    const ending = toPlainText(ben.messages[0]!.blocks);
+    expect(ending).toMatch(/season is complete.*Winners:.*Ana.*My season/s);
+    expect(ending).not.toMatch(/Ben|starts now/);
   });
 
-  it('carries out a pending restart in place of an ending that was never sent', async () => {
+  it('withdraws only the open design exams that began under another judge, and drops the notices of upgrades', async () => {
     const { url } = await createUsedDatabase(engine, 'played');
-    const at = Date.parse('2026-12-21');
-    const season = { unitId: 'consensus', number: 12, slot: 0, ending: { from: 0, to: at } };
+    const OLD_TASK = `'{"predatesUpgrade":true}'`;
     await query(
       url,
-      `update seasons set "endedAt" = ${at}`,
-      `update schedules set "seasonChoice" = '{}' where id = 1`,
-      `insert into daily_posts (schedule, day, at, "leaseExpiresAt", season) values (1, '2026-12-22', ${at}, 0, '${JSON.stringify(season)}')`,
+      `insert into exam_design_submissions (learner, at, text, seed, passed, task) values (2, 0, '', 1, null, null),
+        (2, 0, '', 2, null, ${OLD_TASK}), (2, 0, '', 3, 1, null), (2, 0, '', 4, 1, ${OLD_TASK}), (2, 0, '', 5, null, '{}')`,
+      `insert into announcements (schedule, kind, occasion, day, at) values (1, 'upgrade', '', '2026-12-01', 0)`,
     );
-    const store = await openStore(url);
-    const { services } = await TestGroup.open({ store, platform: 'slack', startsAt: '2026-12-22T08:59Z' });
-    expect((await prepareDailyPost((await store.schedules.get(1))!, services, true)).post).toMatchObject({
-      day: '2026-12-22',
-      season: { number: 1, isFirst: true, usesTwins: true },
-    });
+    await upgrade(url);
+    const [attempts, announcements] = await query(
+      url,
+      'select seed from exam_design_submissions where learner = 2 order by seed',
+      'select * from announcements',
+    );
+    expect(attempts!.map(({ seed }) => Number(seed))).toEqual([3, 4, 5]);
+    expect(announcements).toEqual([]);
   });
 
   it('goes ahead with a running interview and a booking, on the cards that they had', async () => {
@@ -195,7 +195,10 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
       import { openDatabase } from './src/infra/db/open.ts';
       import { applyPendingMigrations } from './src/infra/db/sql/migrations.ts';
       await openDatabase(process.argv[1], (database) =>
-        applyPendingMigrations(database, { 1: () => process.kill(process.pid, 'SIGKILL') }));`;
+        applyPendingMigrations({
+          ...database,
+          transaction: (work) => database.transaction((tx) => work(tx).then(() => process.kill(process.pid, 'SIGKILL'))),
+        }));`;
     expect(spawnSync(process.execPath, ['--eval', script, url]).signal).toBe('SIGKILL');
     expect(await readTables(url)).toEqual(before);
 
@@ -238,19 +241,10 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     // An idle connection to Postgres would be closed after a while, so only SQLite's lock outlasts a process's start.
     if (engine === 'SQLite')
       expect((await runCliAsync('reports', [], { DATABASE_URL: url }, folder)).stderr).toContain('is in use');
-    expect(await readTables(url)).toHaveProperty('learners.0.retention');
+    expect(await readTables(url)).toHaveProperty('daily_posts.0.resultMessageId');
   });
 
-  it('says which row is too damaged to convert', async () => {
-    const { url, folder } = await createUsedDatabase(engine);
-    await query(url, "update interviews set state = '{' where id = 2");
-    await expect(openStore(url)).rejects.toThrow('interviews.state is damaged in the row with the key 2');
-    await expect(openStore(url)).rejects.toThrow('is damaged');
-    expect(listUpgradeBackups(folder)).toHaveLength(engine === 'SQLite' ? 1 : 0);
-    expect(await readTables(url)).toHaveProperty('learners.0.retention');
-  });
-
-  it('is refused and left untouched if it lacks the last migration of 4.0', async () => {
+  it('is refused and left untouched if it lacks the last migration of 5.0', async () => {
     const [{ url, file, folder, storage }, target] = [
       await createUsedDatabase(engine),
       await createEmptyDatabase(engine),
@@ -271,6 +265,17 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     await expect(restoreBackup(storage, backup)).rejects.toThrow(TOO_OLD);
     expect(await readContent()).toEqual(before);
     expect(await readTables(target.url)).toEqual({});
+  });
+
+  it.each([
+    ['4.0', 1798855140729, ['c71354574']],
+    ['3.0', 1798789252295, ['52b8efd11', 'c71354574']],
+    ['1.1', 1798525465776, ['93c149558', '52b8efd11', 'c71354574']],
+  ])('is led through each release in between if it is as old as %s', async (_version, time, commits) => {
+    const { url } = await createUsedDatabase(engine);
+    await query(url, `update ${MIGRATIONS_TABLE} set created_at = ${time}`);
+    const message = await openStore(url).then(String, String);
+    expect(message.match(/(?<=git checkout )\S+/g)).toEqual(commits.flatMap((commit) => [commit, '-']));
   });
 
   it('is not replaced by a backup from a newer version', async () => {

@@ -329,7 +329,7 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
       : `Time zone: **${learner.timezone}** (currently ${formatTimeOfDay(getLocalMinuteOfDay(learner.timezone, now()))}). Your day ends at ${dayEndMinute ? `**${formatTimeOfDay(dayEndMinute)}**` : 'midnight'}.`,
     `Daily reminder: **${formatScheduleTime(reminder)}**`,
     `Personal daily question: **${formatScheduleTime(personal)}**`,
-    `Visible on leaderboards: **${learner.hidden ? 'no' : 'yes'}**${learner.hidden ? '. Your shared answers and your questions to the group are hidden too.' : ''}\nMember number: **#${learner.id}** (shown if another member has a similar name)`,
+    `Visible on leaderboards: **${learner.hidden ? 'no' : 'yes'}**${learner.hidden ? '. Your shared answers are hidden too.' : ''}\nMember number: **#${learner.id}** (shown if another member has a similar name)`,
     `Interview date: **${learner.interviewDate === undefined ? 'not set' : formatLongDate(learner.interviewDate)}**${formatInterviewNote(learner, now())}`,
     `Easy days: **${learner.easyDays === undefined ? 'none' : learner.easyDays.map((d) => WEEKDAY_NAMES[d - 1]).join(', ')}**`,
     ...describeStudyRoutine(learner, now()),

@@ -1,0 +1,23 @@
+-- Members' questions to the group are deleted with their answers.
+DELETE FROM written_answers WHERE "postId" IS NULL;--> statement-breakpoint
+ALTER TABLE written_answers DROP COLUMN "groupQuestionId";--> statement-breakpoint
+ALTER TABLE written_answers ALTER COLUMN "postId" SET NOT NULL;--> statement-breakpoint
+-- The web chat's messages are in this database, so they lose the question and its author's name too.
+UPDATE web_messages SET body = jsonb_set(body::jsonb, '{blocks,0}',
+  '{"kind":"text","words":[{"tag":"p","has":["A member’s question is no longer shown."]}]}')::text
+WHERE id IN (SELECT "messageId" FROM group_questions);--> statement-breakpoint
+DROP TABLE group_questions;--> statement-breakpoint
+-- A post with a separate result must not open a thread when it is drawn again.
+UPDATE daily_posts SET "threadOpenedAt" = at WHERE "resultMessageId" IS NOT NULL AND "threadOpenedAt" IS NULL;--> statement-breakpoint
+ALTER TABLE daily_posts DROP COLUMN "resultMessageId";--> statement-breakpoint
+-- A season's ending that had a post of its own becomes an opening without a unit, so a winner who hides is still removed.
+INSERT INTO announcements (schedule, kind, occasion, day, at, season, "messageId", "refreshAt")
+SELECT schedule, 'opening', 'ending on ' || day, day, at, jsonb_set(season::jsonb, '{unitId}', '""')::text, "messageId",
+  CASE WHEN "revealedAt" IS NULL THEN at END
+FROM daily_posts WHERE season IS NOT NULL AND coalesce(question, puzzle) IS NULL AND "messageId" IS NOT NULL;--> statement-breakpoint
+DELETE FROM daily_posts WHERE season IS NOT NULL AND coalesce(question, puzzle) IS NULL;--> statement-breakpoint
+DELETE FROM announcements WHERE kind = 'upgrade';--> statement-breakpoint
+ALTER TABLE schedules DROP COLUMN "offerSeasonAfter";--> statement-breakpoint
+ALTER TABLE schedules DROP COLUMN "mixedNoticeAfter";--> statement-breakpoint
+-- A design exam that was begun under another judge's rules is withdrawn, and so uses up no attempt.
+DELETE FROM exam_design_submissions WHERE passed IS NULL AND (task IS NULL OR task LIKE '%"predatesUpgrade":true%');

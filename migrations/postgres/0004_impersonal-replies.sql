@@ -1,1 +1,0 @@
-ALTER TABLE "saved_replies" ADD COLUMN "isImpersonal" smallint DEFAULT 0 NOT NULL;

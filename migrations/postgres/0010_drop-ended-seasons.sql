@@ -1,1 +1,0 @@
-ALTER TABLE "seasons" DROP COLUMN "endedAt";

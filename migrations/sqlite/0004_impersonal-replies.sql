@@ -1,1 +1,0 @@
-ALTER TABLE `saved_replies` ADD `isImpersonal` integer DEFAULT false NOT NULL;
