@@ -44,7 +44,6 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   ...LOAD_BENCHMARKS,
   par: async () => (await import('./par.ts')).benchmarkChallengePars(),
   'slack-stepping': async () => (await import('./waits/stepping.ts')).benchmarkSlackStepping(),
-  speech: async () => (await import('./speech.ts')).benchmarkSpeechModel(),
   stalls: async () => (await import('./stalls/index.ts')).benchmarkMainThreadBlocks(),
   'stalls-discord': async () => (await import('./stalls/index.ts')).benchmarkAcksBesideAttack(),
   'memory-limit': async () => (await import('./footprint.ts')).benchmarkMemoryLimit(),

@@ -60,7 +60,7 @@ interface ReplaceableParts extends Pick<AppServices, 'random' | 'workers' | 'sto
 }
 
 export interface AppCoreOptions
-  extends Pick<AppServices, 'now' | 'outbox' | 'embeddings' | 'speech'>,
+  extends Pick<AppServices, 'now' | 'outbox' | 'embeddings'>,
     Partial<ReplaceableParts> {
   readonly secrets?: SecretKeys;
   readonly publicUrl?: string;
@@ -84,8 +84,7 @@ export async function createAppCore(
   options: AppCoreOptions,
   model?: LanguageModelSettings,
 ): Promise<AppCore> {
-  const { now, outbox, secrets, embeddings, speech, publicUrl, accessToken, localUrl, allowedWorkspaces } =
-    options;
+  const { now, outbox, secrets, embeddings, publicUrl, accessToken, localUrl, allowedWorkspaces } = options;
   const { workers = startWorkers(), random = Math.random, gradingLimits = CHAT_GRADING_LIMITS } = options;
   // Loading modules blocks this thread. On a busy machine, a connection that was opened meanwhile would time out.
   const store = options.store ?? (await openStore(databaseUrl).catch(throwDatabaseConfigError));
@@ -155,7 +154,6 @@ export async function createAppCore(
     outbox,
     issuer,
     embeddings,
-    speech,
   };
   await loadHomeChannels(services, log);
   return {

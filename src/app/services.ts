@@ -28,7 +28,6 @@ import type { GradingService } from '../grader/index.ts';
 import type { EmbeddingModel } from '../infra/embeddings/index.ts';
 import type { LanguageModel } from '../infra/llm/index.ts';
 import type { InterviewerModel } from '../infra/llm/interviewer-model.ts';
-import type { SpeechRecognizer } from '../infra/speech/index.ts';
 import type { WorkerPool } from '../infra/workers/pool.ts';
 import type { Store } from './store/index.ts';
 
@@ -69,8 +68,6 @@ export interface AppServices {
   readonly interviewerModel?: InterviewerModel;
   /** The local model that matches text by meaning. It is absent unless the operator has installed it. */
   readonly embeddings?: EmbeddingModel;
-  /** Transcribes spoken answers. It is absent unless the operator has installed the speech model. */
-  readonly speech?: SpeechRecognizer;
   /** It is absent unless `ALLOWED_WORKSPACES` is set. */
   readonly allowlist?: Allowlist;
   /** The other processes. It is absent when this is the only one. */

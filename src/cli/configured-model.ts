@@ -1,5 +1,5 @@
 import { type LocalEmbeddingModel, openEmbeddingModel } from '../infra/embeddings/index.ts';
-import { ModelSetupError } from '../infra/local-models/installation.ts';
+import { ModelSetupError } from '../infra/embeddings/installation.ts';
 import { getEmbeddingModelFolder, readConfig } from '../lib/config.ts';
 import { ConfigError } from '../lib/config-error.ts';
 

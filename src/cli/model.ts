@@ -1,62 +1,23 @@
 import { copyFileSync, existsSync, globSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Argument, type Command } from '@commander-js/extra-typings';
+import type { Command } from '@commander-js/extra-typings';
+import { downloadModelFiles } from '../infra/embeddings/download.ts';
 import { EMBEDDING_MODEL_NAME, EMBEDDING_SOURCE } from '../infra/embeddings/files.ts';
 import { openEmbeddingModel } from '../infra/embeddings/index.ts';
-import { downloadModelFiles } from '../infra/local-models/download.ts';
 import {
   getRuntimeFolder,
-  getSpeechFolder,
   ModelSetupError,
-  type ModelSource,
   RUNTIME_MANIFEST_FOLDER,
-} from '../infra/local-models/installation.ts';
-import { SPEECH_MODEL_NAME, SPEECH_SOURCE } from '../infra/speech/files.ts';
-import { checkSpeechModel } from '../infra/speech/index.ts';
+} from '../infra/embeddings/installation.ts';
 import { EXIT_FAILURE, exitOnSignals, showProgressLine, writeOutput } from './command-line.ts';
 import { readModelSettings } from './configured-model.ts';
 import { runNpm } from './npm.ts';
 
 const DETAILS = `
-Models:
-  embeddings  ${EMBEDDING_MODEL_NAME}, which matches text by meaning
-  speech      ${SPEECH_MODEL_NAME}, which transcribes spoken answers in the web app's interview room
-
 Installs ONNX Runtime from npm and the model from Hugging Face, at pinned versions with verified checksums. They go
 into EMBEDDING_MODEL_DIR, which defaults to model/ in the data folder. Run it again to repair or update the installation.
 
 Exit status: 0 the model works, 1 it could not be installed, 2 an argument or a setting is malformed.`;
-
-interface InstallableModel {
-  readonly name: string;
-  readonly source: ModelSource;
-  /** Completes the sentence "Quorum still works, and …". */
-  readonly fallback: string;
-  getFilesFolder(modelFolder: string): string;
-  /** Runs the model once. It returns false if there is no runtime, and throws `ModelSetupError` if it fails. */
-  check(modelFolder: string): Promise<boolean>;
-}
-
-const MODELS = {
-  embeddings: {
-    name: EMBEDDING_MODEL_NAME,
-    source: EMBEDDING_SOURCE,
-    fallback: 'matches text by keywords',
-    getFilesFolder: (modelFolder) => modelFolder,
-    async check(modelFolder) {
-      const model = await openEmbeddingModel(modelFolder);
-      await model?.close();
-      return model !== undefined;
-    },
-  },
-  speech: {
-    name: SPEECH_MODEL_NAME,
-    source: SPEECH_SOURCE,
-    fallback: 'candidates can type their answers',
-    getFilesFolder: getSpeechFolder,
-    check: checkSpeechModel,
-  },
-} satisfies Record<string, InstallableModel>;
 
 const PROGRESS_BAR_WIDTH = 30;
 const NATIVE_BINARIES = 'node_modules/onnxruntime-node/bin/napi-v6';
@@ -64,41 +25,32 @@ const NATIVE_BINARIES = 'node_modules/onnxruntime-node/bin/napi-v6';
 export function configureCliCommand(command: Command): void {
   command
     .command('install')
-    .description('Install an optional local model')
-    .addArgument(
-      new Argument('[model]', 'the model to install')
-        .choices(['embeddings', 'speech'] as const)
-        .default('embeddings' as const),
-    )
+    .description(`Install ${EMBEDDING_MODEL_NAME}, the optional local model that matches text by meaning`)
     .addHelpText('after', DETAILS)
-    .action(async (kind) => {
-      const model = MODELS[kind];
+    .action(async () => {
       const { folder, hubUrl } = readModelSettings();
       exitOnSignals();
       try {
-        await installModel(model, folder, hubUrl);
-        writeOutput(`${model.name} is installed in ${folder}. Restart Quorum to use it.`);
+        await installModel(folder, hubUrl);
+        writeOutput(`${EMBEDDING_MODEL_NAME} is installed in ${folder}. Restart Quorum to use it.`);
       } catch (error) {
         if (!(error instanceof ModelSetupError)) throw error;
-        process.stderr.write(`${error.message} Quorum still works, and ${model.fallback}.\n`);
+        process.stderr.write(`${error.message} Quorum still works, and matches text by keywords.\n`);
         process.exitCode = EXIT_FAILURE;
       }
     });
 }
 
-async function installModel(model: InstallableModel, folder: string, hubUrl: string): Promise<void> {
+async function installModel(folder: string, hubUrl: string): Promise<void> {
   try {
-    await downloadModelFiles(model.getFilesFolder(folder), {
-      hubUrl,
-      source: model.source,
-      onProgress: drawProgressBar,
-    });
+    await downloadModelFiles(folder, { hubUrl, source: EMBEDDING_SOURCE, onProgress: drawProgressBar });
   } finally {
     showProgressLine('');
   }
-  if (await model.check(folder).catch(() => false)) return;
+  const model = await openEmbeddingModel(folder).catch(() => undefined);
+  if (model) return model.close();
   await installRuntime(folder);
-  await model.check(folder);
+  await (await openEmbeddingModel(folder))?.close();
 }
 
 function drawProgressBar(receivedBytes: number, totalBytes: number): void {

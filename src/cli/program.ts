@@ -49,7 +49,7 @@ const SUBCOMMANDS_BY_GROUP: Readonly<Record<string, readonly Subcommand[]>> = {
   ],
   'Operate:': [
     { name: 'doctor', summary: 'Diagnose the setup', load: () => import('./doctor.ts') },
-    { name: 'model', summary: 'Install an optional local model', load: () => import('./model.ts') },
+    { name: 'model', summary: 'Install the optional local model', load: () => import('./model.ts') },
     { name: 'backup', summary: 'Back up the database', load: () => import('./backup.ts') },
     { name: 'restore', summary: 'Restore a backup', load: () => import('./restore.ts') },
     {

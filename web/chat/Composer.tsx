@@ -1,6 +1,5 @@
 import { Paperclip, SendHorizontal } from 'lucide-react';
 import {
-  type ComponentType,
   type KeyboardEvent,
   type Ref,
   useEffect,
@@ -40,11 +39,6 @@ export interface ComposerHandle {
   attach(files: readonly File[]): void;
 }
 
-export interface ComposerToolProps {
-  /** Appends text to the draft, for the user to check and send. */
-  onText(text: string): void;
-}
-
 /** Takes the place of Send, and does more once the draft has been sent. */
 export interface SendAction {
   readonly label: string;
@@ -57,8 +51,6 @@ interface ComposerProps {
   readonly ref: Ref<ComposerHandle>;
   readonly conversation: ConversationRef;
   readonly autoFocus?: boolean;
-  /** Another way to enter text, such as dictation. It appears beside the Send button. */
-  readonly tool?: ComponentType<ComposerToolProps>;
   /** Replaces the default, which mentions commands. */
   readonly placeholder?: string;
   /** Whether an ordinary message can have a drawing's file, as it can in an interview. */
@@ -74,7 +66,6 @@ export function Composer({
   ref,
   conversation,
   autoFocus,
-  tool: Tool,
   placeholder,
   acceptsDrawings,
   sendAction,
@@ -172,19 +163,10 @@ export function Composer({
     event.preventDefault();
   }
 
-  const extendDraft = (addition: string) => (text ? `${text} ${addition}` : addition);
-
-  /** The text may arrive while the user is typing elsewhere. If it took the focus, their next Enter would send it unread. */
-  function receiveToolText(addition: string) {
-    const focused = document.activeElement;
-    if (focused === document.body || focused?.closest('.composer')) replaceText(extendDraft(addition));
-    else setDraft(extendDraft(addition));
-  }
-
   useImperativeHandle(ref, () => ({
     attach,
     send,
-    insertText: (addition) => replaceText(extendDraft(addition)),
+    insertText: (addition) => replaceText(text ? `${text} ${addition}` : addition),
   }));
 
   useEffect(() => {
@@ -259,7 +241,6 @@ export function Composer({
           onFocus={() => setSuggesting(true)}
           onBlur={() => setSuggesting(false)}
         />
-        {Tool && <Tool onText={receiveToolText} />}
         {sendAction?.needsDraft && !text.trim() ? (
           <button type="button" disabled>
             {sendAction.label}

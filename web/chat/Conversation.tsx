@@ -1,12 +1,12 @@
 import './conversation.css';
 import { ArrowDown, WifiOff } from 'lucide-react';
-import { type ComponentType, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ConversationRef, SignedForm, WebChatMessage } from '../../adapters/web/wire.ts';
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { useFileDrop } from './attachments.tsx';
-import { Composer, type ComposerHandle, type ComposerToolProps, type SendAction } from './Composer.tsx';
+import { Composer, type ComposerHandle, type SendAction } from './Composer.tsx';
 import { Confirmation, findConfirmButton } from './Confirmation.tsx';
 import { openConversations, reconnectNow } from './event-stream.ts';
 import { FormDialog } from './FormDialog.tsx';
@@ -26,8 +26,6 @@ interface ConversationProps {
   readonly footer?: ReactNode;
   /** Moves the focus to the message box whenever this becomes true. */
   readonly autoFocus?: boolean;
-  /** Another way to enter text, which appears in the message box. */
-  readonly composerTool?: ComponentType<ComposerToolProps>;
   /** Shows the messages as a transcript, without avatars, times or hints about commands. */
   readonly isTranscript?: boolean;
   /** Whether an ordinary message can have a drawing's file. */
@@ -54,7 +52,6 @@ function ConversationView({
   header,
   footer,
   autoFocus,
-  composerTool,
   isTranscript,
   acceptsDrawings,
   renderControls,
@@ -147,7 +144,6 @@ function ConversationView({
         ref={composer}
         conversation={conversation}
         autoFocus={autoFocus}
-        tool={composerTool}
         placeholder={isTranscript ? 'Type your reply' : undefined}
         sendAction={findSendAction?.(messages, actions)}
         acceptsDrawings={acceptsDrawings}

@@ -14,7 +14,6 @@ import {
   MessageBlockOverride,
 } from '../chat/MessageBlock.tsx';
 import { useIsWideScreen } from '../lib/media-query.ts';
-import { Dictation } from './Dictation.tsx';
 import { EndButton, MoveButton } from './MoveButton.tsx';
 import { hasControls, listTranscript } from './messages.ts';
 import { findChecklist, renderChecklistBlock } from './PointChecklist.tsx';
@@ -41,9 +40,8 @@ export const Transcript = memo(function Transcript({
     <MessageBlockOverride value={(block, message) => renderChecklistBlock(block, message, seat.interviewId)}>
       <Conversation
         conversation={{ channel, thread }}
-        header={isAnswering && <SetupTip lacksModel={lacksModel} />}
+        header={isAnswering && lacksModel && <SetupTip />}
         autoFocus={isWide && isAnswering}
-        composerTool={Dictation}
         isTranscript
         acceptsDrawings={isAnswering && seat.interviewId !== undefined}
         isUrgent={hasControls}

@@ -31,7 +31,7 @@ import {
   diagnoseDataFolder,
   diagnoseImageRendering,
 } from './machine.ts';
-import { diagnoseEmbeddingModel, diagnoseLanguageModel, diagnoseSpeechModel } from './models.ts';
+import { diagnoseEmbeddingModel, diagnoseLanguageModel } from './models.ts';
 import { diagnoseNativeModules } from './native-modules.ts';
 import { diagnoseRunningBot } from './running-bot.ts';
 import { diagnoseBackups, diagnoseCertificateKeys } from './state.ts';
@@ -122,7 +122,6 @@ export async function runDiagnostics(
   if (!failedModules.has('sharp')) await runSection('fonts', diagnoseImageRendering);
   await runSection('Java', diagnoseJava);
   await runSection('model', () => diagnoseEmbeddingModel(getEmbeddingModelFolder(config)));
-  await runSection('model', () => diagnoseSpeechModel(getEmbeddingModelFolder(config)));
   await runSection('model', () => diagnoseLanguageModel(config, now));
   for (const platform of platforms) await runSection(platform.name, () => platform.examine(opened.store));
   // This comes last, which gives a bot that has just started the time to connect.

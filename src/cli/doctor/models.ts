@@ -5,8 +5,6 @@ import { CONTEXT_CHECK_TOKENS, checkContextSize } from '../../infra/llm/context-
 import { createInterviewerModel, MAX_OUTPUT_TOKENS } from '../../infra/llm/interviewer-model.ts';
 import { UNLIMITED_BUDGET } from '../../infra/llm/token-budget.ts';
 import { checkToolCalling, type ToolCheckResult } from '../../infra/llm/tool-check.ts';
-import { SPEECH_MODEL_NAME } from '../../infra/speech/files.ts';
-import { checkSpeechModel } from '../../infra/speech/index.ts';
 import { type AppConfig, getLanguageModelSettings } from '../../lib/config.ts';
 import { describeMissingRequirement } from './native-modules.ts';
 
@@ -66,9 +64,6 @@ export async function* diagnoseLanguageModel(config: AppConfig, now: () => numbe
     );
 }
 
-const describeFailure = ({ message }: Error) =>
-  `${message} ${describeMissingRequirement(message) ?? ''}`.trim();
-
 /** Verifies the local model's checksums and embeds a sentence. A failure is only a warning, because keywords still work. */
 export async function* diagnoseEmbeddingModel(modelFolder: string): HealthCheck {
   try {
@@ -80,22 +75,10 @@ export async function* diagnoseEmbeddingModel(modelFolder: string): HealthCheck 
         : `The optional local model is not installed in ${modelFolder}, so text is matched by keywords. \`quorum model install\` adds it.`,
     );
   } catch (error) {
+    const { message } = error as Error;
+    const failure = `${message} ${describeMissingRequirement(message) ?? ''}`.trim();
     yield createHealthWarningResult(
-      `${describeFailure(error as Error)} Text is matched by keywords until you run \`quorum model install\`.`,
-    );
-  }
-}
-
-/** Verifies the speech model's checksums and runs it. It reports nothing if the model was never installed. */
-export async function* diagnoseSpeechModel(modelFolder: string): HealthCheck {
-  try {
-    if (await checkSpeechModel(modelFolder))
-      yield createHealthOkResult(
-        `The speech model ${SPEECH_MODEL_NAME} in ${modelFolder} is intact and runs.`,
-      );
-  } catch (error) {
-    yield createHealthWarningResult(
-      `${describeFailure(error as Error)} Candidates have to type until you run \`quorum model install speech\`.`,
+      `${failure} Text is matched by keywords until you run \`quorum model install\`.`,
     );
   }
 }

@@ -337,13 +337,6 @@ export type InterviewApi = {
   /** Returns the candidate's drawing, live or as it was at the end. It is empty if they drew nothing. */
   'mock/drawing': { input: InterviewInput; output: { readonly drawing: Drawing } };
   'mock/behavioral-room': { input: { readonly roundId: number }; output: BehavioralRoom };
-  /** Tells whether the operator has installed the speech model. */
-  'mock/speech': { input: NoInput; output: { readonly isAvailable: boolean } };
-  /**
-   * Transcribes a clip of up to 20 seconds. `audio` is base64 of 16-bit little-endian mono samples at 16 kHz, with no
-   * header. `text` is empty if nobody spoke. Nothing is stored or sent to the interview.
-   */
-  'mock/transcribe': { input: { readonly audio: string }; output: { readonly text: string } };
   'mock/sheet': { input: InterviewInput; output: { readonly pages: readonly SheetPage[] } };
   /** `topic` is any topic on the agenda, and by default the current one. */
   'mock/guide': { input: InterviewInput & { readonly topic?: string }; output: InterviewerGuide };

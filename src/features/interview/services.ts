@@ -14,7 +14,6 @@ import type {
 } from '../../infra/db/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
-import type { SpeechRecognizer } from '../../infra/speech/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { DesignRepository, DesignServices, DesignSubmissionRepository } from '../design/index.ts';
 import type { LearningService } from '../practice/index.ts';
@@ -63,8 +62,6 @@ export interface InterviewServices {
   readonly planAdvisor: InterviewUnitSource;
   /** The optional local model, which matches messages by meaning. */
   readonly embeddings?: EmbeddingModel;
-  /** Transcribes spoken answers. It is absent unless the operator has installed the speech model. */
-  readonly speech?: SpeechRecognizer;
   /** The language model that conducts solo interviews. It is absent unless the operator has turned that on. */
   readonly interviewerModel?: InterviewerModel;
   /** The other processes. It is absent when this is the only one. */

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { saveAtomically } from '../local-models/installation.ts';
 import { EMBEDDING_FILES } from './files.ts';
+import { saveAtomically } from './installation.ts';
 
 /** Keeps the vectors of large, fixed sets of texts across restarts. Neither method rejects. */
 export interface CorpusStore {

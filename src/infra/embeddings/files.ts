@@ -1,11 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  getRuntimeState,
-  getSpeechFolder,
-  type ModelFile,
-  type ModelSource,
-} from '../local-models/installation.ts';
+import { getRuntimeState, type ModelFile, type ModelSource } from './installation.ts';
 
 export const EMBEDDING_MODEL_NAME = 'all-MiniLM-L6-v2';
 
@@ -35,10 +30,10 @@ export const EMBEDDING_SOURCE: ModelSource = {
 };
 
 /**
- * Tells whether the operator has installed this model, even if it has been damaged since. A runtime that came with the
- * speech model doesn't count, because this model would then be downloaded and kept in memory without being asked for.
+ * Tells whether the operator has installed this model, even if it has been damaged since. A runtime that came with
+ * version 5.0's speech model doesn't count, because this model would then be downloaded and kept in memory unasked.
  */
 export const isEmbeddingModelInstalled = (modelFolder: string): boolean =>
   getRuntimeState(modelFolder) !== 'missing' &&
-  (!existsSync(getSpeechFolder(modelFolder)) ||
+  (!existsSync(join(modelFolder, 'speech')) ||
     EMBEDDING_SOURCE.files.some(({ path }) => existsSync(join(modelFolder, path))));

@@ -3,7 +3,7 @@
  *
  * 1. `model.ts` defines `EmbeddingModel`, with its cache, fair queue and limits. `corpus-store.ts` saves vectors on disk.
  * 2. `thread.ts` manages the worker thread, and `worker.ts` runs inference in it.
- * 3. `files.ts` pins the weights, which `../local-models` downloads and verifies.
+ * 3. `files.ts` pins the weights, `download.ts` fetches them, and `installation.ts` verifies them.
  * 4. `open.ts` puts these together.
  */
 export { cosineSimilarity, type EmbeddingModel } from './model.ts';

@@ -1,8 +1,8 @@
 import type { AppLogger } from '../../chat/adapter.ts';
-import { downloadModelFiles } from '../local-models/download.ts';
-import { verifyInstallation } from '../local-models/installation.ts';
 import { createCorpusStore } from './corpus-store.ts';
+import { downloadModelFiles } from './download.ts';
 import { EMBEDDING_MODEL_NAME, EMBEDDING_SOURCE, isEmbeddingModelInstalled } from './files.ts';
+import { verifyInstallation } from './installation.ts';
 import { createEmbeddingModel, type EmbeddingModel } from './model.ts';
 import { startEmbeddingThread } from './thread.ts';
 

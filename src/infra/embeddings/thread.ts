@@ -1,8 +1,8 @@
 import { extname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { codeRoot } from '../content-loader.ts';
-import { getRuntimeFolder, ModelSetupError } from '../local-models/installation.ts';
 import { EMBEDDING_FILES } from './files.ts';
+import { getRuntimeFolder, ModelSetupError } from './installation.ts';
 import { NativeCallLock } from './native-call-lock.ts';
 import type { EmbeddingWorkerData } from './worker.ts';
 

@@ -565,10 +565,9 @@ it('links from an Amazon round in chat to its room, which goes on to the design'
 
 it('takes a story in one press for each answer, asks in a dialog before ending, and has one checklist', async () => {
   const page = await workspace.openPage('Fay', '/interviews?round=behavioral');
-  await page.route('**/mock/speech', (route) => route.fulfill({ json: { isAvailable: false } }));
   await getButton(page, 'Start interview').click();
-  await page.getByText('How to turn on speech and an AI interviewer').click();
-  await waitForText(page, 'model install speech');
+  await page.getByText('How to turn on an AI interviewer').click();
+  await waitForText(page, 'docs/setup/language-model.md');
   await getButton(page, 'Don’t show this again').click();
   for (const answer of ['Checkout timed out.', 'I added a cache.', 'Latency halved.'])
     await say(page, answer);

@@ -189,9 +189,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/problems': NO_INPUT,
     'mock/stories': NO_INPUT,
     'mock/write-story': story,
-    'mock/speech': NO_INPUT,
     'mock/translate': { problem: 'payments', design: RIGHT_DESIGN },
-    'mock/transcribe': { audio: 'AAAAAAAA' },
     // The other endpoints have little to show without a plan.
     'plan/save': { interviewDate: '2027-03-01', level: 4, hoursPerWeek: 5 },
     'plan/all': NO_INPUT,
@@ -618,7 +616,6 @@ function enableAllFeatures({ services }: TestGroup): void {
         return { text: '' };
       },
     },
-    speech: { transcribe: async () => 'Forged.' },
   });
 }
 

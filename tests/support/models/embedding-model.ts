@@ -2,7 +2,7 @@
 import { openConfiguredEmbeddingModel, readModelSettings } from '../../../src/cli/configured-model.ts';
 import { isEmbeddingModelInstalled } from '../../../src/infra/embeddings/files.ts';
 import type { EmbeddingModel } from '../../../src/infra/embeddings/index.ts';
-import { getRuntimeState } from '../../../src/infra/local-models/installation.ts';
+import { getRuntimeState } from '../../../src/infra/embeddings/installation.ts';
 
 export const MODEL_REQUIRED_MESSAGE = 'needs the local model: `npm run quorum -- model install`';
 const { folder } = readModelSettings();

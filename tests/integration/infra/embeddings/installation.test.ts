@@ -7,14 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { diagnoseEmbeddingModel } from '../../../../src/cli/doctor/models.ts';
+import { downloadModelFiles } from '../../../../src/infra/embeddings/download.ts';
 import { openEmbeddingModel, startEmbeddingModel } from '../../../../src/infra/embeddings/index.ts';
+import { getRuntimeFolder, RUNTIME_MANIFEST_FOLDER } from '../../../../src/infra/embeddings/installation.ts';
 import { startEmbeddingThread } from '../../../../src/infra/embeddings/thread.ts';
-import { downloadModelFiles } from '../../../../src/infra/local-models/download.ts';
-import {
-  getRuntimeFolder,
-  getSpeechFolder,
-  RUNTIME_MANIFEST_FOLDER,
-} from '../../../../src/infra/local-models/installation.ts';
 import { runCliAsync } from '../../../support/processes/process.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 
@@ -98,9 +94,9 @@ describe('starting the model', () => {
     expect(requestCount).toBe(0);
   });
 
-  it('does nothing if the runtime was installed only for speech', () => {
+  it('does nothing if version 5.0 installed the runtime only for its speech model', () => {
     copyRuntimeManifest();
-    mkdirSync(getSpeechFolder(folder));
+    mkdirSync(join(folder, 'speech'));
     expect(startEmbeddingModel(folder, hubUrl, silentLog)).toBeUndefined();
   });
 

@@ -42,7 +42,6 @@ import { loadInterviewSheet, loadLobbySheet } from '../sheet.ts';
 import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
-import { clipInput, transcribeClip } from './speech.ts';
 import {
   describeWaitingRoom,
   openInvitation,
@@ -175,12 +174,6 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     run: async (args, context) =>
       describeBehavioralRoom(await loadRound({ args, selectedValues: [] }, context), context),
   },
-  'mock/speech': {
-    input: noInput,
-    policy: allowAll,
-    run: (_input, { speech }) => ({ isAvailable: speech !== undefined }),
-  },
-  'mock/transcribe': { input: clipInput, policy: allowAll, run: transcribeClip },
   'mock/sheet': {
     input: interviewInput,
     policy: reuseButtonPolicy(interviewerGuidePolicy),

@@ -1,7 +1,4 @@
-/**
- * Describes the folder of the optional local models. It holds the embedding model's files, the speech model's in
- * `speech/`, and the packages that run both in `runtime/`.
- */
+/** Describes the model's folder, which holds its files, and the packages that run it in `runtime/`. */
 import { hash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -30,7 +27,6 @@ export class ModelSetupError extends Error {}
 export const RUNTIME_MANIFEST_FOLDER = join(projectRoot, 'tools/model-runtime');
 
 export const getRuntimeFolder = (modelFolder: string): string => join(modelFolder, 'runtime');
-export const getSpeechFolder = (modelFolder: string): string => join(modelFolder, 'speech');
 
 /** A runtime is `outdated` if it was installed from another lockfile than this version of Quorum has. */
 export function getRuntimeState(modelFolder: string): 'missing' | 'outdated' | 'installed' {
@@ -57,20 +53,15 @@ export async function listInvalidFiles(
 }
 
 /**
- * Checks the runtime's version and the checksums of one model's files.
+ * Checks the runtime's version and the checksums of the model's files.
  *
- * @param filesFolder The folder of the model's files, if it isn't `modelFolder` itself.
  * @throws ModelSetupError if the installation is outdated, incomplete or damaged.
  */
-export async function verifyInstallation(
-  modelFolder: string,
-  { files }: ModelSource,
-  filesFolder = modelFolder,
-): Promise<void> {
+export async function verifyInstallation(modelFolder: string, { files }: ModelSource): Promise<void> {
   if (getRuntimeState(modelFolder) === 'outdated')
     throw new ModelSetupError(`The runtime in ${modelFolder} was installed for another version of Quorum.`);
-  const [invalid] = await listInvalidFiles(filesFolder, files);
-  if (invalid) throw new ModelSetupError(`${invalid.path} in ${filesFolder} is missing or damaged.`);
+  const [invalid] = await listInvalidFiles(modelFolder, files);
+  if (invalid) throw new ModelSetupError(`${invalid.path} in ${modelFolder} is missing or damaged.`);
 }
 
 /**
