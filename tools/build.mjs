@@ -19,13 +19,7 @@ import {
   requireBundler,
   STAMP_FILE,
 } from './build-stamp.mjs';
-import {
-  bundleAssistantView,
-  bundleClient,
-  precompiledCharts,
-  writeAtomically,
-  writeFolder,
-} from './bundling.mjs';
+import { bundleClient, precompiledCharts, writeAtomically, writeFolder } from './bundling.mjs';
 import { execNode, PROJECT_ROOT } from './runtime.mjs';
 
 /** Files that are loaded by path at run time instead of being imported. */
@@ -138,7 +132,6 @@ async function bundleServer(esbuild, outdir) {
 const STEPS = [
   { name: 'the server', bundle: bundleServer, folder: 'dist/bundle' },
   { name: 'the web app', bundle: bundleClient, folder: 'dist/page' },
-  { name: 'the view for AI assistants', bundle: bundleAssistantView, folder: 'dist/page' },
 ];
 
 // The charts are compiled by importing their TypeScript source.

@@ -99,33 +99,3 @@ export async function bundleClient(esbuild, outdir, main = 'main.tsx') {
     writeAtomically(path.join(outdir, name), contents);
   }
 }
-
-/** Writes the view that an AI assistant embeds. It is one file, because the assistant lets it load nothing else. */
-export async function bundleAssistantView(esbuild, outdir) {
-  const { outputFiles } = await esbuild.build({
-    absWorkingDir: CLIENT_FOLDER,
-    entryPoints: ['assistant/main.tsx'],
-    outdir,
-    bundle: true,
-    minify: true,
-    format: 'esm',
-    target: BROWSER_TARGETS,
-    write: false,
-    logLevel: 'warning',
-  });
-  // esbuild escapes closing tags, so its output is safe to inline.
-  const read = (extension) => outputFiles.find((file) => file.path.endsWith(extension)).text;
-  writeAtomically(
-    path.join(outdir, 'assistant.html'),
-    `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Quorum</title>
-<style>${read('.css')}</style>
-</head>
-<body><script type="module">${read('.js')}</script></body>
-</html>`,
-  );
-}

@@ -235,7 +235,7 @@ async function withServer(command: CommandLine, use: () => Promise<void>): Promi
 
 type CallTool = (name: string, args: Record<string, unknown>) => Promise<string>;
 
-async function withMcpClient<T>(use: (call: CallTool, client: Client) => Promise<T>): Promise<T> {
+async function withMcpClient<T>(use: (call: CallTool) => Promise<T>): Promise<T> {
   const [command, args] = asUser([quorum, 'mcp']);
   const client = new Client({ name: 'try-package', version: '1' });
   await client.connect(new StdioClientTransport({ command, args, stderr: 'ignore' }), {
@@ -250,7 +250,7 @@ async function withMcpClient<T>(use: (call: CallTool, client: Client) => Promise
       const text = content.map((part) => (part.type === 'text' ? part.text : '')).join('\n');
       assert(!isError, text);
       return text;
-    }, client);
+    });
   } finally {
     await client.close();
   }
@@ -388,9 +388,8 @@ async function tryPackage(): Promise<void> {
     await earnCertificate();
   });
   verifyCertificate();
-  await withMcpClient(async (call, client) => {
+  await withMcpClient(async (call) => {
     assert.match(await call('design_review', {}), /Call it/);
-    assert.match(JSON.stringify(await client.readResource({ uri: 'ui://quorum/player.html' })), /<script/);
     for (const line of [
       '/learn',
       '/ask what is a quorum',

@@ -20,7 +20,6 @@ import { createMcpEventBase, decodeMcpFormSubmission } from './decode.ts';
 import type { McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
 import { createMcpMailbox, createMcpMessageId, type McpMailbox, openThreadAsMcpMessages } from './outbox.ts';
-import { attachPlayable } from './view.ts';
 
 export interface ToolCallSignalAndProgress {
   /** Aborts when the client cancels the call or disconnects. */
@@ -80,9 +79,9 @@ export class McpConversation {
     if (call.signal.aborted) cancel();
     call.signal.addEventListener('abort', cancel);
     const cancelableCall = { ...call, signal: cancellation.signal };
-    const done = this.#admit(() =>
-      attachPlayable(() => this.#handle(event, ackMode, pendingReply, cancelableCall)),
-    ).catch((error) => this.toErrorMessages(error));
+    const done = this.#admit(() => this.#handle(event, ackMode, pendingReply, cancelableCall)).catch(
+      (error) => this.toErrorMessages(error),
+    );
     const answer = await this.#withTimeout(done);
     call.signal.removeEventListener('abort', cancel);
     if (answer) return answer;

@@ -16,14 +16,11 @@ import {
 } from '../../src/chat/index.ts';
 import { MCP_LIMITS } from './limits.ts';
 import { createFormSchema } from './register.ts';
-import { PLAYABLE_KEY } from './wire.ts';
 
 export interface McpMessage extends Pick<Reply, 'blocks' | 'isRejection'> {
   /** A message replaces any earlier message with the same id. */
   readonly id: string;
   readonly form?: Form;
-  /** What the view plays beside the message. */
-  readonly playable?: object;
   /** True if the final reply is not ready yet. */
   readonly pending?: true;
   /** True if the message is not a reply to the call whose result carries it. */
@@ -73,9 +70,7 @@ export function encodeToolResult(messages: readonly McpMessage[]): CallToolResul
     content.push({ type: 'text', text: text + calls }, ...attached);
     return { id: message.id, text, next };
   });
-  const playable = messages.find((message) => message.playable)?.playable;
   return {
-    ...(playable && { _meta: { [PLAYABLE_KEY]: playable } }),
     content: content.length > 0 ? content : [{ type: 'text', text: 'There is nothing new to show.' }],
     structuredContent: { messages: structured },
     isError: messages.some(({ isRejection, isUnsolicited }) => isRejection && !isUnsolicited),

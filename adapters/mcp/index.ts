@@ -19,7 +19,6 @@ import { encodeToolResult, type McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
 import { createMcpCommandTools, MCP_INTERACTION_TOOLS, MCP_SERVER_INSTRUCTIONS } from './register.ts';
 import { createToolAdder, type McpToolConfig } from './tool-list.ts';
-import { attachPlayable, linkToView, registerView } from './view.ts';
 
 export interface McpAdapterOptions {
   readonly bot: Bot;
@@ -68,7 +67,7 @@ export function createServer(
     config: McpToolConfig<Input>,
     run: (args: z.infer<Input>, call: ToolCallSignalAndProgress) => Promise<McpMessage[]>,
   ) =>
-    addTool(name, linkToView(name, config), async (args, context) => {
+    addTool(name, config, async (args, context) => {
       const call = createCallContext(context);
       const replies = await run(args as z.infer<Input>, call).catch((error) =>
         conversation.toErrorMessages(error),
@@ -97,7 +96,7 @@ export function createServer(
   for (const { name, description, input, endpoint, prompt } of bot.assistantEndpoints ?? []) {
     const annotations = { destructiveHint: false, openWorldHint: false };
     registerTool(name, { description, inputSchema: input as z.ZodObject, annotations }, (args) =>
-      attachPlayable(() => conversation.callEndpoint(endpoint, args)),
+      conversation.callEndpoint(endpoint, args),
     );
     if (prompt) registerPrompt(server, prompt);
   }
@@ -118,7 +117,6 @@ export function createServer(
     conversation.answer(decodeMcpCommandLine(args), call),
   );
   registerTool('wait', MCP_INTERACTION_TOOLS.wait, () => conversation.wait());
-  registerView(server, addTool, bot, conversation.sender);
   return server;
 }
 

@@ -3,8 +3,7 @@ import type { CallToolResult, McpServer, ServerContext, Tool } from '@modelconte
 import type * as z from 'zod';
 import { acceptLooseArguments, toPortableSchema } from './schemas.ts';
 
-export interface McpToolConfig<Input = z.ZodObject>
-  extends Pick<Tool, 'description' | 'annotations' | '_meta'> {
+export interface McpToolConfig<Input = z.ZodObject> extends Pick<Tool, 'description' | 'annotations'> {
   readonly inputSchema: Input;
 }
 

@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { findBuiltClient } from '../../src/lib/built-client.ts';
 
 /** The built files of the browser client. */
 export interface WebClientFiles {
@@ -39,4 +38,12 @@ export function readWebClientFiles(folder = findBuiltClient()): WebClientFiles {
       cause: error,
     });
   }
+}
+
+/** Finds dist/page. This module runs at different depths from source and from the bundle, so it searches upward. */
+function findBuiltClient(): string {
+  let root = import.meta.dirname;
+  while (!existsSync(path.join(root, 'package.json')) && root !== path.dirname(root))
+    root = path.dirname(root);
+  return path.join(root, 'dist/page');
 }

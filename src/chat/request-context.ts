@@ -16,7 +16,6 @@ interface RequestContext {
   readonly onParked?: () => void;
   readonly onRendering?: () => void;
   readonly onModelTurn?: () => void;
-  readonly onPlayable?: (playable: object) => void;
 }
 
 const storage = new AsyncLocalStorage<RequestContext>();
@@ -108,13 +107,3 @@ export const getParkingListener = (): (() => void) | undefined => storage.getSto
 export const runWithModelTurnListener = <T>(onModelTurn: () => void, work: () => T): T =>
   runWithContext({ onModelTurn: once(onModelTurn) }, work);
 export const reportModelTurn = (): void => storage.getStore()?.onModelTurn?.();
-
-/** Runs the answer to a request so that `onPlayable` hears of anything in it that an embedded view can play. */
-export const runWithPlayableListener = <T>(onPlayable: (playable: object) => void, work: () => T): T =>
-  runWithContext({ onPlayable }, work);
-
-/**
- * Offers the data behind a reply, such as a counterexample, to a platform that can play it. It travels beside the reply,
- * which may be stored, shared or reduced to text. The user can read all of it, so it must never hold an answer key.
- */
-export const offerPlayable = (playable: object): void => storage.getStore()?.onPlayable?.(playable);

@@ -53,8 +53,6 @@ export async function tryBundle(folder: string, workFolder: string): Promise<voi
     assert.match(await runCommand(client, `/design submit payments\n${design}`), /Accepted/);
     assert.match(await runCommand(client, '/simulate raft'), /"image\/png"/);
     await runCommand(client, '/puzzle');
-    for (const { uri } of (await client.listResources()).resources)
-      if (uri.startsWith('ui:')) await client.readResource({ uri }, REQUEST_OPTIONS);
   });
   console.log('ok: the unpacked bundle judged a design, drew a simulation and opened a puzzle');
 

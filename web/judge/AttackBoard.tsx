@@ -53,7 +53,7 @@ function usePlayback({ steps, firstNewStep, verdict }: AttackView) {
   };
 }
 
-/** Lets a player choose the order of events, in a puzzle or in a rejected design. It uses neither the router nor the API. */
+/** Lets a player choose the order of events, in a puzzle or in a rejected design. */
 export function AttackBoard({ brief, text, attack, onAction, onFix }: AttackBoardProps) {
   const { steps, firstNewStep, choices, buttons, moveCount, status, par, verdict } = attack;
   const { playingIndex, skip } = usePlayback(attack);

@@ -11,26 +11,16 @@ import { Cause } from './VerdictView.tsx';
 
 const STEP_DURATION_MS = 3000;
 
-interface PlaybackProps {
+interface CounterexamplePlayerProps {
   readonly brief: Brief;
   /** The design as it was judged. */
   readonly text: string;
   readonly verdict: Verdict;
+  onClose(): void;
 }
 
-export default function CounterexamplePlayer({ onClose, ...props }: PlaybackProps & { onClose(): void }) {
-  return (
-    <Dialog title="Counterexample" className="counterexample-player" closesOnBackdrop onClose={onClose}>
-      <CounterexamplePlayback {...props} />
-    </Dialog>
-  );
-}
-
-/**
- * Plays a counterexample on the design's diagram, beside what its stores hold after each step. Its parent needs the
- * class `counterexample-player`.
- */
-export function CounterexamplePlayback({ brief, text, verdict }: PlaybackProps) {
+/** Plays a counterexample on the design's diagram, beside what its stores hold after each step. */
+export default function CounterexamplePlayer({ brief, text, verdict, onClose }: CounterexamplePlayerProps) {
   const { counterexample: steps, headline } = verdict;
   const { design } = useMemo(() => readFlowDesign(brief, text), [brief, text]);
   const [index, setIndex] = useState(0);
@@ -60,7 +50,7 @@ export function CounterexamplePlayback({ brief, text, verdict }: PlaybackProps) 
   if (!step) return null;
   const source = step.line && text.split('\n')[step.line - 1]?.trim();
   return (
-    <>
+    <Dialog title="Counterexample" className="counterexample-player" closesOnBackdrop onClose={onClose}>
       <div className="toolbar" role="toolbar" aria-label="Playback" onKeyDown={handleKey}>
         <button
           type="button"
@@ -118,6 +108,6 @@ export function CounterexamplePlayback({ brief, text, verdict }: PlaybackProps) 
           <StoredValues design={design} steps={steps.slice(0, index + 1)} />
         )}
       </div>
-    </>
+    </Dialog>
   );
 }

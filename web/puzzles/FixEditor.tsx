@@ -10,7 +10,7 @@ import { createFlowLanguage } from '../judge/language.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { useSaveShortcut } from '../lib/keyboard.ts';
 
-export interface FixEditorProps {
+interface FixEditorProps {
   readonly brief: Brief;
   readonly puzzleId: string;
   /** The faulty design, from which the fix starts. */

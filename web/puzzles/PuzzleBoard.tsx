@@ -1,22 +1,15 @@
-/** Shows a puzzle and reports what the player does. It uses neither the router nor the API, so any page can embed it. */
+/** Shows a puzzle and reports what the player does. */
 import './puzzle.css';
 import { describeOutcome, type PuzzleAction, type PuzzleView } from '@quorum/judge/puzzle-play';
 import { Check, CircleCheck, CircleX, Pencil, Play, X } from 'lucide-react';
-import {
-  type ComponentType,
-  type MouseEvent,
-  type ReactNode,
-  Suspense,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { lazy, type MouseEvent, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { AttackBoard, formatMoves } from '../judge/AttackBoard.tsx';
 import { DesignLine, DesignListing } from '../judge/DesignListing.tsx';
 import { FailureReport } from '../judge/FailureReport.tsx';
-import type { FixEditorProps } from './FixEditor.tsx';
+
+const FixEditor = lazy(() => import('./FixEditor.tsx'));
 
 const PARTS = { call: 'Call it', break: 'Break it', fix: 'Fix it' } as const;
 
@@ -24,8 +17,6 @@ interface PartProps {
   readonly view: PuzzleView;
   /** An action is on its way. The buttons stay enabled to keep the focus, so the caller must ignore further ones. */
   readonly isBusy?: boolean;
-  /** Lets players write their own fix. The caller supplies it, because it is too large for a page that is one file. */
-  readonly FixEditor?: ComponentType<FixEditorProps>;
   onAction(action: PuzzleAction): void;
 }
 
@@ -238,12 +229,7 @@ function CallPart({ view: { brief, design, requirements, facts }, onAction }: Pa
   );
 }
 
-function FixPart({
-  view: { id, brief, design, attack, fixes = [], lastFix },
-  isBusy,
-  FixEditor,
-  onAction,
-}: PartProps) {
+function FixPart({ view: { id, brief, design, attack, fixes = [], lastFix }, isBusy, onAction }: PartProps) {
   const [isEditing, setIsEditing] = useState(false);
   return (
     <div className="halves">
@@ -286,24 +272,22 @@ function FixPart({
             ))}
           </button>
         ))}
-        {FixEditor && (
-          <div>
-            <button type="button" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}>
-              <Pencil /> Write your own fix
-            </button>
-            {isEditing && (
-              <Suspense fallback={<Loading />}>
-                <FixEditor
-                  brief={brief}
-                  puzzleId={id}
-                  design={design}
-                  isBusy={isBusy}
-                  onSubmit={(text) => onAction({ kind: 'edit', design: text })}
-                />
-              </Suspense>
-            )}
-          </div>
-        )}
+        <div>
+          <button type="button" aria-expanded={isEditing} onClick={() => setIsEditing(!isEditing)}>
+            <Pencil /> Write your own fix
+          </button>
+          {isEditing && (
+            <Suspense fallback={<Loading />}>
+              <FixEditor
+                brief={brief}
+                puzzleId={id}
+                design={design}
+                isBusy={isBusy}
+                onSubmit={(text) => onAction({ kind: 'edit', design: text })}
+              />
+            </Suspense>
+          )}
+        </div>
       </fieldset>
     </div>
   );

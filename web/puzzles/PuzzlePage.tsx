@@ -1,7 +1,6 @@
 import './pages.css';
 import { formatPuzzleScore, type PuzzleView } from '@quorum/judge/puzzle-play';
 import { BookOpen } from 'lucide-react';
-import { lazy } from 'react';
 import { Link, useParams } from 'wouter';
 import type { PuzzleRequest, PuzzleState } from '../../src/features/puzzles/api.ts';
 import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
@@ -15,8 +14,6 @@ import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { puzzlesApi } from './api.ts';
 import { PuzzleBoard } from './PuzzleBoard.tsx';
-
-const FixEditor = lazy(() => import('./FixEditor.tsx'));
 
 export default function PuzzlePage() {
   const { puzzle = '' } = useParams();
@@ -57,7 +54,6 @@ function OpenPuzzle({ id }: { readonly id: string }) {
       <PuzzleBoard
         view={view}
         isBusy={isBusy}
-        FixEditor={FixEditor}
         onAction={run}
         ending={
           view.result && (

@@ -239,11 +239,6 @@ export interface DesignSubmission extends JudgeTarget {
   readonly isDisputed: boolean;
 }
 
-/** What an assistant's view needs to play a rejection. */
-export interface PlayableCounterexample extends Pick<DesignSubmission, 'text' | 'verdict' | 'origin'> {
-  readonly brief: Brief;
-}
-
 export interface SubmissionDetails {
   readonly submission: DesignSubmission;
   /** The status of the submission's problem or follow-up now. */

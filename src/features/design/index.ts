@@ -37,7 +37,6 @@ export {
   buildJudgeText,
   buildVerdictBlocks,
   encodeCounterexample,
-  offerCounterexample,
 } from './judge/verdicts.ts';
 export { breakLinks } from './own-problems/escape.ts';
 export { findOwnProblemStatement } from './own-problems/library.ts';

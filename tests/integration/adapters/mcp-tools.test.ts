@@ -34,12 +34,7 @@ async function read(tool: string, args?: object): Promise<string> {
 const readFile = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 
 it('offers a model at most 11 tools, all of which are documented', () => {
-  const names = tools
-    .filter(
-      ({ _meta }) =>
-        (_meta?.ui as { visibility?: string[] } | undefined)?.visibility?.includes('model') ?? true,
-    )
-    .map(({ name }) => name);
+  const names = tools.map(({ name }) => name);
   expect(names.length).toBeLessThanOrEqual(11);
   expect(names.filter((name) => !readFile('docs/setup/mcp.md').includes(`| \`${name}\` |`))).toEqual([]);
 });

@@ -79,7 +79,6 @@ import {
   buildJudgeText,
   buildSectionBlock,
   buildVerdictBlocks,
-  offerCounterexample,
 } from '../judge/verdicts.ts';
 import type { DesignContext } from '../services.ts';
 import { createDesignFileBlock } from './design-file.ts';
@@ -453,7 +452,6 @@ export async function buildSubmissionReply(
     context,
   );
   const isProof = isAccepted && own !== undefined && !isOutdated && target.followUp === 0;
-  if (!isOutdated) offerCounterexample(target.summary.brief, submission, verdict);
   const { nextQuestion } = verdict;
   const followUp = nextQuestion?.followUp ?? target.followUp + 1;
   const onward = compact([

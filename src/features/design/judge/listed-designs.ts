@@ -13,7 +13,7 @@ import { judgeJob } from '../jobs.ts';
 import type { JudgeContext } from '../services.ts';
 import { assertNotInterviewedOn } from './submissions.ts';
 import { requireTarget } from './targets.ts';
-import { buildCounterexampleBlocks, judgeInWorker, offerCounterexample } from './verdicts.ts';
+import { buildCounterexampleBlocks, judgeInWorker } from './verdicts.ts';
 
 /** @throws UserError if the problem has no such design. */
 export function requireListedDesign(problem: string, path: string): { title: string; text: string } {
@@ -45,9 +45,7 @@ export async function revealListedDesign(problem: string, path: string, context:
   await assertNotInterviewedOn(problem, context);
   const target = await requireTarget({ problem, followUp: 0 }, context);
   await context.store.designSubmissions.recordAnswerView(context.learner.id, target, context.now());
-  const verdict = await judgeInWorker(target, design.text, context);
-  offerCounterexample(target.summary.brief, design, verdict);
-  return { ...design, verdict };
+  return { ...design, verdict: await judgeInWorker(target, design.text, context) };
 }
 
 /** Presents a listed design in chat, with a button that opens it in the form for submitting a design. */

@@ -5,13 +5,11 @@ import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
 import { canAbridge, describeVerdict, type VerdictTextOptions } from '@quorum/judge/report';
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { footnote, heading, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
-import { offerPlayable } from '../../../chat/request-context.ts';
 import type { ImageWithAltText } from '../../../infra/render/index.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import { buildSequenceView } from '../../../infra/render/judge/sequence.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JobProgressListener } from '../../../infra/workers/job.ts';
-import type { PlayableCounterexample } from '../api.ts';
 import { fitSizesJob, judgeJob, sequenceRenderJob } from '../jobs.ts';
 import { breakLinks } from '../own-problems/escape.ts';
 import type { DesignServices } from '../services.ts';
@@ -93,16 +91,6 @@ export async function buildCounterexampleBlocks(
 export async function encodeCounterexample(verdict: Verdict, context: WorkerServices) {
   const image = await renderCounterexample(verdict, context);
   return image && { ...encodeImage(image.picture), alt: image.alt };
-}
-
-/** Lets an assistant play the verdict's steps, if it has any. Call it only for a reply that shows the verdict. */
-export function offerCounterexample(
-  brief: Brief,
-  design: Pick<PlayableCounterexample, 'text' | 'origin'>,
-  verdict: Verdict,
-): void {
-  const counterexample: PlayableCounterexample = { brief, text: design.text, origin: design.origin, verdict };
-  if (verdict.counterexample.length > 0) offerPlayable({ counterexample });
 }
 
 /** Use this for whatever the judge has worded, because it quotes the problem and the design. */

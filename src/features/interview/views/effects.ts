@@ -9,14 +9,13 @@ import {
   buildTranslationBlocks,
   buildVerdictBlocks,
   type DesignSubmission,
-  offerCounterexample,
 } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { formatFactSubject } from '../conversation/facts.ts';
 import { buildReviewTrace } from '../design/review.ts';
-import { loadDesignTask, NOTATION_BUTTON, summarizeVerdict } from '../design/task.ts';
+import { NOTATION_BUTTON, summarizeVerdict } from '../design/task.ts';
 import { formatPoint, getTopic } from '../preparation/agenda.ts';
 import type { InterviewEffect } from '../running/effects.ts';
 import { getDiscussion, type InterviewState } from '../running/interview.ts';
@@ -73,7 +72,6 @@ async function showEffect(
       const submission = await context.store.designSubmissions.get(learner, effect.submissionId);
       if (!submission) return [];
       const { verdict } = submission;
-      offerCounterexample((await loadDesignTask(problem)).brief, submission, verdict);
       const result =
         verdict.verdict === 'rejected'
           ? await buildRejectionBlocks(submission, context)

@@ -13,7 +13,6 @@ import type { RequestContext } from '../../../bot/command.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
 import { type Button, buttons, type MessageBlock } from '../../../chat/index.ts';
-import { offerPlayable } from '../../../chat/request-context.ts';
 import { type Part, puzzleActions, type Wording } from '../actions.ts';
 import type { PuzzleState } from '../api.ts';
 import { buildNotationSection, formatSteps, presentAttack, presentBrokenRun } from './attack.ts';
@@ -235,7 +234,6 @@ export function buildPuzzleMessage(
   { wording = 'notation', page = 0, part }: { wording?: Wording; page?: number; part?: Part },
   context: MessageContext,
 ): MessageBlock[] {
-  offerPlayable({ puzzle: state });
   const { view, revision, notice, isReplay } = state;
   const args = { playerId: context.learner.id, puzzleId: view.id, wording };
   const shownPart = view.stage === 'fix' ? (part ?? (view.lastFix ? 'fix' : 'ending')) : undefined;
