@@ -21,7 +21,6 @@ const UNBUNDLED_FOLDER =
 const OTHER_INPUTS = [
   'docs/reference/problem-format.md',
   'tools/build.mjs',
-  'tools/bundling.mjs',
   'tools/simulator-plugin.mjs',
   'tsconfig.json',
   'package.json',

@@ -1,52 +1,47 @@
-/** An esbuild plugin that provides the web client with its Web Workers and the simulator's list of scenarios. */
+/** An esbuild plugin that provides the web client with the simulator's Web Worker and its list of scenarios. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { PROJECT_ROOT } from './runtime.mjs';
 
-const WORKER_ENTRY_POINTS = {
-  'simulator-worker': 'web/simulator/worker.ts',
-  'judge-worker': 'web/demo/worker.ts',
-};
-
 /**
- * Defines the module `virtual:scenario-catalog` and one for each worker (see the client's `assets.d.ts`). The build
- * must use `write: false`, because the workers' files are added to its `outputFiles`.
+ * Defines the modules `virtual:scenario-catalog` and `virtual:simulator-worker` (see the client's `assets.d.ts`). The
+ * build must use `write: false`, because the worker's files are added to its `outputFiles`.
  */
 export const simulatorPlugin = {
   name: 'simulator',
   setup(build) {
-    const { outdir, target, minify, loader } = build.initialOptions;
-    const modules = { 'virtual:scenario-catalog': () => buildCatalog(build.esbuild) };
-    for (const [name, entryPoint] of Object.entries(WORKER_ENTRY_POINTS)) {
-      let worker;
-      // Each worker is a separate build, so that the page's chunks are not split along its imports.
-      const buildWorker = () =>
-        build.esbuild.build({
-          entryPoints: { [name]: path.join(PROJECT_ROOT, entryPoint) },
+    const { outdir, target, minify } = build.initialOptions;
+    let workerFiles = [];
+    const modules = {
+      'virtual:scenario-catalog': () => buildCatalog(build.esbuild),
+      // The worker is a separate build, so that the page's chunks are not split along its imports.
+      async 'virtual:simulator-worker'() {
+        const { outputFiles } = await build.esbuild.build({
+          entryPoints: { 'simulator-worker': path.join(PROJECT_ROOT, 'web/simulator/worker.ts') },
           entryNames: '[name]-[hash]',
           outdir,
           target,
           minify,
-          loader,
           bundle: true,
           splitting: true,
           format: 'esm',
           write: false,
           logLevel: 'warning',
         });
-      // A site gets only the workers that it imports.
-      modules[`virtual:${name}`] = async () => {
-        worker = await buildWorker();
-        return worker.outputFiles
+        workerFiles = outputFiles;
+        return outputFiles
           .map((file) => path.basename(file.path))
-          .find((fileName) => fileName.startsWith(`${name}-`));
-      };
-      build.onEnd(({ outputFiles }) => void outputFiles?.push(...(worker?.outputFiles ?? [])));
-    }
-    build.onResolve({ filter: /^virtual:/ }, (module) => ({ path: module.path, namespace: 'simulator' }));
+          .find((fileName) => fileName.startsWith('simulator-worker-'));
+      },
+    };
+    build.onResolve({ filter: /^virtual:(scenario-catalog|simulator-worker)$/ }, (module) => ({
+      path: module.path,
+      namespace: 'simulator',
+    }));
     build.onLoad({ filter: /./, namespace: 'simulator' }, async (module) => ({
       contents: `export default ${JSON.stringify(await modules[module.path]())};`,
     }));
+    build.onEnd(({ outputFiles }) => void outputFiles?.push(...workerFiles));
   },
 };
 

@@ -19,13 +19,7 @@ declare module 'virtual:simulator-worker' {
   export default fileName;
 }
 
-/** The file name of the Web Worker in which the static demo runs the judge. */
-declare module 'virtual:judge-worker' {
-  const fileName: string;
-  export default fileName;
-}
-
-/** The entries of `adapters/web/pages.json` for the site that is being built. `tools/bundling.mjs` generates it. */
+/** The entries of `adapters/web/pages.json`. `tools/build.mjs` generates it. */
 declare module 'virtual:pages' {
   const pages: readonly {
     /** A route pattern, such as `/learn/:lesson`. */

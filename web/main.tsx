@@ -7,11 +7,25 @@
  * 3. `lib/api.ts` calls the server. `components/` has the building blocks that several views share.
  */
 import './shell/base.css';
+import { createRoot } from 'react-dom/client';
+import { Router } from 'wouter';
 import { SIGN_IN_PAGE } from '../src/chat/guest-sessions.ts';
-import { mountApp } from './shell/mount.tsx';
+import { Toasts } from './components/Toasts.tsx';
+import { ignoreHeldEnter } from './lib/keyboard.ts';
+import { applyThemePreference } from './lib/theme.ts';
 import { SessionGate } from './shell/SessionGate.tsx';
 import { SignInPage } from './shell/SignInPage.tsx';
 
-mountApp(
-  location.pathname === new URL(SIGN_IN_PAGE, document.baseURI).pathname ? <SignInPage /> : <SessionGate />,
+const root = document.getElementById('app');
+if (!root) throw new Error('The page has no #app element.');
+// The server sends a relative base. Making it absolute keeps it correct after the router changes the URL.
+document.querySelector('base')?.setAttribute('href', document.baseURI);
+applyThemePreference();
+ignoreHeldEnter();
+const isSigningIn = location.pathname === new URL(SIGN_IN_PAGE, document.baseURI).pathname;
+createRoot(root).render(
+  <Router base={new URL(document.baseURI).pathname.replace(/\/$/, '')}>
+    {isSigningIn ? <SignInPage /> : <SessionGate />}
+    <Toasts />
+  </Router>,
 );

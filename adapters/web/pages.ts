@@ -3,15 +3,13 @@ import pages from './pages.json' with { type: 'json' };
 
 const getFirstSegment = (path: string) => /^\/([^/]+|$)/.exec(path)?.[1];
 
-const PAGE_SEGMENTS = new Set(
-  pages.filter(({ sites }) => sites?.includes('app') ?? true).map(({ path }) => getFirstSegment(path)),
-);
+const PAGE_SEGMENTS = new Set(pages.map(({ path }) => getFirstSegment(path)));
 
 export const isPagePath = (path: string): boolean => PAGE_SEGMENTS.has(getFirstSegment(path));
 
 /**
- * Returns the relative URL of the app's root, as seen from a page. It is relative because a proxy or a static host may
- * serve the app below a path that the server does not know.
+ * Returns the relative URL of the app's root, as seen from a page. It is relative because a proxy may serve the app
+ * below a path that the server does not know.
  */
 const getRelativeRoot = (path: string): string => '../'.repeat(path.split('/').length - 2) || './';
 
@@ -22,11 +20,3 @@ const getRelativeRoot = (path: string): string => '../'.repeat(path.split('/').l
  */
 export const renderPage = (template: string, path: string, nonce = ''): string =>
   template.replace('%BASE%', getRelativeRoot(path)).replace('%NONCE%', nonce);
-
-/** Returns the relative URL of the file that holds an endpoint's output in the static demo. The inputs must be ids or paths. */
-export function getStaticDataPath(endpoint: string, input: object): string {
-  const values = Object.entries(input)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, value]) => String(value).replace(/[^\w.-]/g, '_'));
-  return `data/${[endpoint, ...values].join('/')}.json`;
-}

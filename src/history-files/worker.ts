@@ -1,5 +1,5 @@
 import { readRecordingText } from '../content/recordings/library.ts';
-import { convertSvgToImage, renderLayoutSvg } from '../infra/render/render.ts';
+import { convertSvgToPng, renderLayoutSvg } from '../infra/render/render.ts';
 import { defineJobHandler, type JobHandler } from '../infra/workers/job.ts';
 import { checkHistory, describeRecordingSource, parseHistoryFile } from './index.ts';
 import { recordingImageJob } from './jobs.ts';
@@ -13,7 +13,7 @@ export const recordingJobHandlers: readonly JobHandler[] = [
     const source = describeRecordingSource(file.recording.metadata);
     const svg = await renderLayoutSvg(explanation.layoutDiagram({ window: 'all', isForPhone: true }), theme);
     return {
-      picture: await convertSvgToImage(svg),
+      picture: await convertSvgToPng(svg),
       alt: `${recording.title}, on ${source}. ${verdict}`,
       source,
       verdict,

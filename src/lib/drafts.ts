@@ -13,7 +13,7 @@ import { DRAWING_LIMITS, type Drawing, type WhiteboardNote } from './drawing.ts'
 
 export const getInterviewDraftName = (interviewId: number): string => `whiteboard/interview/${interviewId}`;
 
-/** Names a follow-up in drafts, action IDs and the demo's storage. The first has no number. */
+/** Names a follow-up in drafts and action IDs. The first has no number. */
 export const formatFollowUpSlug = (followUp: number): string =>
   followUp > 1 ? `follow-up-${followUp}` : 'follow-up';
 

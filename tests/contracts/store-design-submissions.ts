@@ -1,8 +1,8 @@
 import type { Verdict } from '@quorum/judge/verdict';
 import { describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import { MAX_OWN_PROBLEMS } from '../../src/features/design/browser.ts';
-import { MAX_KEPT_SUBMISSIONS } from '../../src/features/design/judge/rules.ts';
+import { MAX_OWN_PROBLEMS } from '../../src/features/design/own-problems/rules.ts';
+import { MAX_KEPT_SUBMISSIONS } from '../../src/features/design/store/submissions.ts';
 import {
   createCardState,
   createChatUser,

@@ -2,7 +2,6 @@ import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { DraftVersion } from '../../src/lib/drafts.ts';
 import { isTransientError } from '../lib/http.ts';
-import { useHasServer } from '../lib/session.ts';
 import type { SyncedDraft } from '../lib/synced-drafts.ts';
 import { ConfirmDialog } from './ConfirmDialog.tsx';
 import { ErrorMessage, getErrorText } from './ErrorMessage.tsx';
@@ -23,10 +22,9 @@ export async function saveAndAnnounce(draft: SyncedDraft): Promise<void> {
 
 /** Says in a few words where a draft is saved. */
 export function DraftStatus({ draft }: { readonly draft: SyncedDraft }) {
-  const hasServer = useHasServer();
   if (!draft.exists) return null;
   if (draft.isSavedToAccount) return 'Draft saved';
-  if (hasServer && draft.error === undefined) return 'Saving…';
+  if (draft.error === undefined) return 'Saving…';
   return draft.isStoredInBrowser ? 'Saved in this browser only' : 'Not saved';
 }
 
@@ -34,14 +32,13 @@ export function DraftStatus({ draft }: { readonly draft: SyncedDraft }) {
 export function DraftNotices({ draft }: { readonly draft: SyncedDraft }) {
   const [deleting, setDeleting] = useState<DraftVersion>();
   const { error, isSavedToAccount, isStoredInBrowser, otherVersions } = draft;
-  const hasServer = useHasServer();
   const hasFailed = error !== undefined && !isSavedToAccount;
   return (
     <>
       {hasFailed && !isTransientError(error) && (
         <ErrorMessage error={`This draft can’t be saved to your account. ${getErrorText(error)}`} />
       )}
-      {(hasFailed || !hasServer) && !isStoredInBrowser && <ErrorMessage error={STORAGE_FAILURE} />}
+      {hasFailed && !isStoredInBrowser && <ErrorMessage error={STORAGE_FAILURE} />}
       {otherVersions.map((other) => (
         <div key={other.version} className="callout warning draft-conflict" role="alert">
           <TriangleAlert />

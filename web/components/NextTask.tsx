@@ -22,7 +22,7 @@ export const reloadNextTask = () => mutate((key) => Array.isArray(key) && key[0]
 interface ContinueLinkProps {
   /** Another button on the page is the primary one. */
   readonly isSecondary?: boolean;
-  /** More of what the page has, such as a problem's follow-up. It leads if there is no next task, as in the demo. */
+  /** More of what the page has, such as a problem's follow-up. It leads if there is no next task. */
   readonly more?: { readonly label: string; readonly path: string };
 }
 

@@ -4,7 +4,6 @@ import { createPortal } from 'react-dom';
 import { Link } from 'wouter';
 import type { LessonExcerpt } from '../../src/features/course/api.ts';
 import { Dialog } from '../components/Dialog.tsx';
-import { useHasServer } from '../lib/session.ts';
 import { formatRunUrl } from '../simulator/run-url.ts';
 import type { CommandElement } from './commands.ts';
 import { Figure } from './Figure.tsx';
@@ -15,11 +14,10 @@ interface CommandLinkProps {
 }
 
 /** Leads to what a chat command would show. A comparison of two runs opens in a dialog. */
-export function CommandLink({ element: { command, label, path, needsServer }, article }: CommandLinkProps) {
+export function CommandLink({ element: { command, label, path }, article }: CommandLinkProps) {
   const [isOpen, setOpen] = useState(false);
-  const hasServer = useHasServer();
   const run = article.runs.find((one) => one.command === command);
-  if (!run) return path && (hasServer || !needsServer) ? <Link href={path}>{label}</Link> : label;
+  if (!run) return path ? <Link href={path}>{label}</Link> : label;
   if ('config' in run)
     return (
       <Link className="command" href={formatRunUrl(run.config)}>

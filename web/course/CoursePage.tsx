@@ -6,7 +6,6 @@ import type { LessonSummary } from '../../src/features/course/api.ts';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { Loading, PendingPage } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
-import { useHasServer } from '../lib/session.ts';
 import { courseApi, useReadingProgress } from './course-api.ts';
 import { LearnTabs } from './LearnTabs.tsx';
 
@@ -15,7 +14,6 @@ const SearchResults = lazy(() => import('./SearchResults.tsx'));
 export default function CoursePage() {
   const outline = courseApi.useQuery('learn/outline', {}, LOAD_ONCE);
   const { data: progress } = useReadingProgress();
-  const hasServer = useHasServer();
   const [params, setParams] = useSearchParams();
   const question = params.get('q')?.trim() ?? '';
   if (!outline.data) return <PendingPage query={outline} />;
@@ -28,23 +26,21 @@ export default function CoursePage() {
       description={`${lessons.length} lessons on distributed systems and system design. Every diagram comes from a real simulation.`}
     >
       <LearnTabs />
-      {hasServer && (
-        <search>
-          <form key={question} className="toolbar" action={(form) => setParams({ q: String(form.get('q')) })}>
-            <input
-              type="search"
-              name="q"
-              aria-label="Search the lessons"
-              placeholder="What is a fencing token?"
-              defaultValue={question}
-            />
-            <button type="submit">
-              <Search /> Search
-            </button>
-          </form>
-        </search>
-      )}
-      {hasServer && question ? (
+      <search>
+        <form key={question} className="toolbar" action={(form) => setParams({ q: String(form.get('q')) })}>
+          <input
+            type="search"
+            name="q"
+            aria-label="Search the lessons"
+            placeholder="What is a fencing token?"
+            defaultValue={question}
+          />
+          <button type="submit">
+            <Search /> Search
+          </button>
+        </form>
+      </search>
+      {question ? (
         <Suspense fallback={<Loading />}>
           <SearchResults question={question} />
         </Suspense>

@@ -3,12 +3,10 @@ import { ArrowLeft, ArrowRight, Code, PencilRuler, Play } from 'lucide-react';
 import { lazy, Suspense, useMemo, useRef } from 'react';
 import { Link, Redirect, useParams } from 'wouter';
 import type { LessonArticle } from '../../src/features/course/api.ts';
-import { FullAppLink } from '../components/FullAppLink.tsx';
 import { reloadNextTask } from '../components/NextTask.tsx';
 import { Loading, PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
-import { useHasServer } from '../lib/session.ts';
 import { courseApi, useReadingProgress } from './course-api.ts';
 import { useRecordReading, useVisibleSections } from './reading.ts';
 import { Sections } from './Sections.tsx';
@@ -129,10 +127,9 @@ function FinishReading({ article: { id: lessonId, sections, sectionCount } }: Ar
 }
 
 function Practice({ article }: ArticleProps) {
-  const hasServer = useHasServer();
   const progressQuery = useReadingProgress();
   const links = [
-    ...(hasServer ? article.exercises : []).map(({ id, title }) => ({
+    ...article.exercises.map(({ id, title }) => ({
       href: `/exercises/${id}`,
       kind: 'Coding exercise',
       title,
@@ -148,17 +145,11 @@ function Practice({ article }: ArticleProps) {
   return (
     <section className="practice" id={PRACTICE_SECTION.id} tabIndex={-1}>
       <h2>{PRACTICE_SECTION.title}</h2>
-      {hasServer ? (
-        <Suspense fallback={<Loading />}>
-          <LessonQuiz lesson={article.id} onFinished={() => void progressQuery.mutate()} />
-        </Suspense>
-      ) : (
-        <p>
-          Quizzes and coding exercises need <FullAppLink />.
-        </p>
-      )}
+      <Suspense fallback={<Loading />}>
+        <LessonQuiz lesson={article.id} onFinished={() => void progressQuery.mutate()} />
+      </Suspense>
       {links.length > 0 && (
-        <details open={!hasServer}>
+        <details>
           <summary>More practice on this lesson</summary>
           <ul className="related">
             {links.map(({ href, kind, title, Icon }) => (

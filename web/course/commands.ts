@@ -8,13 +8,12 @@ export interface CommandElement extends RichTextElement {
   readonly label: string;
   /** The view that stands in for the command. A simulation has none, because its article lists its runs. */
   readonly path?: string;
-  readonly needsServer?: boolean;
 }
 
 export const isCommandElement = (element: RichTextElement): element is CommandElement => 'command' in element;
 
 /** Each name is a singular noun phrase, as the command is in its sentence. The first match wins. */
-const COMMANDS: readonly { pattern: RegExp; name: string; path?: string; needsServer?: boolean }[] = [
+const COMMANDS: readonly { pattern: RegExp; name: string; path?: string }[] = [
   { pattern: /^\/simulate .+/, name: 'this simulation' },
   { pattern: /^\/design submit$/, name: 'the problem catalog', path: '/practice?kind=problem' },
   { pattern: /^\/design stress\b.*/, name: 'a problem’s stress test', path: '/practice?kind=problem' },
@@ -22,11 +21,10 @@ const COMMANDS: readonly { pattern: RegExp; name: string; path?: string; needsSe
     pattern: /^\/mock start round=behavioral$/,
     name: 'a behavioral interview',
     path: '/interviews?round=behavioral',
-    needsServer: true,
   },
-  { pattern: /^\/mock stories$/, name: 'My stories', path: '/stories', needsServer: true },
-  { pattern: /^\/mock start$/, name: 'a mock interview', path: '/interviews', needsServer: true },
-  { pattern: /^\/quiz ([\w-]+)$/, name: 'the topic’s quiz', path: '/quiz?topic=$1', needsServer: true },
+  { pattern: /^\/mock stories$/, name: 'My stories', path: '/stories' },
+  { pattern: /^\/mock start$/, name: 'a mock interview', path: '/interviews' },
+  { pattern: /^\/quiz ([\w-]+)$/, name: 'the topic’s quiz', path: '/quiz?topic=$1' },
 ];
 
 function fitToSentence(name: string, previous: RichTextNode = ''): string {
@@ -43,8 +41,8 @@ export function markCommands(nodes: readonly RichTextNode[]): RichTextNode[] {
     const command = node.has.join('');
     const match = COMMANDS.find(({ pattern }) => pattern.test(command));
     if (!match) return node;
-    const { pattern, name, path, needsServer } = match;
+    const { pattern, name, path } = match;
     const label = fitToSentence(name, nodes[i - 1]);
-    return { ...node, command, label, path: path && command.replace(pattern, path), needsServer };
+    return { ...node, command, label, path: path && command.replace(pattern, path) };
   });
 }

@@ -41,22 +41,6 @@ export const pollEvery = (
   onErrorRetry: (_error, _key, _config, revalidate) => void setTimeout(revalidate, POLL_RETRY_DELAY_MS),
 });
 
-/** Functions that stand in for a server's endpoints. */
-export type LocalEndpoints<Api extends ApiContract> = {
-  readonly [Name in keyof Api]: (
-    input: Api[Name]['input'],
-    onProgress?: (update: NonNullable<Api[Name]['progress']>) => void,
-  ) => Promise<Api[Name]['output']>;
-};
-
-type LocalCaller = (name: string, input: object, onProgress?: (update: never) => void) => Promise<unknown>;
-let callLocally: LocalCaller | undefined;
-
-/** Makes every client call a function instead of a server. The static demo answers its own endpoints this way. */
-export function answerEndpointsLocally(caller: LocalCaller): void {
-  callLocally = caller;
-}
-
 /**
  * Creates the client for one feature's API. Calls reject with `ApiResponseError` or `ConnectionError`.
  *
@@ -73,13 +57,11 @@ export function createApiClient<Api extends ApiContract>() {
     input: Api[N]['input'],
     { conversation }: EndpointCallOptions = {},
   ) =>
-    callLocally
-      ? (callLocally(name, input) as Promise<Api[N]['output']>)
-      : requestJsonWithRetry<Api[N]['output']>(`api/call/${name}`, {
-          id: createRequestId(),
-          input,
-          conversation,
-        } satisfies EndpointCall);
+    requestJsonWithRetry<Api[N]['output']>(`api/call/${name}`, {
+      id: createRequestId(),
+      input,
+      conversation,
+    } satisfies EndpointCall);
 
   /** Calls an endpoint that may take minutes, such as grading. It has no timeout and is not retried. */
   async function callSlow<N extends Name>(
@@ -87,7 +69,6 @@ export function createApiClient<Api extends ApiContract>() {
     input: Api[N]['input'],
     { conversation, signal, onProgress }: SlowEndpointCallOptions<NonNullable<Api[N]['progress']>> = {},
   ): Promise<Api[N]['output']> {
-    if (callLocally) return callLocally(name, input, onProgress) as Promise<Api[N]['output']>;
     const body: EndpointCall = { id: createRequestId(), input, conversation, stream: true };
     for await (const line of readJsonLines(await sendRequest(`api/call/${name}`, body, signal))) {
       if ('output' in line) return line.output;

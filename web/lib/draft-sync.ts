@@ -8,7 +8,6 @@ import { DRAFT_LIMITS, type DraftContent, type DraftVersion } from '../../src/li
 import { createApiClient } from './api.ts';
 import { getDraftKey } from './drafts.ts';
 import { createRequestId, isTransientError } from './http.ts';
-import { DEMO_USER_ID } from './session.ts';
 import { deleteStoredTexts, listStoredKeys, readStoredText, writeStoredText } from './storage.ts';
 
 const accountApi = createApiClient<AccountApi>();
@@ -130,7 +129,6 @@ export function syncDraft(ref: DraftRef): Promise<void> {
   const key = getStorageKey(ref);
   clearTimeout(timers.get(key)?.id);
   timers.delete(key);
-  if (ref.userId === DEMO_USER_ID) return Promise.resolve();
   const request = (requests.get(key) ?? Promise.resolve()).then(async () => {
     const draft = readLocalDraft(ref);
     try {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { useUserId } from './session.ts';
+import { useSession } from './session.ts';
 import { useStoredText } from './storage.ts';
 
 export const getDraftKey = (userId: string, name: string) => `draft/${userId}/${name}`;
@@ -10,7 +10,7 @@ export const getDraftKey = (userId: string, name: string) => `draft/${userId}/${
  *
  * @param name Identifies the draft, as in `quiz/lesson/raft`.
  */
-export const useDraft = (name: string) => useStoredText(getDraftKey(useUserId(), name));
+export const useDraft = (name: string) => useStoredText(getDraftKey(useSession().me.id, name));
 
 /**
  * Like `useDraft`, for a JSON value. A value that is damaged, or that an earlier version saved in another shape, counts

@@ -7,23 +7,16 @@ export interface Session extends WebBootstrapResponse {
   rename(name: string): Promise<string>;
 }
 
-/** It is undefined in the static demo, which has no server and no users, and for a visitor who hasn't joined. */
+/** It is undefined for a visitor who hasn't joined, who can open only simulations and the steps to add the bot. */
 export const SessionContext = createContext<Session | undefined>(undefined);
 
-/** Stands in for the user's id in the static demo's storage keys. */
-export const DEMO_USER_ID = 'demo';
-
-/** Returns false in the static demo, whose views must not offer what needs a server. */
-export const useHasServer = (): boolean => use(SessionContext) !== undefined;
-
-/** Returns false for a lone learner, whose views leave out points. */
-export const useHasGroup = (): boolean => use(SessionContext)?.hasGroup ?? false;
-
-export const useUserId = (): string => use(SessionContext)?.me.id ?? DEMO_USER_ID;
-
-/** Returns the signed-in user. Views that are also part of the static demo read `SessionContext` instead. */
+/**
+ * Returns the signed-in user's session. Views that a visitor can open read `SessionContext` instead.
+ *
+ * @throws Error if the visitor hasn't joined.
+ */
 export function useSession(): Session {
   const session = use(SessionContext);
-  if (!session) throw new Error('This view needs a server.');
+  if (!session) throw new Error('This view needs a signed-in user.');
   return session;
 }

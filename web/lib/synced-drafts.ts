@@ -14,7 +14,7 @@ import {
   useSyncStates,
 } from './draft-sync.ts';
 import { getDraftKey } from './drafts.ts';
-import { DEMO_USER_ID, useUserId } from './session.ts';
+import { useSession } from './session.ts';
 import { useStableValue } from './stable-value.ts';
 import { readStoredText, useStoredText, writeStoredText } from './storage.ts';
 
@@ -33,12 +33,11 @@ export type SyncedDraft = ReturnType<typeof useSyncedDraft>;
 
 /**
  * Returns a design or a solution that follows the user's account. Show `DraftStatus` and `DraftNotices` with it.
- * In the static demo, which has no accounts, it stays in the browser.
  *
  * @param name Identifies the draft, as in `exercise/raft/java`.
  */
 export function useSyncedDraft(name: string) {
-  const userId = useUserId();
+  const userId = useSession().me.id;
   const ref = useMemo(() => ({ userId, name }), [userId, name]);
   const [json, , isStoredInBrowser] = useStoredText(getStorageKey(ref));
   const [progressJson] = useStoredText(getProgressKey(ref));
@@ -96,7 +95,7 @@ export function useSyncedDraft(name: string) {
     /** Saves without the usual delay, and resolves to whether the account has the draft. */
     async save() {
       await syncDraft(ref);
-      return userId !== DEMO_USER_ID && useSyncStates.getState()[getStorageKey(ref)]?.error === undefined;
+      return useSyncStates.getState()[getStorageKey(ref)]?.error === undefined;
     },
     switchVersion: (other: DraftVersion) => switchVersion(ref, other),
     deleteVersion: (other: DraftVersion) => deleteVersion(ref, other),

@@ -9,7 +9,6 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { Loading } from '../components/Page.tsx';
-import { useHasServer } from '../lib/session.ts';
 import { getEditorPath } from '../own-problems/paths.ts';
 import { PRACTICE_KINDS, type PracticeItem, type PracticeKind, usePracticeItems } from './items.ts';
 
@@ -19,13 +18,11 @@ const STATUSES = {
   solved: { label: 'Solved', Icon: CircleCheck },
 };
 const MENUS = { difficulty: DIFFICULTIES, status: STATUSES };
-const DEMO_KINDS: readonly PracticeKind[] = ['problem', 'puzzle'];
-const ALL_KINDS: readonly PracticeKind[] = [...DEMO_KINDS, 'quiz', 'exercise'];
+const KINDS: readonly PracticeKind[] = ['problem', 'puzzle', 'quiz', 'exercise'];
 
 export default function PracticePage() {
   const [params] = useSearchParams();
-  const kinds = useHasServer() ? ALL_KINDS : DEMO_KINDS;
-  const kind = kinds.find((id) => id === params.get('kind')) ?? 'problem';
+  const kind = KINDS.find((id) => id === params.get('kind')) ?? 'problem';
   return (
     <ListPage
       title="Practice"
@@ -40,7 +37,7 @@ export default function PracticePage() {
       }
     >
       <nav className="link-tabs" aria-label="Kinds of practice">
-        {kinds.map((id) => (
+        {KINDS.map((id) => (
           <Link key={id} href={`/practice?kind=${id}`} aria-current={id === kind ? 'page' : undefined}>
             {PRACTICE_KINDS[id].title}
           </Link>

@@ -19,7 +19,6 @@ import { exerciseApi } from '../exercises/api.ts';
 import { formatPassedStages, getDifficulty as getExerciseDifficulty } from '../exercises/labels.tsx';
 import { interviewApi } from '../interviews/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { useHasServer } from '../lib/session.ts';
 import { getEditorPath } from '../own-problems/paths.ts';
 import { getDifficulty as getProblemDifficulty } from '../problems/Badges.tsx';
 import { useRecheck } from '../problems/useRecheck.ts';
@@ -95,13 +94,9 @@ const describeTutorial = (tutorial: JudgedProblemSummary, index: number): Practi
 interface ProblemState {
   readonly judged: JudgedProblemSummary | undefined;
   readonly isSketched: boolean;
-  readonly hasServer: boolean;
 }
 
-function describeProblem(
-  problem: ProblemSummary,
-  { judged, isSketched, hasServer }: ProblemState,
-): PracticeItem {
+function describeProblem(problem: ProblemSummary, { judged, isSketched }: ProblemState): PracticeItem {
   const { id, attempts, activeInterviewId } = problem;
   const path = `/problems/${id}`;
   const interviewPath = activeInterviewId ? `/interviews/${activeInterviewId}` : `/interviews?problem=${id}`;
@@ -113,7 +108,7 @@ function describeProblem(
     path,
     links: compact([
       { label: 'Sketch', path: `${path}/sketch` },
-      { label: 'Interview', path: hasServer ? interviewPath : '/full-app' },
+      { label: 'Interview', path: interviewPath },
       judged && { label: 'Judge', path },
       { label: 'Answer', path: `${path}/answer` },
     ]),
@@ -176,7 +171,6 @@ function describeExercise(exercise: ExerciseSummary): PracticeItem {
 
 /** A null input loads nothing. */
 function useProblemItems(input: Record<string, never> | null) {
-  const hasServer = useHasServer();
   const catalog = interviewApi.useQuery('mock/problems', input, ALWAYS_RELOAD);
   const sketches = interviewApi.useQuery('mock/sketches', input, ALWAYS_RELOAD);
   const judged = designApi.useQuery('design/problems', input, ALWAYS_RELOAD);
@@ -195,7 +189,6 @@ function useProblemItems(input: Record<string, never> | null) {
         describeProblem(problem, {
           judged: problems.find(({ id }) => id === problem.id),
           isSketched: sketchedIds.has(problem.id),
-          hasServer,
         }),
       ),
       // They would fill the first screen, and the judge's page offers the first one to a newcomer anyway.

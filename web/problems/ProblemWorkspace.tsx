@@ -40,7 +40,7 @@ import { type JudgedDesign, JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { useSequenceDiagram } from '../judge/useSequenceDiagram.ts';
 import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
-import { useHasGroup, useHasServer } from '../lib/session.ts';
+import { useSession } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Answer, toHeadingId } from './Answer.tsx';
 import { AttackOffer } from './AttackOffer.tsx';
@@ -89,8 +89,7 @@ export function ProblemWorkspace({
     </p>
   );
   useDocumentTitle(formatTargetTitle(judged));
-  const hasServer = useHasServer();
-  const hasGroup = useHasGroup();
+  const { hasGroup } = useSession();
   const isWide = useIsWideScreen();
   const [params, setParams] = useSearchParams();
   // A link from a model answer or a shared design's page brings a design along.
@@ -193,7 +192,7 @@ export function ProblemWorkspace({
         {!own && judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />}
       </>
     ),
-    dispute: hasServer && !own && <DisputeButton submission={shown} onDisputed={() => update()} />,
+    dispute: !own && <DisputeButton submission={shown} onDisputed={() => update()} />,
   };
   const getVerdictPane = (isShown: boolean) =>
     isWide ? { element: isShown ? verdictElement : null, show: () => selectTab('verdict') } : undefined;

@@ -2,12 +2,10 @@ import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
 import { explainDescribing, SKETCH_INSTEAD_LABEL } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
-import { useHasServer } from '../lib/session.ts';
 
-/** The ways to practice a problem in words. The static demo has neither sketches nor a model. */
+/** The ways to practice a problem in words. */
 export function ProseOptions({ judged }: { readonly judged: JudgedProblemDetails }) {
   const { problem, isTutorial, own, translationNotice } = judged;
-  if (!useHasServer()) return null;
   return (
     <>
       {!isTutorial && !own && (

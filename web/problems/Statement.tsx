@@ -9,10 +9,8 @@ import {
   isSolved,
 } from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
-import { FullAppLink } from '../components/FullAppLink.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { BriefSection, BriefSummary } from '../judge/BriefSections.tsx';
-import { useHasServer } from '../lib/session.ts';
 import { OwnProblemNotes } from '../own-problems/OwnProblemNotes.tsx';
 import { ProblemDifficulty, StatusBadge } from './Badges.tsx';
 
@@ -31,7 +29,6 @@ const describeChange = ({ brief }: JudgedProblemDetails) =>
 
 /** The prompt and what the judge requires, with links to the follow-ups, an interview and lessons. */
 export function Statement({ problem, judged, notice }: StatementProps) {
-  const hasServer = useHasServer();
   return (
     <div className="problem-text">
       <header className="stack">
@@ -63,9 +60,7 @@ export function Statement({ problem, judged, notice }: StatementProps) {
         <Requirements judged={judged} />
       ) : (
         <div className="callout info">
-          {!hasServer ? (
-            <p>The judge doesn’t have this problem, but you can read its model answer.</p>
-          ) : problem?.activeInterviewId === undefined ? (
+          {problem?.activeInterviewId === undefined ? (
             <p>The judge doesn’t have this problem, but you can take it as a mock interview.</p>
           ) : (
             <p>
@@ -124,13 +119,6 @@ function Requirements({ judged }: { readonly judged: JudgedProblemDetails }) {
 
 /** Links to the exercise or lesson that covers what the judge can't see. */
 export function SizingOnlyLink({ sizingOnly }: Required<Pick<JudgedProblemDetails, 'sizingOnly'>>) {
-  const hasServer = useHasServer();
-  if ('exercise' in sizingOnly && !hasServer)
-    return (
-      <p>
-        A coding exercise in <FullAppLink /> covers the rest.
-      </p>
-    );
   return 'exercise' in sizingOnly ? (
     <Link href={`/exercises/${sizingOnly.exercise}`} className="button">
       <Code /> Do the coding exercise
@@ -144,23 +132,18 @@ export function SizingOnlyLink({ sizingOnly }: Required<Pick<JudgedProblemDetail
 
 function FurtherPractice({ problem }: { readonly problem: ProblemDetails }) {
   const { id, lessons, activeInterviewId } = problem;
-  const hasServer = useHasServer();
   return (
     <>
-      {hasServer && (
-        <div className="toolbar">
-          <Link
-            className="button"
-            href={
-              activeInterviewId === undefined
-                ? `/interviews?problem=${id}`
-                : `/interviews/${activeInterviewId}`
-            }
-          >
-            <Mic /> {activeInterviewId === undefined ? 'Start a mock interview' : 'Resume your interview'}
-          </Link>
-        </div>
-      )}
+      <div className="toolbar">
+        <Link
+          className="button"
+          href={
+            activeInterviewId === undefined ? `/interviews?problem=${id}` : `/interviews/${activeInterviewId}`
+          }
+        >
+          <Mic /> {activeInterviewId === undefined ? 'Start a mock interview' : 'Resume your interview'}
+        </Link>
+      </div>
       {lessons.length > 0 && (
         <details className="related-lessons">
           <summary>Related lessons</summary>

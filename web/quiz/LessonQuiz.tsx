@@ -7,7 +7,7 @@ import { quizApi } from './api.ts';
 import { QuestionCard } from './QuestionCard.tsx';
 import { QuizResults } from './QuizResults.tsx';
 
-/** A whole quiz on a lesson, for embedding. It starts on request, and resumes after a reload. It needs a server. */
+/** A whole quiz on a lesson, for embedding. It starts on request, and resumes after a reload. */
 export function LessonQuiz({ lesson, onFinished }: { readonly lesson: string; onFinished(): void }) {
   const [saved, save] = useDraft(`quiz/lesson/${lesson}`);
   const [hasInteracted, setInteracted] = useState(false);

@@ -13,7 +13,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { ApiResponseError } from '../lib/http.ts';
-import { useHasGroup } from '../lib/session.ts';
+import { useSession } from '../lib/session.ts';
 import { AnswerInput } from './AnswerInput.tsx';
 import { quizApi } from './api.ts';
 import { ReportDialog } from './ReportDialog.tsx';
@@ -60,7 +60,7 @@ function Card({
   const [isBusy, setBusy] = useState(false);
   const [isReporting, setReporting] = useState(false);
   const [responseCount, setResponseCount] = useState(0);
-  const hasGroup = useHasGroup();
+  const { hasGroup } = useSession();
   useKeyboardShortcuts(card);
 
   const isLoaded = view !== undefined;

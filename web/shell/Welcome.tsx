@@ -4,7 +4,7 @@ import { useDocumentTitle } from '../components/Page.tsx';
 
 const SampleRun = lazy(() => import('../simulator/SampleRun.tsx'));
 
-/** The first screen of the app and of the demo. A real run plays beside what the visitor can do next. */
+/** The first screen of the app. A real run plays beside what the visitor can do next. */
 export function Welcome({ children }: { readonly children: ReactNode }) {
   useDocumentTitle(undefined);
   return (

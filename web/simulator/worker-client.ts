@@ -1,14 +1,32 @@
 /** Sends runs to the one Web Worker that all simulations on the page share. */
 import workerFileName from 'virtual:simulator-worker';
 import { createUnknownScenarioError } from '@quorum/sim';
-import { createWorkerClient } from '../lib/workers.ts';
 import { findCatalogEntry, SCENARIO_CATALOG } from './catalog.ts';
-import { RUN_TIME_LIMIT_MS, type RunRequest, type RunResponse } from './worker-messages.ts';
+import { LOADED_MESSAGE, RUN_TIME_LIMIT_MS, type RunRequest, type RunResponse } from './worker-messages.ts';
 
-/** The worker normally stops a long run itself. This also allows for downloading the scenario. */
+/** The part of the Trusted Types API that is needed here, which TypeScript's DOM library lacks. */
+declare const trustedTypes:
+  | {
+      createPolicy(
+        name: string,
+        rules: { createScriptURL(): string },
+      ): { createScriptURL(input: ''): string };
+    }
+  | undefined;
+
+/** The worker normally stops a long run itself. Downloading the scenario and running it each get this long. */
 const WORKER_TIMEOUT_MS = RUN_TIME_LIMIT_MS * 4;
 
-const worker = createWorkerClient<RunRequest, RunResponse>(workerFileName, WORKER_TIMEOUT_MS);
+const WORKER_URL = new URL(workerFileName, import.meta.url).href;
+/** The content security policy requires this. It ignores its input, so it cannot be used to load any other script. */
+const policy =
+  typeof trustedTypes === 'undefined'
+    ? undefined
+    : trustedTypes.createPolicy('worker', { createScriptURL: () => WORKER_URL });
+
+let worker: Worker | undefined;
+/** Runs take turns, because a response doesn't name its request. */
+let lastRun: Promise<unknown> = Promise.resolve();
 /** A worker remembers a failed import, so it must be replaced before it can load one of these scenarios. */
 const failedScenarios = new Set<string>();
 
@@ -21,18 +39,41 @@ export function runInWorker(request: RunRequest, signal: AbortSignal): Promise<R
     const ids = SCENARIO_CATALOG.map(({ id }) => id);
     return Promise.resolve({ error: createUnknownScenarioError(request.scenario, ids).message });
   }
-  return worker.enqueue(async () => (signal.aborted ? undefined : sendToWorker(request).catch(() => ({}))));
+  const run = lastRun.then(() => (signal.aborted ? undefined : sendToWorker(request).catch(() => ({}))));
+  lastRun = run;
+  return run;
 }
 
-async function sendToWorker(request: RunRequest): Promise<RunResponse> {
-  if (failedScenarios.has(request.scenario) && navigator.onLine) {
-    worker.stop();
-    failedScenarios.clear();
-  }
-  const response = await worker.send(request);
-  if (response === 'error') return {};
-  if (response === 'timeout')
-    return { error: 'This run took too long and was stopped. Try a shorter run or fewer nodes.' };
-  if (!response.scenario) failedScenarios.add(request.scenario);
-  return response;
+/** The next run starts a new worker. */
+function stopWorker(): void {
+  worker?.terminate();
+  worker = undefined;
+}
+
+function sendToWorker(request: RunRequest): Promise<RunResponse> {
+  return new Promise((resolve) => {
+    if (failedScenarios.has(request.scenario) && navigator.onLine) {
+      stopWorker();
+      failedScenarios.clear();
+    }
+    worker ??= new Worker(policy?.createScriptURL('') ?? WORKER_URL, { type: 'module' });
+    const giveUp = (response: RunResponse) => {
+      clearTimeout(timeout);
+      stopWorker();
+      resolve(response);
+    };
+    let timeout = setTimeout(() => giveUp({}), WORKER_TIMEOUT_MS);
+    worker.onerror = () => giveUp({});
+    worker.onmessage = ({ data }: MessageEvent<RunResponse | typeof LOADED_MESSAGE>) => {
+      clearTimeout(timeout);
+      if (data === LOADED_MESSAGE) {
+        const error = 'This run took too long and was stopped. Try a shorter run or fewer nodes.';
+        timeout = setTimeout(() => giveUp({ error }), WORKER_TIMEOUT_MS);
+        return;
+      }
+      if (!data.scenario) failedScenarios.add(request.scenario);
+      resolve(data);
+    };
+    worker.postMessage(request);
+  });
 }

@@ -2,6 +2,9 @@
 import type { Playback, RunConfig, ScenarioDescription } from '@quorum/sim';
 import type { Contrast, Explanation } from './explanation.ts';
 
+/** The worker sends this before each response, once it has downloaded the scenario. */
+export const LOADED_MESSAGE = 'loaded';
+
 /** A run as a user asks for it. Whatever is left out comes from the preset. */
 export interface RunSettings {
   readonly scenario: string;

@@ -13,10 +13,10 @@ import {
   resolveRunRequest,
 } from '@quorum/sim';
 import { InvalidInputError } from '@quorum/util';
-import { reportLoaded } from '../lib/workers.ts';
 import { buildExplanation, runContrast } from './explanation.ts';
 import {
   type CompletedRun,
+  LOADED_MESSAGE,
   RUN_TIME_LIMIT_MS,
   type RunRequest,
   type RunResponse,
@@ -33,7 +33,7 @@ async function respond(request: RunRequest): Promise<RunResponse> {
     `../../scenarios/${request.scenario}/scenario.ts`
   ).catch(() => undefined);
   if (!module) return {};
-  reportLoaded();
+  postMessage(LOADED_MESSAGE);
   const scenario = describeScenario(module.default);
   try {
     return { scenario, run: runScenario(module.default, request) };

@@ -1,7 +1,4 @@
-/**
- * The course's part of the web app's JSON API. The outline, lessons and figures are the same for everyone, so the
- * static demo serves them from files. Everything personal is in separate endpoints.
- */
+/** The course's part of the web app's JSON API. */
 
 import type { RunConfig } from '@quorum/sim';
 import type { ColorTheme } from '../../infra/render/palette.ts';

@@ -2,8 +2,6 @@
 import type { ProblemStatus } from './api.ts';
 
 export {
-  buildProblemDetails,
-  explainSharedRefusal,
   findSolution,
   formatFollowUp,
   formatTargetTitle,
@@ -13,20 +11,14 @@ export {
   getWorkspacePath,
   isNoLongerPassing,
   isSolved,
-  type ProblemContent,
-  selectKeptSubmissions,
-  summarizeSpecification,
 } from './judge/rules.ts';
 export {
   isOwnProblemId,
-  MAX_OWN_PROBLEMS,
   MAX_SAVED_PROBLEM_LENGTH,
   OWN_PROBLEM_EXPLANATION,
-  OWN_PROBLEM_ID_PREFIX,
   OWN_PROBLEM_STATE_LABELS,
   removeSpoilers,
   UNPROVEN_EXPLANATION,
-  UNTITLED_PROBLEM,
 } from './own-problems/rules.ts';
 
 export const PROBLEM_STATUS_LABELS: Readonly<Record<ProblemStatus, string>> = {

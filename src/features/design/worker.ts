@@ -1,6 +1,6 @@
 import { layoutSequence } from '../../infra/render/judge/sequence-layout.ts';
 import { layoutStress } from '../../infra/render/judge/stress.ts';
-import { convertSvgToImage, convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
+import { convertSvgToPng, renderLayoutSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
 import { sequenceRenderJob, stressPictureJob } from './jobs.ts';
 import { designTextJobHandlers, runStressTest } from './text-handlers.ts';
@@ -12,7 +12,7 @@ export const designJobHandlers: readonly JobHandler[] = [
     const layout = layoutStress(graph, result);
     return {
       result,
-      picture: layout && (await convertSvgToImage(await renderLayoutSvg(layout, request.theme))),
+      picture: layout && (await convertSvgToPng(await renderLayoutSvg(layout, request.theme))),
     };
   }),
   defineJobHandler(sequenceRenderJob, async (view) =>

@@ -9,7 +9,7 @@ import {
 import { LRUCache } from 'lru-cache';
 import { renderRunGif } from '../../infra/render/gif.ts';
 import { explainComparison, explainRun, explainSummary } from '../../infra/render/overview/story-view.ts';
-import { convertSvgToImage, renderOverviewSvg, renderTimelineSvg } from '../../infra/render/render.ts';
+import { convertSvgToPng, renderOverviewSvg, renderTimelineSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
 import type { JobAttempt } from '../../infra/workers/messages.ts';
 import {
@@ -54,7 +54,7 @@ export function createRunJobHandlers(getScenario: ScenarioRegistry['get']): JobH
       const { view, ...explanation } = explainRun(run, step);
       const svg = await renderOverviewSvg([view], theme);
       return {
-        picture: await convertSvgToImage(svg),
+        picture: await convertSvgToPng(svg),
         summary: explainSummary(run, { step }),
         ...explanation,
         faultExplanation:
@@ -63,7 +63,7 @@ export function createRunJobHandlers(getScenario: ScenarioRegistry['get']): JobH
     }),
     defineJobHandler(comparisonOverviewJob, async ({ runConfig, against, theme }, budget) => {
       const { views, ...summaries } = explainComparison(getRun(runConfig, budget), getRun(against, budget));
-      return { picture: await convertSvgToImage(await renderOverviewSvg(views, theme)), ...summaries };
+      return { picture: await convertSvgToPng(await renderOverviewSvg(views, theme)), ...summaries };
     }),
     defineJobHandler(runTimelineImageJob, async ({ runConfig, against, ...options }, budget) => {
       const run = getRun(runConfig, budget);
@@ -71,7 +71,7 @@ export function createRunJobHandlers(getScenario: ScenarioRegistry['get']): JobH
         ...options,
         ...(against && { against: getRun(against, budget) }),
       });
-      return { picture: await convertSvgToImage(svg), summary: summarizeRun(run, options) };
+      return { picture: await convertSvgToPng(svg), summary: summarizeRun(run, options) };
     }),
     defineJobHandler(timelineAnimationJob, async ({ runConfig, theme }, budget) => ({
       picture: await renderRunGif(getRun(runConfig, budget), theme),

@@ -6,9 +6,6 @@
  * `render.ts` turns a layout into an image, and `charts/` holds the Vega-Lite charts. `drawing/` draws a learner's whiteboard.
  */
 
-/** The key of the threads' environment data that makes `convertSvgToImage` skip rasterizing. Chat can't show SVG. */
-export const SVG_IMAGES_KEY = 'quorum/svg-images';
-
 export interface RenderedImage {
   readonly bytes: Uint8Array;
   readonly mime: 'image/png' | 'image/gif';

@@ -1,4 +1,4 @@
-/** Writes layouts as SVG with Vega. It uses no host API, so the static demo runs it in a browser. */
+/** Writes layouts as SVG with Vega. It uses no host API, so the web app's simulator runs it in the browser. */
 import * as vega from 'vega';
 import type { DiagramLayout } from './diagram-layout.ts';
 import { FONT_FAMILY, type FontWeight } from './font-family.ts';

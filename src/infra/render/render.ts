@@ -4,11 +4,11 @@
  */
 
 import { createRequire } from 'node:module';
-import { getEnvironmentData, isMainThread } from 'node:worker_threads';
+import { isMainThread } from 'node:worker_threads';
 import type { SimulationRun } from '@quorum/sim';
 import type { DiagramLayout } from './diagram-layout.ts';
 import { configureFonts } from './fonts.ts';
-import { type RenderedImage, SVG_IMAGES_KEY } from './index.ts';
+import type { RenderedImage } from './index.ts';
 import { renderLayoutSvg } from './layout-svg.ts';
 import { layoutOverview } from './overview/layout.ts';
 import { layoutPhoneComparison, layoutPhoneTimeline } from './overview/phone-timeline.ts';
@@ -120,15 +120,6 @@ export async function convertSvgsToGif(svgs: readonly string[], delaysMs: number
     .gif({ delay: delaysMs, dither: 0, effort: 1 })
     .toBuffer();
   return { bytes, mime: 'image/gif', width, height };
-}
-
-/** Returns a PNG, except while the static demo is being built, which publishes the much smaller SVG itself. */
-export async function convertSvgToImage(svg: string): Promise<RenderedImage> {
-  if (!getEnvironmentData(SVG_IMAGES_KEY)) return convertSvgToPng(svg);
-  const [width, height] = [readSvgSize(svg, 'width'), readSvgSize(svg, 'height')];
-  // The type leaves SVG out so that an image fits a chat message, and the demo's build sends no messages.
-  const mime = 'image/svg+xml' as string as RenderedImage['mime'];
-  return { bytes: new TextEncoder().encode(svg), mime, width, height };
 }
 
 /** Rasterizes an SVG to RGBA, with four bytes per pixel, optionally scaled to `width`. */

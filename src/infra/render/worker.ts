@@ -3,7 +3,7 @@ import { renderDrawingSvg } from './drawing/picture.ts';
 import { prepareFigureSvg } from './figure.ts';
 import { drawingRenderJob, figureRenderJob, timelineViewRenderJob } from './jobs.ts';
 import { renderFigureSvg } from './recorded-chart.ts';
-import { convertSvgToImage, convertSvgToPng, renderTimelineView } from './render.ts';
+import { convertSvgToPng, renderTimelineView } from './render.ts';
 
 export const renderJobHandlers: readonly JobHandler[] = [
   defineJobHandler(drawingRenderJob, async ({ drawing, theme }) =>
@@ -11,6 +11,6 @@ export const renderJobHandlers: readonly JobHandler[] = [
   ),
   defineJobHandler(timelineViewRenderJob, (view) => renderTimelineView(view, view.theme)),
   defineJobHandler(figureRenderJob, async (source) =>
-    convertSvgToImage(prepareFigureSvg(await renderFigureSvg(source), source.theme)),
+    convertSvgToPng(prepareFigureSvg(await renderFigureSvg(source), source.theme)),
   ),
 ];

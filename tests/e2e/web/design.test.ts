@@ -16,7 +16,6 @@ import {
   ONE_SHARD_DESIGN,
   RIGHT_DESIGN,
 } from '../../support/judge/judged-designs.ts';
-import { reviseProblem, writeAndProveProblem } from '../../support/web/own-problem-journey.ts';
 import {
   auditView,
   auditViewOn,
@@ -128,13 +127,6 @@ it('shows each test as it passes, and Accepted only at the end', async () => {
   await click(page, 'Submit');
   expect(await pending).not.toContain('Accepted');
   await page.getByRole('heading', { name: 'Accepted' }).waitFor();
-  await page.context().close();
-});
-
-it('takes a user’s own problem from an empty editor to its audit', async () => {
-  const page = await workspace.openPage('Uma', '/practice?kind=problem');
-  await writeAndProveProblem(page, { isAudited: true });
-  await reviseProblem(page);
   await page.context().close();
 });
 

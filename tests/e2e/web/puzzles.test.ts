@@ -5,7 +5,6 @@ import { globSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
-import { breakOwnDesign } from '../../support/web/attack-journey.ts';
 import {
   auditView,
   auditViewOn,
@@ -145,9 +144,41 @@ it('plays a protocol puzzle without a command, and resumes it after a reload', a
   await page.context().close();
 });
 
+it('judges a fix that the player writes', async () => {
+  const page = await workspace.openPage('Perpetua', `/puzzles/${puzzle.id}`);
+  const click = (name: string) => page.getByRole('button', { name }).click();
+  for (const name of ['The design is right', 'Give up', 'Fix it', 'Write your own fix', 'Judge my fix'])
+    await click(name);
+  await page.getByText('It still breaks.').waitFor();
+  expect.soft(await auditView(page, 'puzzle-editor')).toEqual([]);
+  await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.insertText(
+    puzzle.design.replace(/update .*/, '$& and owner is null else return taken'),
+  );
+  await click('Judge my fix');
+  await page.getByRole('heading', { name: puzzle.kind.name }).waitFor();
+  await page.context().close();
+});
+
 it('lets a learner break their rejected design before it shows the steps', async () => {
   const page = await workspace.openPage('Pam', '/problems/tutorial-2-conditions');
-  await breakOwnDesign(page);
+  const click = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+  await click('Text');
+  await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.insertText(
+    readFileSync('content/tutorials/tutorial-2-conditions/rejected/1-check-then-write.design', 'utf8'),
+  );
+  await click('Submit');
+  await click('Try to break it yourself');
+  await click(/^A: read/);
+  await page.getByText('1 move', { exact: true }).waitFor();
+  await click(/^B: read/);
+  await page.getByText('You broke it.').waitFor();
+  // The button that returns to the verdict has the focus, and then passes it on.
+  await page.keyboard.press('Enter');
+  await page.locator(':focus').getByText('Try to break it yourself').waitFor();
   await page.context().close();
 });
 

@@ -24,7 +24,6 @@ const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
     'It downloads packages. The release workflow builds the plugin and installs it.',
   ],
   [/^npm run build$/, 'It would replace the build that is being tested. Every test run starts with it.'],
-  [/^npm run build:demo\b/, 'It builds a whole site. tests/e2e/web/demo.test.ts runs its script.'],
   [/^npm run task -- test:inspector$/, 'It downloads the MCP inspector, and is a test of its own.'],
   [/quorum (-- )?model install\b/, 'It downloads a model. .ci/run runs it.'],
   [/^(DISCORD|SLACK)_\w+=/, 'It needs a real token. tests/e2e runs the bot against emulated platforms.'],

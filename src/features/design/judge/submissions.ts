@@ -1,7 +1,7 @@
 /** What a learner can do with a judged problem. Chat and the web app's endpoints both call these functions. */
 
 import { listProblemHints } from '@quorum/judge/hints';
-import type { TestName, Verdict } from '@quorum/judge/verdict';
+import { TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
 import { omit } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
@@ -17,14 +17,7 @@ import type {
 import { isOwnProblemId } from '../own-problems/rules.ts';
 import type { JudgeContext } from '../services.ts';
 import type { ProblemProgress } from '../store/submissions.ts';
-import {
-  buildProblemDetails,
-  explainSharedRefusal,
-  getRecheckState,
-  isSameTarget,
-  isSolved,
-  normalizeDesignText,
-} from './rules.ts';
+import { getRecheckState, isSameTarget, isSolved, normalizeDesignText } from './rules.ts';
 import { creditSolution } from './scoring.ts';
 import { type ResolvedTarget, requireTarget, type TargetRequest } from './targets.ts';
 import { fitRejectedDesign, judgeInWorker } from './verdicts.ts';
@@ -91,9 +84,26 @@ export async function describeJudgedProblem(
   { store, learner, translatorModel }: JudgeContext,
 ): Promise<JudgedProblemDetails> {
   const progress = await store.designSubmissions.listProgress(learner.id);
-  const submissions = await store.designSubmissions.list(learner.id, target);
-  const details = {
-    ...buildProblemDetails(target, submissions, (part) => getProblemStatus(progress, part)),
+  const { problem, followUp, followUpNames, title, isTutorial, statement } = target;
+  const { hints, ...summary } = target.summary;
+  const details: JudgedProblemDetails = {
+    problem,
+    followUp,
+    title,
+    isTutorial,
+    statement,
+    ...summary,
+    status: getProblemStatus(progress, target),
+    hintCount: hints.length,
+    hintCountsByTest: Object.fromEntries(
+      TEST_NAMES.map((test) => [test, listProblemHints(hints, test).length]),
+    ),
+    followUps: followUpNames.map((name, i) => ({
+      followUp: i + 1,
+      name,
+      status: getProblemStatus(progress, { problem, followUp: i + 1 }),
+    })),
+    submissions: await store.designSubmissions.list(learner.id, target),
     translationNotice: translatorModel?.translationNotice,
   };
   if (!target.own) return details;
@@ -195,8 +205,11 @@ export async function revealSharedDesign(
 ): Promise<Verdict> {
   if (target.own) throw new UserError('Links are only for built-in problems. Ask for this design as a file.');
   const verdict = await judgeInWorker(target, text, context);
-  const refusal = explainSharedRefusal(verdict);
-  if (refusal) throw new UserError(refusal);
+  // The editor parses on the page's own thread, so it gets only a text that a worker has read without mistakes and within its limits.
+  const refuse = (reason: string) => new UserError(`${reason}, so it wasn’t opened. Ask for it as a file.`);
+  if (verdict.errors.length > 0) throw refuse('The text in this link isn’t a valid design for this problem');
+  if (verdict.verdict === 'not-judged' && verdict.test === null)
+    throw refuse('This design is beyond the judge’s limits');
   await context.store.designSubmissions.recordAnswerView(context.learner.id, target, context.now());
   return verdict;
 }

@@ -1,12 +1,13 @@
 /** Resolves built-in problems and those that users wrote to one shape, so that nothing else has to tell them apart. */
 import { UserError } from '../../../bot/command.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
+import type { JudgedProblemDetails } from '../api.ts';
 import type { DesignJobInput } from '../jobs.ts';
 import { requireOwnProblem } from '../own-problems/library.ts';
 import { isOwnProblemId } from '../own-problems/rules.ts';
 import type { JudgeContext } from '../services.ts';
 import type { StoredProblem } from '../store/own-problems.ts';
-import { type ProblemContent, type SpecificationSummary, summarizeSpecification } from './rules.ts';
+import { type SpecificationSummary, summarizeSpecification } from './rules.ts';
 
 /** A target as a user typed it, who may give a follow-up's name instead of its number. */
 export interface TargetRequest {
@@ -15,7 +16,11 @@ export interface TargetRequest {
 }
 
 /** It has no specification, because only a worker may build that of a user's problem. */
-export interface ResolvedTarget extends ProblemContent {
+export interface ResolvedTarget
+  extends Pick<JudgedProblemDetails, 'problem' | 'followUp' | 'title' | 'isTutorial' | 'statement'> {
+  readonly followUpNames: readonly string[];
+  /** The listed designs that pass every test. */
+  readonly answers: readonly { readonly title: string; readonly text: string }[];
   readonly summary: SpecificationSummary;
   /** Set if a user wrote the problem. */
   readonly own?: StoredProblem;

@@ -1,4 +1,4 @@
-/** The limits and wording for the problems that users write. They use no I/O, so the static demo shares them. */
+/** The limits and wording for the problems that users write. */
 
 import { takeWhile } from 'es-toolkit';
 import type { OwnProblemState } from '../api.ts';

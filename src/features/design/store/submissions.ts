@@ -12,8 +12,11 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { DesignSubmission, JudgeTarget, ProblemStatus } from '../api.ts';
-import { selectKeptSubmissions } from '../judge/rules.ts';
 import { OWN_PROBLEM_ID_PREFIX } from '../own-problems/rules.ts';
+
+/** For each problem, a learner keeps this many of their latest submissions, and of their latest disputed ones. */
+export const MAX_KEPT_SUBMISSIONS = 20;
+const MAX_KEPT_DISPUTES = 5;
 
 export const designSubmissionTables = defineTables((schema) => {
   const { table, permanentId, integer, smallInteger, text, json, boolean, primaryKey, index, uniqueIndex } =
@@ -103,6 +106,7 @@ export function createDesignSubmissionRepository(database: Database) {
   const matchOwnId = (learner: number, id: number) =>
     and(eq(submissions.learner, learner), eq(submissions.id, id));
 
+  /** Keeps the latest submissions, the latest disputed ones, and the first and latest accepted ones. */
   async function prune(tx: Transaction, learner: number, target: JudgeTarget): Promise<void> {
     const { id, isAccepted, disputeNote } = submissions;
     const rows = await tx
@@ -110,8 +114,13 @@ export function createDesignSubmissionRepository(database: Database) {
       .from(submissions)
       .where(matchTarget(learner, target))
       .orderBy(id);
-    const kept = selectKeptSubmissions(rows, (row) => ({ ...row, isDisputed: row.disputeNote !== null }));
-    const staleIds = rows.filter((row) => !kept.includes(row)).map((row) => row.id);
+    const kept = new Set([
+      ...rows.slice(-MAX_KEPT_SUBMISSIONS),
+      ...rows.filter((row) => row.disputeNote !== null).slice(-MAX_KEPT_DISPUTES),
+      rows.find((row) => row.isAccepted),
+      rows.findLast((row) => row.isAccepted),
+    ]);
+    const staleIds = rows.filter((row) => !kept.has(row)).map((row) => row.id);
     if (staleIds.length > 0) await tx.delete(submissions).where(inArray(id, staleIds));
   }
 

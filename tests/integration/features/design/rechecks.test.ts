@@ -5,7 +5,7 @@ import { MCP_USER } from '../../../../adapters/mcp/decode.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
-import { MAX_KEPT_SUBMISSIONS } from '../../../../src/features/design/judge/rules.ts';
+import { MAX_KEPT_SUBMISSIONS } from '../../../../src/features/design/store/submissions.ts';
 import { JobTimeoutError, WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 import {

@@ -1,8 +1,10 @@
-/** Drives the pages for a user's own problems, which are the same in the web app and the static demo. */
+// @module-tag slow
+
+/** Writes, solves and revises a user's own problem, in a real browser. */
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { expect } from 'vitest';
-import { auditView, chooseCompletion } from './workspace.ts';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { auditView, borrowWorkspace, chooseCompletion, type Workspace } from '../../support/web/workspace.ts';
 
 const PROBLEM = `problem "Seat holds"
 field seat: 60,000 values
@@ -23,6 +25,13 @@ on hold:
 
 const WRONG_DESIGN = RIGHT_DESIGN.replace('key (seat)', 'key (seat, order_id)');
 
+let workspace: Workspace;
+beforeAll(async () => {
+  workspace = await borrowWorkspace();
+});
+afterEach(() => expect(workspace.pageErrors).toEqual([]));
+afterAll(() => workspace?.close());
+
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const follow = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
 const openTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).click();
@@ -36,7 +45,7 @@ async function writeText(page: Page, name: string, text: string): Promise<void> 
 }
 
 /** Goes from the list of problems to a counterexample, Accepted and the audit, for a new problem. */
-export async function writeAndProveProblem(page: Page, { isAudited }: { isAudited: boolean }): Promise<void> {
+async function writeAndProveProblem(page: Page): Promise<void> {
   await follow(page, 'New problem');
   await waitForHeading(page, 'Operations');
   expect(await page.evaluate('document.documentElement.scrollHeight - innerHeight')).toBe(0);
@@ -48,7 +57,7 @@ export async function writeAndProveProblem(page: Page, { isAudited }: { isAudite
   await chooseCompletion(page, /^operation/);
   await page.keyboard.insertText(' peek (seat)');
   await page.getByRole('button', { name: /^Warning Line 9: No rule mentions/ }).waitFor();
-  if (isAudited) expect.soft(await auditView(page, 'problem-editor')).toEqual([]);
+  expect.soft(await auditView(page, 'problem-editor')).toEqual([]);
   await writeText(page, 'Problem text', PROBLEM);
   await click(page, 'Go to design');
 
@@ -70,13 +79,13 @@ export async function writeAndProveProblem(page: Page, { isAudited }: { isAudite
   const audit = page.getByRole('region', { name: 'Audit the problem' });
   await audit.getByText('To break it').first().click();
   await audit.getByRole('list', { name: 'Steps' }).waitFor();
-  if (isAudited) expect.soft(await auditView(page, 'problem-audit')).toEqual([]);
+  expect.soft(await auditView(page, 'problem-audit')).toEqual([]);
   await page.getByRole('tab', { name: 'Stress test' }).click();
   await page.locator('.stress').waitFor();
 }
 
 /** Continues from `writeAndProveProblem`: changes the problem, opens a file and a template, and deletes the last. */
-export async function reviseProblem(page: Page): Promise<void> {
+async function reviseProblem(page: Page): Promise<void> {
   const revised = PROBLEM.replace('100/s', '200/s');
   await openTab(page, 'Problem');
   await follow(page, 'Edit the problem');
@@ -114,3 +123,10 @@ export async function reviseProblem(page: Page): Promise<void> {
   await page.getByText('The problem has changed since this verdict.').waitFor();
   expect(await page.getByRole('button', { name: 'Audit the problem' }).count()).toBe(0);
 }
+
+it('takes a user’s own problem from an empty editor to its audit', async () => {
+  const page = await workspace.openPage('Ulrike', '/practice?kind=problem');
+  await writeAndProveProblem(page);
+  await reviseProblem(page);
+  await page.context().close();
+});
