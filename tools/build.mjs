@@ -201,7 +201,7 @@ async function bundleClient(esbuild, outdir) {
     minify: true,
     format: 'esm',
     loader: { '.md': 'text' },
-    plugins: [precompiledCharts, pagesPlugin, simulatorPlugin],
+    plugins: [pagesPlugin, simulatorPlugin],
     target: BROWSER_TARGETS,
     metafile: true,
     write: false,

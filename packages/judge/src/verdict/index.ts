@@ -152,17 +152,9 @@ export interface SearchBounds {
   readonly walks?: { readonly runs: number; readonly faults: number };
 }
 
-export const WARNING_KINDS = [
-  'deadlock',
-  'several-faults',
-  'transaction-conflicts',
-  'split-batch',
-  'filtered-limit',
-] as const;
-
 /** Something that the design survives, or that is too rare to reject it for. It never changes the verdict. */
 export interface VerdictWarning {
-  readonly kind: (typeof WARNING_KINDS)[number];
+  readonly kind: 'deadlock' | 'several-faults' | 'transaction-conflicts' | 'split-batch' | 'filtered-limit';
   readonly headline: string;
   /** The requirement that several faults can break, as the problem states it. */
   readonly requirement?: string;
