@@ -189,9 +189,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/problems': NO_INPUT,
     'mock/stories': NO_INPUT,
     'mock/write-story': story,
-    'mock/speech': NO_INPUT,
     'mock/translate': { problem: 'payments', design: RIGHT_DESIGN },
-    'mock/transcribe': { audio: 'AAAAAAAA' },
     // The other endpoints have little to show without a plan.
     'plan/save': { interviewDate: '2027-03-01', level: 4, hoursPerWeek: 5 },
     'plan/all': NO_INPUT,
@@ -283,8 +281,8 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   ],
   channel: [
     ['daily', 'answer choose write written order mine play solution remind resume', '1'],
-    ['daily', 'previous ask', '1'],
-    ['daily', 'say answers answer-page delete-answer', 'group:1:0'],
+    ['daily', 'previous', '1'],
+    ['daily', 'say answers answer-page delete-answer', 'post:1:0'],
     ['mock', 'brief more verdict whiteboard reference star-join', '1'],
     ['mock', 'lobby-join lobby-more', '1'],
     ['mock', 'join', '1:observer'],
@@ -617,7 +615,6 @@ function enableAllFeatures({ services }: TestGroup): void {
         return { text: '' };
       },
     },
-    speech: { transcribe: async () => 'Forged.' },
   });
 }
 
