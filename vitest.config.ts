@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { listCompilerFlags } from './bin/memory-settings.mjs';
 import { toPosixPath } from './tests/support/runner/paths.ts';
+import { isBrowserUnavailable } from './tests/support/web/installed-browser.ts';
 import { TestReporter } from './tools/test-reporter.ts';
 
 /** Starts the slow end-to-end tests first, so that short files fill the gaps at the end. */
@@ -70,6 +71,7 @@ export default defineConfig(({ mode }) => {
       tags: [
         { name: 'slow', description: 'Runs in CI, but not in `npm test`.' },
         { name: 'large', description: "A sweep that can't be made small. Only `npm run test:full` runs it." },
+        { name: 'browser', description: 'Needs an installed browser.', skip: isBrowserUnavailable },
       ],
       reporters: [new TestReporter((tags) => isInTier(mode, tags))],
       silent: 'passed-only' as const,

@@ -225,11 +225,11 @@ program
 
 program
   .command('build')
-  .description('Rebuilds another checkout and this one, and compares their peak memory.')
+  .description('Rebuilds another checkout and this one, and compares their CPU time and memory.')
   .argument('<folder>', 'the other checkout, with its packages installed')
   .action(async (folder) => {
-    const { compareBuildMemory } = await import('./build.ts');
-    reportAndExit(await compareBuildMemory(folder), program.opts().json);
+    const { compareBuilds } = await import('./build.ts');
+    reportAndExit(await compareBuilds(folder), program.opts().json);
   });
 
 program

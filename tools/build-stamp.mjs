@@ -89,7 +89,8 @@ export function ensureBuilt() {
   requireBundler();
   // Build output goes to stderr, because stdout may carry JSON or the MCP protocol.
   const stdio = ['ignore', process.stderr, process.stderr];
-  const { status, signal } = spawnSync(findNode(), [join(PROJECT_ROOT, 'tools/build.mjs')], { stdio });
+  const args = [join(PROJECT_ROOT, 'tools/build.mjs'), '--if-stale'];
+  const { status, signal } = spawnSync(findNode(), args, { stdio });
   // The kernel sends SIGKILL when memory runs out, and V8 aborts when its heap is full.
   if (signal === 'SIGKILL' || signal === 'SIGABRT') exitWithError(KILLED_BUILD_MESSAGE);
   if (status !== 0) process.exit(1);

@@ -7,7 +7,9 @@
  */
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
+import { totalmem } from 'node:os';
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import {
   computeDigest,
@@ -112,7 +114,7 @@ const withoutCanvas = {
   },
 };
 
-/** Readers never see a partial file. The same sources also give the same output, so concurrent builds need no lock. */
+/** A server that is already running never reads a partial file. */
 function writeAtomically(file, contents) {
   const temporary = `${file}.${process.pid}.tmp`;
   fs.mkdirSync(path.dirname(file), { recursive: true });
@@ -222,6 +224,38 @@ async function bundleClient(esbuild, outdir) {
   }
 }
 
+const LOCK_FILE = path.join(PROJECT_ROOT, 'dist/.lock');
+/** No build takes this long, so an older lock belongs to a killed one whose process ID has been reused. */
+const MAX_LOCK_AGE_MS = 5 * 60_000;
+
+function isLockHeld() {
+  try {
+    // Signal 0 only tests whether the process exists. The file is empty for a moment after it has been created.
+    process.kill(Number(fs.readFileSync(LOCK_FILE, 'utf8')) || process.pid, 0);
+    return Date.now() - fs.statSync(LOCK_FILE).mtimeMs < MAX_LOCK_AGE_MS;
+  } catch {
+    return false;
+  }
+}
+
+/** Waits until no other build is running, and holds the lock until this process exits. */
+async function acquireLock() {
+  fs.mkdirSync(path.dirname(LOCK_FILE), { recursive: true });
+  const release = () => fs.rmSync(LOCK_FILE, { force: true });
+  for (;;)
+    try {
+      fs.writeFileSync(LOCK_FILE, String(process.pid), { flag: 'wx' });
+      return process.on('exit', release);
+    } catch (error) {
+      if (error.code !== 'EEXIST') throw error;
+      if (isLockHeld()) await sleep(100);
+      else release();
+    }
+}
+
+/** Below this, esbuild is held to a limit that keeps the build within 750 MB, but doubles its CPU time. */
+const SMALL_HOST_BYTES = 3 * 2 ** 30;
+
 const STEPS = [
   { name: 'the server', bundle: bundleServer, folder: 'dist/bundle' },
   { name: 'the web app', bundle: bundleClient, folder: 'dist/page' },
@@ -236,9 +270,14 @@ const { values: options } = parseArgs({
 if (options['if-stale'] && !isBuildStale()) process.exit(0);
 
 requireBundler();
-// esbuild is written in Go, whose heap otherwise grows to twice what is in use. This is a soft limit.
-process.env.GOMEMLIMIT ??= '300MiB';
+// esbuild is written in Go, whose garbage collector reads these variables. A container's limit counts, if there is one.
+if (Math.min(totalmem(), process.constrainedMemory() || Infinity) < SMALL_HOST_BYTES)
+  process.env.GOMEMLIMIT ??= '300MiB';
+else process.env.GOGC ??= '400';
 try {
+  await acquireLock();
+  // The build that this one has waited for may have done its work.
+  if (options['if-stale'] && !isBuildStale()) process.exit(0);
   const esbuild = await import('esbuild');
   // The fingerprint is taken first, so that an edit made during the build triggers another one.
   const fingerprint = computeFingerprint();

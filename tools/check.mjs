@@ -10,6 +10,7 @@ const CODE_CHECKS = [
   'tsc -p tsconfig.json',
   'tsc -p tsconfig.sim.json',
   'tsc -p web/tsconfig.json',
+  'tsc -p tools/maintenance/tsconfig.json',
   'biome check .',
   'knip',
   'npm run -s task -- check:links',

@@ -3,5 +3,6 @@ import './scratch-home.mjs';
 import { ensureBuilt } from './build-stamp.mjs';
 import { execNode } from './runtime.mjs';
 
-ensureBuilt();
+// Tests build only when they need to. See src/lib/built-path.ts.
+if (!process.argv[2]?.endsWith('vitest.mjs')) ensureBuilt();
 await execNode(process.argv.slice(2));

@@ -1,18 +1,22 @@
 /** Prints a test run's progress and failures, and then a short summary. It reads the same in a terminal and in a log. */
-import { countBy, partition } from 'es-toolkit';
+
+import { groupBy, partition, uniq } from 'es-toolkit';
 import { MinimalReporter, type TestCase, type TestModule, type TestSpecification } from 'vitest/node';
+import { BROWSER_REQUIRED_MESSAGE, isBrowserUnavailable } from '../tests/support/web/installed-browser.ts';
 
 const PROGRESS_INTERVAL_MS = 15_000;
 const MAX_LONGEST_TESTS = 3;
+const MAX_NAMED_FILES = 3;
 const MIN_LONG_DURATION_MS = 500;
 
 /** `skipIf` takes no reason, so its title ends with one in parentheses. */
 const getSkipReason = (test: TestCase): string => {
+  if (isBrowserUnavailable && test.tags.includes('browser')) return BROWSER_REQUIRED_MESSAGE;
   const result = test.result();
   return (
     (result.state === 'skipped' && result.note) ||
     (test.options.mode === 'skip' && /\((.+?)\)(?: > |$)/.exec(test.fullName)?.[1]) ||
-    `not run in ${test.module.relativeModuleId}`
+    'not run'
   );
 };
 
@@ -68,8 +72,11 @@ export class TestReporter extends MinimalReporter {
       this.log(
         `In other tiers: ${otherTiers.length} of these files' tests. \`npm run test:full\` runs every tier.`,
       );
-    for (const [reason, count] of Object.entries(countBy(skipped, getSkipReason)))
-      this.log(`Skipped ${count}: ${reason}`);
+    for (const [reason, tests] of Object.entries(groupBy(skipped, getSkipReason))) {
+      const files = uniq(tests.map(({ module }) => module.relativeModuleId));
+      const where = files.length > MAX_NAMED_FILES ? `${files.length} files` : files.join(', ');
+      this.log(`Skipped ${tests.length} in ${where}: ${reason}`);
+    }
     const { added, updated, unchecked } = this.ctx.snapshot.summary;
     if (added + updated + unchecked > 0)
       this.log(`Snapshots: ${added + updated} written, ${unchecked} obsolete`);

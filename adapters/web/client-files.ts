@@ -1,6 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { getBuiltPath } from '../../src/lib/built-path.ts';
 
 /** The built files of the browser client. */
 export interface WebClientFiles {
@@ -16,7 +17,7 @@ export interface WebClientFiles {
 const ASSET_NAME_PATTERN = /^[\w-]+\.(js|css)$/;
 
 /** @throws Error if the client has not been built. */
-export function readWebClientFiles(folder = findBuiltClient()): WebClientFiles {
+export function readWebClientFiles(folder = getBuiltPath('page')): WebClientFiles {
   const read = (name: string) => readFileSync(path.join(folder, name), 'utf8');
   try {
     return {
@@ -38,12 +39,4 @@ export function readWebClientFiles(folder = findBuiltClient()): WebClientFiles {
       cause: error,
     });
   }
-}
-
-/** Finds dist/page. This module runs at different depths from source and from the bundle, so it searches upward. */
-function findBuiltClient(): string {
-  let root = import.meta.dirname;
-  while (!existsSync(path.join(root, 'package.json')) && root !== path.dirname(root))
-    root = path.dirname(root);
-  return path.join(root, 'dist/page');
 }

@@ -1,8 +1,7 @@
-import { join } from 'node:path';
 import { Piscina } from 'piscina';
-import { projectRoot } from '../infra/content-loader.ts';
 import { type AdmissionTicket, createFairSemaphore } from '../infra/workers/fair-sharing.ts';
 import { IDLE_TIMEOUT_MS, memoryLock } from '../infra/workers/memory.ts';
+import { getBuiltPath } from '../lib/built-path.ts';
 import type { SubmissionProcessPool } from './host-pool.ts';
 import type { SubmittedCode } from './language.ts';
 import { SubmittedProgramError } from './program.ts';
@@ -135,7 +134,7 @@ export class GradingThreadPool {
 
   #createPool(): Piscina<GradingTaskWithHeartbeat, GradingTaskResult> {
     const pool = new Piscina<GradingTaskWithHeartbeat, GradingTaskResult>({
-      filename: join(projectRoot, 'dist/bundle/src/grader/worker.js'),
+      filename: getBuiltPath('bundle/src/grader/worker.js'),
       minThreads: 0,
       maxThreads: this.#size,
       idleTimeout: IDLE_TIMEOUT_MS,

@@ -1,8 +1,7 @@
 import { execFile } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
-import { projectRoot } from './content-loader.ts';
+import { getBuiltPath } from '../lib/built-path.ts';
 import { diskCache } from './disk-cache.ts';
 import { configureFonts, getFontFiles } from './render/fonts.ts';
 import { createWorkerPool, type WorkerPool, type WorkerPoolLimits } from './workers/pool.ts';
@@ -15,7 +14,7 @@ export function startWorkers(limits: WorkerPoolLimits = {}): WorkerPool {
   configureFonts();
   return createWorkerPool({
     ...limits,
-    workerFile: join(projectRoot, 'dist/bundle/src/app/compute-worker.js'),
+    workerFile: getBuiltPath('bundle/src/app/compute-worker.js'),
   });
 }
 
@@ -27,7 +26,7 @@ export function startWorkers(limits: WorkerPoolLimits = {}): WorkerPool {
  */
 export function checkImageRendering(): Promise<void> {
   configureFonts();
-  const script = join(projectRoot, 'dist/bundle/src/infra/render/font-check-worker.js');
+  const script = getBuiltPath('bundle/src/infra/render/font-check-worker.js');
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [script], (error, reason) => {
       if (error)

@@ -448,6 +448,16 @@ describe('SECURITY.md', () => {
   });
 });
 
+// A small run of tests doesn't build first, so a path that didn't come from `getBuiltPath` could lead to a stale build.
+it('the build is reached only through getBuiltPath', () => {
+  const NAMES_BUILD = /\bdist(\/|', ')(bundle|page)/;
+  const direct = ['src', 'adapters', 'tests']
+    .flatMap(listSourceFiles)
+    .filter((file) => NAMES_BUILD.test(read(file).replace(/^\s*(\/\/|\/?\*).*/gm, '')));
+  // These two name the dist/ of a temporary copy.
+  expect(direct.sort()).toEqual(['tests/e2e/cli/build.test.ts', 'tests/e2e/cli/startup.test.ts']);
+});
+
 // Only the launcher finds a settings file. An inherited environment has the home folder of tools/scratch-home.mjs.
 it('tests, benchmarks and tools that build an environment for the launcher give it a home folder', () => {
   const unisolated = ['tests', 'bench', 'tools'].flatMap(listSourceFiles).filter((file) => {

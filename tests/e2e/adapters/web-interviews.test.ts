@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** Runs the shared interview suites in a browser. They are slow here, because every participant needs a page. */
 import { afterAll, beforeAll } from 'vitest';

@@ -12,7 +12,6 @@ import { chooseSweepSize, sampleSweep } from '../../support/runner/sweep.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { BROWSER_REQUIRED_MESSAGE, isBrowserUnavailable } from '../../support/web/browser.ts';
 import {
   type BrowserFixture,
   createBrowserFixture,
@@ -23,13 +22,7 @@ import {
  * Runs the whole bot as one process that serves a browser, Discord and Slack at once, including kills and
  * restarts.
  */
-describe('one process on three platforms', () => {
-  if (isBrowserUnavailable) {
-    // Unlike a test, a suite cannot be skipped with a reason.
-    it('starts', ({ skip }) => skip(BROWSER_REQUIRED_MESSAGE));
-    return;
-  }
-
+describe('one process on three platforms', { tags: 'browser' }, () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'quorum-spine-'));
   const database = path.join(folder, 'quorum.db');
   let discord: FakeDiscordServer;
@@ -58,8 +51,6 @@ describe('one process on three platforms', () => {
     users.page = page.person('Ana');
     users.discord = discord.person('Ana');
     users.slack = slackDriver.person('Ana');
-    // On a busy machine, a page that is still loading would use up the three seconds in which the bot must acknowledge.
-    await users.page.waitForMessages(() => true);
   });
 
   afterAll(async () => {

@@ -3,11 +3,13 @@ import { appendFileSync, cpSync, mkdtempSync, readdirSync, rmSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { getBuiltPath } from '../../../src/lib/built-path.ts';
 
 // This copy has no node_modules, so a command fails if it loads the image library or a database driver.
 const root = mkdtempSync(join(tmpdir(), 'quorum-startup-'));
 beforeAll(() => {
-  for (const path of ['package.json', 'dist/bundle', 'content/problems/payments'])
+  cpSync(getBuiltPath('bundle'), join(root, 'dist/bundle'), { recursive: true });
+  for (const path of ['package.json', 'content/problems/payments'])
     cpSync(path, join(root, path), { recursive: true });
 });
 afterAll(() => rmSync(root, { recursive: true }));

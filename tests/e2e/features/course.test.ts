@@ -78,7 +78,7 @@ it('shows the course in the Slack App Home', async () => {
   await expect.poll(() => JSON.stringify(ben.user.home), POLL_OPTIONS).toContain('slack_file');
 });
 
-it('makes the commands in a lesson clickable in the web app’s chat', async () => {
+it('makes the commands in a lesson clickable in the web app’s chat', { tags: 'browser' }, async () => {
   const browser = await createBrowserFixture();
   onTestFinished(() => browser.close());
   const served = await browser.serve(site.bot);

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -108,8 +109,6 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
   const fetchIssuerKeys = async () =>
     ((await (await fetch(`${quorum.url}/certificates/issuer.json`)).json()) as { keys: string[] }).keys;
   const [key] = await fetchIssuerKeys();
-  // Start the browser first so that its startup does not use up Slack's three-second acknowledgment deadline.
-  await runForEach(({ person }) => person.waitForMessages(() => true));
   const before = await runForEach(async ({ person, waitForPrivateReply, answerQuestions, loadAttempt }) => {
     await person.command('/assess');
     await person.press(await waitForPrivateReply(/Certificate progress/), 'Knowledge exam');

@@ -203,7 +203,9 @@ describe('newcomers to a busy channel', () => {
     },
   );
 
-  it('each see the welcome message and an easy one-click question in the web app', async () => {
+  it('each see the welcome message and an easy one-click question in the web app', {
+    tags: 'browser',
+  }, async () => {
     const browser = await createBrowserFixture();
     onTestFinished(() => browser.close());
     const { url } = await browser.serve(bot);

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** The chat view with the real bot. `tests/e2e/adapters/web.test.ts` covers the client in depth with an echo bot. */
 import type { Page } from 'playwright-core';

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { auditView, borrowWorkspace, type Workspace } from '../../support/web/workspace.ts';

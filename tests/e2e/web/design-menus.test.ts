@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** Solves a tutorial and two problems in a real browser without typing, and edits a design with the keyboard alone. */
 import { readFileSync } from 'node:fs';

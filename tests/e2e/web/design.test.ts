@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** The diagram, drafts and imports of a problem's page. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

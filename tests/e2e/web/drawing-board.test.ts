@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** Draws on a sketch's whiteboard with a mouse, a keyboard and a finger. */
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';

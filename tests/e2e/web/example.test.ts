@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import Database from 'better-sqlite3';
 import type { Page } from 'playwright-core';

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** Uses the problem pages and the interview room in a real browser. */
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** A language model leads an interview in the browser's room. */
 import type { Route } from 'playwright-core';

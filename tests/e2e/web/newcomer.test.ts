@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** One person, alone on a new installation, goes from making a plan to the exam without typing a command. */
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** Writes, solves and revises a user's own problem, in a real browser. */
 import { readFileSync } from 'node:fs';

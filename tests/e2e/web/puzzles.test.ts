@@ -1,10 +1,12 @@
 // @module-tag slow
+// @module-tag browser
 
-/** Plays a design review puzzle, and attacks a rejected submission, in a real browser. */
 import { globSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
+/** Plays a design review puzzle, and attacks a rejected submission, in a real browser. */
+import { getBuiltPath } from '../../../src/lib/built-path.ts';
 import {
   auditView,
   auditViewOn,
@@ -183,7 +185,7 @@ it('lets a learner break their rejected design before it shows the steps', async
 });
 
 it('has no puzzle in the scripts that the browser gets', () => {
-  const scripts = globSync('dist/page/**/*.js')
+  const scripts = globSync(`${getBuiltPath('page')}/**/*.js`)
     .map((file) => readFileSync(file, 'utf8'))
     .join();
   expect(scripts.includes('Which requirement can break?')).toBe(true);

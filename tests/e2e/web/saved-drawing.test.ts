@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** Follows a drawing through the pages that keep, show and use it. */
 import { readFileSync } from 'node:fs';

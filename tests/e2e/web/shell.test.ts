@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import { readFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';

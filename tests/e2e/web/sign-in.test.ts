@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 /** Follows Open in browser from the real Discord and Slack clients, through the bot's own process, into a browser. */
 

@@ -1,12 +1,13 @@
 // @module-tag slow
+// @module-tag browser
 
 import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
-import path from 'node:path';
 import { createRunConfig } from '@quorum/sim';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
+import { loadScenarios } from '../../../src/infra/content-loader.ts';
+import { getBuiltPath } from '../../../src/lib/built-path.ts';
 import type { RunRequest } from '../../../web/simulator/worker-messages.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
 import { auditView, borrowWorkspace, type Workspace } from '../../support/web/workspace.ts';
@@ -340,7 +341,7 @@ describe('the built Web Worker', () => {
   let workerPage: Page;
   beforeAll(async () => {
     workerPage = await workspace.openPage('Bea', '/simulate');
-    const file = readdirSync(path.join(projectRoot, 'dist/page/assets')).find((name) =>
+    const file = readdirSync(getBuiltPath('page/assets')).find((name) =>
       name.startsWith('simulator-worker-'),
     );
     await workerPage.evaluate(`{

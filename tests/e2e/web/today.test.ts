@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import { gzipSync } from 'node:zlib';
 import type { Page, Response } from 'playwright-core';

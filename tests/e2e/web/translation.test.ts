@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag browser
 
 import { expect, it, onTestFinished } from 'vitest';
 import { PAYMENTS_CASE, startStrictModelServer } from '../../support/models/translations.ts';

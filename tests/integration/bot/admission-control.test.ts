@@ -197,7 +197,6 @@ describe('a user who is rejected under load', () => {
     const { bot, inbox, fill, drain } = await setUpBusyBot();
     const chat = await startSlackOverSocket(bot, silentLog, manifestScopes, inbox);
     onTestFinished(() => chat.close());
-    chat.server.ackTimeoutMs = 600_000;
     const ana = chat.person('Ana');
     await fill(ana, chat.person('Ben'));
     await expect(ana.submit({ words: 'mine' })).rejects.toThrow(

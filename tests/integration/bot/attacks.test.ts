@@ -241,9 +241,10 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'turn', '<victim>:shelter-adoption:notation:0'],
     ['design', 'own compose download audit delete deleted', '<ownProblem>'],
     ['exercise', 'trace', '<attempt>'],
-    ['mock', 'answer said draw drawn hint next pause resume extend forgive end quit', '1'],
-    ['mock', 'ask asked done test swap-roles', '1'],
-    ['mock', 'guide advance feedback feedback-sent leave alone', '1'],
+    ['mock', 'answer said draw drawn hint pause resume extend forgive end quit', '1'],
+    ['mock', 'ask asked test swap-roles', '1'],
+    ['mock', 'guide feedback feedback-sent leave alone', '1'],
+    ['mock', 'next done advance', '1:0'],
     ['mock', 'card details ask-about colleague quiz review transcript compare test-drawing', '1'],
     ['mock', 'card star-summary', '=1'],
     ['mock', 'fact', '1:users'],
@@ -428,6 +429,15 @@ async function createVictim(): Promise<Record<string, string>> {
   await ana.forge({ kind: 'message', text: '/simulate lock', private: true });
   await play(ana, '/daily post at=23:59 runs=0 content=season', '/daily now', '/quiz level=5');
   await ana.fill('Answer', words);
+  // No sample question has a follow-up.
+  const { learning } = group.services;
+  const getQuestion = learning.getQuestion.bind(learning);
+  learning.getQuestion = (id) =>
+    getQuestion(id).then((question) => question && { ...question, followUp: 'Why?' });
+  await ana.run('/daily');
+  await ana.fill('Answer', words);
+  await ana.fill('Grade my answer', {});
+  await ana.run('/daily');
   await ana.fill('Say it in two sentences', { answer: PRIVATE_MARKER, audience: 'me' });
   // This lobby stays open, because one that has started refuses everyone. Without Ben, any member could pair up with her.
   await ana.run('/mock start chat @Ben');
@@ -577,6 +587,7 @@ async function attemptEndpoint(user: Member, name: string, input: object): Promi
 
 /** These requests show the victim her own data, which proves that the ids are real and a leak would be noticed. */
 const PROBES = [
+  'daily:answers:post:1:0',
   'mock:transcript:1',
   'design:submission:=1',
   'design/submission',

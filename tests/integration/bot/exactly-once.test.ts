@@ -411,7 +411,6 @@ describe('exactly-once replies on Slack', () => {
       accept: take,
     });
     onTestFinished(() => chat.close());
-    chat.server.ackTimeoutMs = 600_000;
     const ana = chat.person('Ana');
     const seen = () => Promise.all(deliveries).then(() => ana.waitForMessages(() => true));
     return { server: chat.server, ana, seen };

@@ -5,11 +5,7 @@ import { type DiscordMessageWriter, validateRequestBody } from './message-writer
 import { checkModal, createInvalidFormError, createNotFoundError, DiscordRejectionError } from './rules.ts';
 import type { FakeDiscordState } from './state.ts';
 
-/**
- * An interaction is lost unless it is acknowledged in this time. See "Followup messages" in Discord's
- * documentation for both limits.
- */
-const ACK_TIMEOUT_MS = 3_000;
+/** See "Followup messages" in Discord's documentation. */
 const TOKEN_LIFETIME_MS = 15 * 60_000;
 /** Applies where the bot is not a guild member. See "Create Followup Message" in Discord's documentation. */
 const MAX_USER_INSTALL_FOLLOW_UPS = 5;
@@ -65,7 +61,7 @@ export function createInteractionRoutes(
     if (
       !interaction ||
       interaction.raw.id !== id ||
-      (!interaction.acked && Date.now() - interaction.at > ACK_TIMEOUT_MS)
+      (!interaction.acked && Date.now() - interaction.at > world.ackTimeoutMs)
     )
       throw createNotFoundError(10062, 'interaction');
     if (interaction.acked)

@@ -8,6 +8,7 @@ import {
   MessageType,
   PermissionFlagsBits,
 } from 'discord.js';
+import { PLATFORM_DEADLINE_MS } from '../runner/wait.ts';
 import { getDisplayedText } from './components.ts';
 import type {
   DiscordJson,
@@ -31,6 +32,8 @@ const DISCORD_EPOCH_MS = 1_420_070_400_000n;
 
 /** The state of the fake Discord: its users, guilds, channels, messages and commands. */
 export class FakeDiscordState {
+  /** An interaction is lost unless it is acknowledged in this time. */
+  ackTimeoutMs = PLATFORM_DEADLINE_MS;
   /** Whether the privileged message content intent is enabled in the developer portal. */
   messageContent = false;
   /** The interactions endpoint URL that is set in the developer portal. */

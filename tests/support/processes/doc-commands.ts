@@ -23,7 +23,7 @@ const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
     /^(npm run package:assistant|claude plugin install)\b/,
     'It downloads packages. The release workflow builds the plugin and installs it.',
   ],
-  [/^npm run build$/, 'It would replace the build that is being tested. Every test run starts with it.'],
+  [/^npm run build$/, 'It would replace the build that is being tested. The tests run it when they need it.'],
   [/^npm run task -- test:inspector$/, 'It downloads the MCP inspector, and is a test of its own.'],
   [/quorum (-- )?model install\b/, 'It downloads a model. .ci/run runs it.'],
   [/^(DISCORD|SLACK)_\w+=/, 'It needs a real token. tests/e2e runs the bot against emulated platforms.'],

@@ -3,12 +3,13 @@ import { randomInt } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import path from 'node:path';
+import { getBuiltPath } from '../../../src/lib/built-path.ts';
 import type { FakeDiscordServer } from '../discord/index.ts';
 import { COMPILE_CACHE_FOLDER } from '../runner/global-setup.ts';
 import { APP_TOKEN, BOT_TOKEN, type FakeSlackServer } from '../slack/server.ts';
 
 /** The bundled `quorum` program. Tests start it directly, because bin/quorum.mjs would enter the clone and read its `.env`. */
-export const QUORUM_MAIN = path.join(import.meta.dirname, '../../../dist/bundle/src/main.js');
+export const QUORUM_MAIN = getBuiltPath('bundle/src/main.js');
 
 /** Returns the options with which an MCP client starts `quorum mcp` in a folder. */
 export const getMcpLaunchOptions = (cwd: string) => ({

@@ -40,7 +40,6 @@ export async function createTwoProcessCluster() {
   };
   const both = [await createProcess(cable.url), await createProcess(database.url)] as const;
   const slack = createSlackTestChat(server, { async close() {} } as PlatformAdapter, async () => {});
-  server.ackTimeoutMs = 60_000;
   const balance = (...targets: readonly BotProcess[]) => {
     server.endpoints = targets.map(({ url }) => `${url}/slack/events`);
   };

@@ -1,8 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-
-const BUILD_SCRIPT = join(import.meta.dirname, '../../../tools/build.mjs');
+import { buildIfStale } from '../../../src/lib/built-path.ts';
 
 /** The test workers and their child processes share the code that any of them has stripped of types and compiled. */
 export const COMPILE_CACHE_FOLDER = join(
@@ -10,19 +8,17 @@ export const COMPILE_CACHE_FOLDER = join(
   '../../../node_modules/.cache/quorum-tests/compiled',
 );
 
-function buildIfStale(): void {
-  execFileSync(process.execPath, [BUILD_SCRIPT, '--if-stale'], { stdio: 'inherit' });
-}
+/** Most test files never use dist/, but a larger run almost certainly has one that does. */
+const MAX_FILES_WITHOUT_BUILD = 25;
 
 /**
- * Worker threads and child processes load dist/, so it is brought up to date before every test run, including each rerun in
- * watch mode.
+ * A large run builds first, so that a broken build fails once and no worker waits for it. In a small one, the first test
+ * that calls `getBuiltPath` builds.
  *
  * @throws Error if the build fails, which fails the run.
  */
 export default function setup(project: TestProject): void {
   // V8 reports less precise coverage for cached code.
   if (!project.vitest.config.coverage.enabled) process.env.NODE_COMPILE_CACHE = COMPILE_CACHE_FOLDER;
-  buildIfStale();
-  project.onTestsRerun(buildIfStale);
+  if (project.vitest.state.getPaths().length > MAX_FILES_WITHOUT_BUILD) buildIfStale();
 }

@@ -2,6 +2,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 
+/** Discord and Slack allow this long to acknowledge an interaction or to open a form. */
+export const REAL_PLATFORM_DEADLINE_MS = 3000;
+/**
+ * What the local platforms allow unless they are told otherwise. Benchmarks and chaos runs measure the real deadline,
+ * but a test gets most of a wait's timeout, so that a busy machine can't fail it.
+ */
+export const PLATFORM_DEADLINE_MS = process.env.VITEST ? 50_000 : REAL_PLATFORM_DEADLINE_MS;
+
 interface WaitOptions {
   /** The default is a minute, because tests also run on heavily loaded machines. */
   readonly timeoutMs?: number;

@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto';
 import type { WebSocket } from 'ws';
+import { PLATFORM_DEADLINE_MS } from '../runner/wait.ts';
 import type { SlackJson } from './blockkit.ts';
 import { encodeHttpDelivery, type SlackDeliveryKind } from './payloads.ts';
 import { generateSlackId, SLACK_APP_ID } from './workspace.ts';
@@ -17,7 +18,7 @@ const MAX_SOCKETS = 10;
  * https://docs.slack.dev/apis/events-api/#retries
  */
 const EVENT_CONNECTION_TIMEOUT_MS = 60_000;
-const INTERACTION_CONNECTION_TIMEOUT_MS = 12_000;
+const INTERACTION_CONNECTION_TIMEOUT_MS = Math.max(12_000, PLATFORM_DEADLINE_MS);
 
 /**
  * Thrown when the app does not acknowledge a command or interaction, which Slack's client shows as an error.
@@ -33,7 +34,7 @@ export class SlackEventDispatcher {
   /** How many of the next acknowledgments are lost on their way to Slack. */
   acksToDrop = 0;
   /** The time within which a delivery must be acknowledged. */
-  ackTimeoutMs = 3000;
+  ackTimeoutMs = PLATFORM_DEADLINE_MS;
   /** The URL for HTTP deliveries. Socket Mode is used if no endpoint is set. */
   endpoint: string | undefined;
   private readonly sockets = new Set<WebSocket>();

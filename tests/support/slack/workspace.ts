@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { PLATFORM_DEADLINE_MS } from '../runner/wait.ts';
 import type { SlackFileState, SlackJson } from './blockkit.ts';
 import { SlackRateLimiter } from './rate-limits.ts';
 
@@ -137,7 +138,7 @@ export class FakeSlackWorkspace implements FakeSlackInstallation {
    */
   processing: readonly [least: number, most: number] = [1000, 3000];
   /** How long a trigger id stays valid. */
-  triggerLifetimeMs = 3000;
+  triggerLifetimeMs = PLATFORM_DEADLINE_MS;
   private last = 0;
   private uploads = 0;
 

@@ -25,7 +25,7 @@ import {
   setUpDiscordTest,
   waitBriefly,
 } from '../../../support/discord/scripted-bot.ts';
-import { containsText } from '../../../support/runner/wait.ts';
+import { containsText, REAL_PLATFORM_DEADLINE_MS } from '../../../support/runner/wait.ts';
 import { createImageBlock } from '../../../support/slack/scripted-bot.ts';
 
 afterEach(closeOpenResources);
@@ -279,6 +279,7 @@ describe('exactly-once replies on Discord despite network failures', () => {
     'retries the acknowledgment of %s within three seconds when the connection is %s',
     async (_, status, handle) => {
       const { server, ana, lines } = await setUpDiscordTest({ handle });
+      server.world.ackTimeoutMs = REAL_PLATFORM_DEADLINE_MS;
       server.fail({ ...ACK, status, afterwards: status === 'closed' });
       await ana.command('/ask anything');
       expect(filterByText(await ana.waitForMessages(containsText('done')), 'done')).toHaveLength(1);
@@ -428,6 +429,7 @@ describe('exactly-once replies on Discord despite network failures', () => {
 
   it('answers an interaction that arrived after the acknowledgment deadline', async () => {
     const { server, ana } = await setUpDiscordTest();
+    server.world.ackTimeoutMs = REAL_PLATFORM_DEADLINE_MS;
     await ana.command('/ask late');
     for (const [token, interaction] of server.world.interactions)
       server.world.interactions.set(token, { ...interaction, at: interaction.at - 4_000 });

@@ -241,7 +241,11 @@ describe('request validation in the fake Discord server', () => {
     const [first] = [...server.world.interactions.values()];
     const path = `/interactions/${first!.raw.id}/${first!.raw.token}/callback`;
     expect(await postToApi(server, path, { type: 5 })).toMatchObject({ status: 400, code: 40060 });
-    const expiredInteraction = { ...first!, acked: undefined, at: Date.now() - 3_001 };
+    const expiredInteraction = {
+      ...first!,
+      acked: undefined,
+      at: Date.now() - server.world.ackTimeoutMs - 1,
+    };
     server.world.interactions.set(first!.raw.token, expiredInteraction);
     expect(await postToApi(server, path, { type: 5 })).toMatchObject({ status: 404, code: 10062 });
   });

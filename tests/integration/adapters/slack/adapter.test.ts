@@ -15,7 +15,7 @@ import {
 import { createEchoBot, describeAdapterContract, type VisibleMessage } from '../../../contracts/adapter.ts';
 import { describeThreadContract, INTERVIEW_CONTRACTS } from '../../../contracts/threads.ts';
 import { silentLog } from '../../../support/runner/log.ts';
-import { containsText } from '../../../support/runner/wait.ts';
+import { containsText, REAL_PLATFORM_DEADLINE_MS } from '../../../support/runner/wait.ts';
 import type { SlackTestChat, SlackTestUser } from '../../../support/slack/driver.ts';
 import manifestSchema from '../../../support/slack/manifest.schema.json' with { type: 'json' };
 import {
@@ -109,7 +109,8 @@ describe.each(Object.entries(transports))('Slack delivery over %s', (_, start) =
       createScriptedSlackBot({ long: replyAfter(4000, { blocks: [text('done at last')] }) }),
     );
     const ana = chat.person('Ana');
-    await ana.command('/long'); // This returns on acknowledgment, for which the server allows three seconds.
+    chat.server.ackTimeoutMs = REAL_PLATFORM_DEADLINE_MS;
+    await ana.command('/long'); // This returns on acknowledgment.
     expect(chat.server.calls.some((c) => c.method === 'chat.postMessage')).toBe(false);
     expect(await countMessagesContaining(ana, 'done at last')).toBe(1);
   });

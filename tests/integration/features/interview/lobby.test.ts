@@ -165,7 +165,9 @@ it.each(Object.keys(platformStarters))(
   },
 );
 
-it('keeps the focus on Join when someone else’s join moves the button', { tags: 'slow' }, async () => {
+it('keeps the focus on Join when someone else’s join moves the button', {
+  tags: ['slow', 'browser'],
+}, async () => {
   await group.restart({ outbox: () => server });
   const fixture = await createBrowserFixture();
   onTestFinished(() => fixture.close());

@@ -26,7 +26,7 @@ import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
 import { WorkerThread } from '../../../../src/infra/workers/thread.ts';
 
-/** No job runs out of time in this pool. Its threads run compiled code from dist/, which `npm test` builds first. */
+/** No job runs out of time in this pool. Its threads run compiled code from dist/. */
 let generousPool: WorkerPool;
 beforeAll(() => {
   generousPool = startWorkers({ maxCachedOutputs: 4, slowJobBudgetMs: 600_000 });

@@ -1,0 +1,37 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+/** The launcher has already updated the build that a bundle belongs to. Only code that runs from source must check. */
+let isBuildChecked = !import.meta.filename.endsWith('.ts');
+
+/** This module runs at different depths from source and from the bundle, so it searches upward. */
+function findProjectRoot(): string {
+  let root = import.meta.dirname;
+  while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);
+  return root;
+}
+
+/**
+ * Builds dist/ unless it is up to date, or waits for a build that another process has started.
+ *
+ * @throws Error if the build fails.
+ */
+export function buildIfStale(): void {
+  // The progress goes to stderr, because stdout may carry JSON.
+  execFileSync(process.execPath, [join(findProjectRoot(), 'tools/build.mjs'), '--if-stale'], {
+    stdio: ['ignore', 2, 2],
+  });
+  isBuildChecked = true;
+}
+
+/**
+ * Returns the absolute path of something in dist/, such as `bundle/src/main.js`. Every use of dist/ goes through here,
+ * so that a test builds only if it needs to, and never sees a stale or half-written build.
+ *
+ * @throws Error if a build is needed and fails.
+ */
+export function getBuiltPath(relativePath: string): string {
+  if (!isBuildChecked) buildIfStale();
+  return join(findProjectRoot(), 'dist', relativePath);
+}
