@@ -228,13 +228,13 @@ const LOCK_FILE = path.join(PROJECT_ROOT, 'dist/.lock');
 /** No build takes this long, so an older lock belongs to a killed one whose process ID has been reused. */
 const MAX_LOCK_AGE_MS = 5 * 60_000;
 
-function isLockHeld() {
+function isLockAbandoned() {
   try {
     // Signal 0 only tests whether the process exists. The file is empty for a moment after it has been created.
     process.kill(Number(fs.readFileSync(LOCK_FILE, 'utf8')) || process.pid, 0);
-    return Date.now() - fs.statSync(LOCK_FILE).mtimeMs < MAX_LOCK_AGE_MS;
-  } catch {
-    return false;
+    return Date.now() - fs.statSync(LOCK_FILE).mtimeMs > MAX_LOCK_AGE_MS;
+  } catch (error) {
+    return error.code !== 'ENOENT';
   }
 }
 
@@ -248,8 +248,8 @@ async function acquireLock() {
       return process.on('exit', release);
     } catch (error) {
       if (error.code !== 'EEXIST') throw error;
-      if (isLockHeld()) await sleep(100);
-      else release();
+      if (isLockAbandoned()) release();
+      else await sleep(100);
     }
 }
 

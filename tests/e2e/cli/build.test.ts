@@ -27,7 +27,11 @@ function write(file: string, text: string): void {
 }
 
 const start = () =>
-  spawnSync(process.execPath, ['bin/quorum.mjs', 'start'], { cwd: clone, encoding: 'utf8' });
+  spawnSync(process.execPath, ['bin/quorum.mjs', 'start'], {
+    cwd: clone,
+    encoding: 'utf8',
+    timeout: 120_000,
+  });
 
 const expectRefusal = (text: string) =>
   expect(start()).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining(text) });
@@ -44,8 +48,9 @@ it("runs a copied build, but not with another version's files", () => {
 it('names memory as the likely cause when the bundler or the build script is killed', ({ skip }) => {
   skip(process.platform === 'win32', 'Windows has no signals.');
   for (const death of [
-    "throw new Error('The service was stopped')",
+    // The next build must not wait for the lock that this one leaves.
     "process.kill(process.pid, 'SIGKILL')",
+    "throw new Error('The service was stopped')",
   ]) {
     write('node_modules/esbuild/index.js', `exports.build = () => { ${death}; };`);
     expectRefusal('ran out of memory');
@@ -65,9 +70,8 @@ it.each([
   expect(spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' }).stderr).toContain(expected);
 });
 
-it('builds once for several tests that need it together, even after a build was killed', async () => {
+it('builds once for several tests that need it together', async () => {
   fs.symlinkSync(resolve('node_modules'), join(clone, 'node_modules'));
-  write('dist/.lock', String(spawnSync(process.execPath, ['--version']).pid));
   const script = `
     import { readFileSync } from 'node:fs';
     import { getBuiltPath } from './src/lib/built-path.ts';
