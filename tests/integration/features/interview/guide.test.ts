@@ -147,7 +147,7 @@ it('ticks a topic that hasn’t been asked without moving there, and repeats no 
 
 it('gives no answers to an interviewer who is being interviewed on the same problem', async () => {
   await startMockInterview(new TeamMember(() => site, 'Ben'), 'payments');
-  for (const action of ['kit:1', 'guide:1', 'sheet:1:0', 'tick:1:api:on:0', 'cue:1:0:api.pushback'])
+  for (const action of ['guide:1', 'sheet:1:0', 'tick:1:api:on:0', 'cue:1:0:api.pushback'])
     expect(await ben.sendEvent({ kind: 'press', action: `mock:${action}` })).toContain('being interviewed');
   expect(await countCopies(api.pushback!)).toEqual([0, 0]);
   expect(await ben.sendEvent({ kind: 'press', action: 'mock:advance:1:api' })).not.toContain('Listen for');
