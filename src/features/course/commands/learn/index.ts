@@ -9,7 +9,7 @@ import {
   defineCommand,
   UserError,
 } from '../../../../bot/command.ts';
-import { type MessageBlock, reply } from '../../../../chat/index.ts';
+import { type Reply, reply } from '../../../../chat/index.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
 import type { LessonPageArgs } from '../../actions.ts';
 import { learnActions } from '../../actions.ts';
@@ -28,13 +28,9 @@ import {
 import { renderUnitSection } from './unit.ts';
 
 const createViewHandler = <Args>(
-  how: BoundAction['ackMode'],
-  buildBlocks: (interaction: ActionInteraction<Args>, context: CourseContext) => Promise<MessageBlock[]>,
-): ActionHandler<CourseServices, Args> => ({
-  policy: allowAll,
-  ackMode: how,
-  run: async (interaction, context) => reply(...(await buildBlocks(interaction, context))),
-});
+  ackMode: BoundAction['ackMode'],
+  run: (interaction: ActionInteraction<Args>, context: CourseContext) => Promise<Reply>,
+): ActionHandler<CourseServices, Args> => ({ policy: allowAll, ackMode, run });
 
 /**
  * The `/learn` command: one private message that is edited in place. It is also the bot's home tab on
@@ -57,7 +53,7 @@ const learnCommand: Command<CourseServices> = defineCommand({
   }),
   examples: ['/learn', '/learn consensus', '/learn raft'],
   run: async ({ topic }, context) =>
-    reply(...(await (topic === undefined ? buildCourseHome(context) : showTopicOrLesson(topic, context)))),
+    topic === undefined ? reply(...(await buildCourseHome(context))) : showTopicOrLesson(topic, context),
   complete(_option, input, services) {
     const { topics, lessons } = getCurriculum(services);
     return [
@@ -69,7 +65,9 @@ const learnCommand: Command<CourseServices> = defineCommand({
   },
   endpoints: courseEndpoints,
   actions: bindActionHandlers(learnActions, {
-    home: createViewHandler('update', (_interaction, context) => buildCourseHome(context)),
+    home: createViewHandler('update', async (_interaction, context) =>
+      reply(...(await buildCourseHome(context))),
+    ),
     topic: createViewHandler('update', ({ selectedValues, args }, context) =>
       showTopicOrLesson(selectedValues[0] ?? args.topicId ?? '', context),
     ),
@@ -94,7 +92,7 @@ const learnCommand: Command<CourseServices> = defineCommand({
       renderAndBookmarkLessonPage(await resolveLessonPage(args, context), context, { isAnswerShown: true }),
     ),
     related: createViewHandler('update', async ({ args }, context) =>
-      buildRelatedLessons(await resolveLessonPage(args, context), context),
+      reply(...buildRelatedLessons(await resolveLessonPage(args, context), context)),
     ),
     quiz: createViewHandler('private', async ({ args: { topicId: topic, lessonId } }, context) => {
       const lesson = getCurriculum(context).get(lessonId ?? '');
@@ -107,7 +105,7 @@ const learnCommand: Command<CourseServices> = defineCommand({
             context.random,
           );
       if (!item) throw new UserError('There are no questions on that topic yet.');
-      return renderQuizItem(item, context);
+      return reply(...(await renderQuizItem(item, context)));
     }),
   }),
 });
@@ -117,7 +115,7 @@ export default learnCommand;
 async function showPage(
   { args, selectedValues: [selected] }: ActionInteraction<LessonPageArgs>,
   context: CourseContext,
-): Promise<MessageBlock[]> {
+): Promise<Reply> {
   const [lessonId = '', pageId] = selected?.split(':') ?? [];
   return renderAndBookmarkLessonPage(
     await resolveLessonPage(selected === undefined ? args : { lessonId, pageId }, context),
@@ -142,13 +140,13 @@ async function resolveLessonPage(
 }
 
 /** Shows the topic with that name, or else the lesson, or else the page that best matches it. */
-async function showTopicOrLesson(input: string, context: CourseContext): Promise<MessageBlock[]> {
+async function showTopicOrLesson(input: string, context: CourseContext): Promise<Reply> {
   const { topics, lessons } = getCurriculum(context);
   const normalize = (value: string) => value.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
   const isMatch = ({ id, title }: { id: string; title: string }) =>
     [id, title].map(normalize).includes(normalize(input));
   const topic = topics.find(isMatch);
-  if (topic) return buildTopicProgressBlocks(topic, context);
+  if (topic) return reply(...(await buildTopicProgressBlocks(topic, context)));
   const lesson = lessons.find(isMatch);
   if (lesson)
     return renderAndBookmarkLessonPage(await resolveLessonPage({ lessonId: lesson.id }, context), context);

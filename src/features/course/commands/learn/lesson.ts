@@ -10,14 +10,19 @@ import {
   footnote,
   heading,
   type MessageBlock,
+  type Reply,
   text,
 } from '../../../../chat/index.ts';
 import { isExerciseForLesson } from '../../../../content/lessons/curriculum.ts';
 import { listExerciseMetadata } from '../../../../grader/library.ts';
-import { recordSimulationView } from '../../../run-view/index.ts';
+import { buildRunImageBlock, recordSimulationView } from '../../../run-view/index.ts';
 import { learnActions } from '../../actions.ts';
 import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
-import { parseSimulateCommandLine, runAndRenderLessonSimulation } from '../../embedded-run.ts';
+import {
+  drawLessonSimulation,
+  parseSimulateCommandLine,
+  runAndRenderLessonSimulation,
+} from '../../embedded-run.ts';
 import { buildFigureBlock } from '../../figures.ts';
 import { buildLessonQuizActionId, buildReadLessonActionId } from '../../progress.ts';
 import type { CourseContext } from '../../services.ts';
@@ -54,13 +59,25 @@ export async function renderAndBookmarkPageBody(
     await recordSimulationView(parseSimulateCommandLine(commandLine, context).runConfig, context);
   // A run that the reader chose from the menu is not the picture that the text introduces.
   const offset = commandLine === diagram?.command ? page.pictureOffset : markdown.length;
-  const blocks: MessageBlock[] = [
+  const body: MessageBlock[] = [
     heading(page.title),
     ...buildTextIfNotEmpty(markdown.slice(0, offset)),
     ...(run?.blocks ?? (figure ? [await buildFigureBlock(figure, context.workers)] : [])),
     ...buildTextIfNotEmpty(markdown.slice(offset)),
   ];
-  return { blocks, runButtons: run?.openButtons ?? [], commandLine };
+  return { body, runButtons: run?.openButtons ?? [], commandLine };
+}
+
+/** Renders the picture that a page opens with, if it has one. It records nothing, because the reader may never get there. */
+export async function* renderPageImages(page: LessonPage | undefined, context: CourseContext) {
+  if (page?.diagram) {
+    const { runConfig, picture, summary, otherSummary } = await drawLessonSimulation(
+      page.diagram.command,
+      page.diagram,
+      context,
+    );
+    yield buildRunImageBlock(runConfig, picture, summary, otherSummary);
+  } else if (page?.figure) yield await buildFigureBlock(page.figure, context.workers);
 }
 
 /** Renders a page with its lesson's controls, and saves it as the reader's position. */
@@ -68,10 +85,10 @@ export async function renderAndBookmarkLessonPage(
   { lesson, page }: LessonPageRef,
   context: CourseContext,
   { runIndex, isAnswerShown = false }: LessonPageOptions = {},
-): Promise<MessageBlock[]> {
+): Promise<Reply> {
   const { commands, channelRef } = context;
   const { selfCheck } = page;
-  const { blocks, runButtons, commandLine } = await renderAndBookmarkPageBody(
+  const { body, runButtons, commandLine } = await renderAndBookmarkPageBody(
     { lesson, page },
     context,
     runIndex,
@@ -89,8 +106,8 @@ export async function renderAndBookmarkLessonPage(
           description: truncateAtWord(one.replace(/^\S+ \S+ (preset=)?/, ''), 70),
         },
   );
-  return [
-    ...blocks,
+  const blocks = [
+    ...body,
     ...(selfCheck ? [text(formatSelfCheck(selfCheck, isAnswerShown))] : []),
     footnote(`${lesson.title} · page ${pageIndex + 1} of ${pages.length}`),
     buttons(
@@ -120,6 +137,7 @@ export async function renderAndBookmarkLessonPage(
       channelRef.platform,
     ),
   ];
+  return { blocks, renderNextImages: () => renderPageImages(pages[pageIndex + 1], context) };
 }
 
 const formatSelfCheck = (

@@ -2,14 +2,14 @@
 import { getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../../../bot/command.ts';
 import { createBrowserButtons, createContinueButton } from '../../../../bot/links.ts';
-import { type Button, buttons, footnote, type MessageBlock } from '../../../../chat/index.ts';
+import { type Button, buttons, footnote, type Reply } from '../../../../chat/index.ts';
 import { findUnit } from '../../../../content/syllabus.ts';
 import { learnActions } from '../../actions.ts';
 import { getCurriculum } from '../../course.ts';
 import { buildReadLessonActionId } from '../../progress.ts';
 import { loadReadPages } from '../../read-pages.ts';
 import type { CourseContext } from '../../services.ts';
-import { type LessonPageRef, renderAndBookmarkPageBody } from './lesson.ts';
+import { type LessonPageRef, renderAndBookmarkPageBody, renderPageImages } from './lesson.ts';
 
 /** @throws UserError if there is no such unit, or it has nothing to read. */
 export async function loadUnitReading(
@@ -32,24 +32,25 @@ export async function loadUnitReading(
 export async function renderUnitSection(
   { unitId, index: requestedIndex }: { readonly unitId: string; readonly index?: number },
   context: CourseContext,
-): Promise<MessageBlock[]> {
+): Promise<Reply> {
   const { title, sections } = await loadUnitReading(unitId, context);
   const unread = sections.flatMap(({ isRead }, index) => (isRead ? [] : index));
   const index = requestedIndex !== undefined && sections[requestedIndex] ? requestedIndex : (unread[0] ?? 0);
   const nextUnread = unread.find((other) => other > index);
+  const nextIndex = nextUnread ?? index + 1;
   const section = getElementOrThrow(sections, index);
-  const { blocks, runButtons } = await renderAndBookmarkPageBody(section, context);
+  const { body, runButtons } = await renderAndBookmarkPageBody(section, context);
   const offerTurn = (target: number, label: string, style?: 'primary'): Button[] =>
     sections[target] ? [{ action: learnActions.unit.id({ unitId, index: target }), label, style }] : [];
-  return [
-    ...blocks,
+  const blocks = [
+    ...body,
     footnote(`${title} · section ${index + 1} of ${sections.length}`),
     buttons(
       ...offerTurn(index - 1, '◀ Back'),
       // With nothing left to read, Next is only for reading again.
       ...(nextUnread === undefined
-        ? [...offerTurn(index + 1, 'Next ▶'), createContinueButton()]
-        : offerTurn(nextUnread, 'Next ▶', 'primary')),
+        ? [...offerTurn(nextIndex, 'Next ▶'), createContinueButton()]
+        : offerTurn(nextIndex, 'Next ▶', 'primary')),
       ...runButtons,
     ),
     buttons(
@@ -57,4 +58,5 @@ export async function renderUnitSection(
       ...createBrowserButtons(`reading/${unitId}`, context),
     ),
   ];
+  return { blocks, renderNextImages: () => renderPageImages(sections[nextIndex]?.page, context) };
 }
