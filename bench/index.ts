@@ -1,4 +1,4 @@
-import { Command } from '@commander-js/extra-typings';
+import { Command, Option } from '@commander-js/extra-typings';
 import { requireDefined } from '@quorum/util';
 import { EXIT_FAILURE, parseChoice, runCliProgram } from '../src/cli/command-line.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
@@ -95,10 +95,11 @@ program
   )
   .argument('[baseline]', 'a commit, or the folder of a built checkout', '52b8efd11')
   .option('--members <count>', 'how many answer the daily question', '12')
-  .action(async (baseline, { members }) => {
+  .addOption(new Option('--only <part>', 'runs one part').choices(['Discord', 'Slack', 'Slack lesson']))
+  .action(async (baseline, { members, only }) => {
     const { compareWaits } = await import('./waits/compare.ts');
     reportAndExit(
-      await withCheckout(baseline, (root) => compareWaits(root, Number(members))),
+      await withCheckout(baseline, (root) => compareWaits(root, Number(members), only)),
       program.opts().json,
     );
   });

@@ -1,7 +1,7 @@
 /** Compares how long members wait for everyday replies with version 4.0. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getElementOrThrow, MINUTE_MS, requireDefined } from '@quorum/util';
-import { range, sortBy } from 'es-toolkit';
+import { range, sortBy, sumBy } from 'es-toolkit';
 import type { BenchmarkResult } from '../../tests/support/runner/benchmark-result.ts';
 import type { FakeSlackServer } from '../../tests/support/slack/server.ts';
 import { PROJECT_ROOT } from '../../tools/checkout.ts';
@@ -16,6 +16,7 @@ import {
 } from './group.ts';
 
 interface TargetedWait extends Wait {
+  readonly maxMs?: number;
   readonly maxRatio?: number;
   readonly maxTrips?: number;
   readonly maxSignMs?: number;
@@ -55,9 +56,11 @@ async function measureDiscord(group: SlowGroup, memberCount: number): Promise<Wa
   };
 }
 
+/** Every image is ready at its first check, which is the baseline's best case. */
+const IMAGE_PROCESSING_MS = 1500;
+
 async function measureSlack(group: SlowGroup, slack: FakeSlackServer, memberCount: number): Promise<Waits> {
-  // Every image is ready at its first check, which is the baseline's best case.
-  slack.world.processing = [1500, 1500];
+  slack.world.processing = [IMAGE_PROCESSING_MS, IMAGE_PROCESSING_MS];
   const answer = await read(answerDailyQuestion(group, memberCount));
   const progress = await read(group.run(ANA, '/progress', /I sent you|partly done/));
   const run = await read(group.run(ANA, '/simulate raft', /\[Key moment/));
@@ -77,6 +80,20 @@ async function measureSlack(group: SlowGroup, slack: FakeSlackServer, memberCoun
   };
 }
 
+/** Reads the first five pages of the Raft lesson, of which the middle three have a picture. */
+async function measureSlackLesson(group: SlowGroup, slack: FakeSlackServer): Promise<Waits> {
+  slack.world.processing = [IMAGE_PROCESSING_MS, IMAGE_PROCESSING_MS];
+  let wait = await group.run(ANA, '/learn raft', /page 1 of/);
+  const presses: Waits = {};
+  for (const page of range(2, 6)) {
+    await sleep(READING_MS);
+    wait = await group.press(ANA, wait.message, /^Next/, new RegExp(`page ${page} of`));
+    presses[`Next to page ${page}`] = { ...wait, maxMs: 1000 };
+  }
+  const sum = (field: 'ms' | 'trips') => sumBy(Object.values(presses), (press) => press[field]);
+  return { ...presses, 'all four presses': { ...wait, ms: sum('ms'), trips: sum('trips'), maxRatio: 0.3 } };
+}
+
 function compareWait(name: string, own: TargetedWait, baseline: Wait): BenchmarkResult[] {
   const report = (detail: string, value: number, unit: string, limit?: number) =>
     limit
@@ -92,6 +109,7 @@ function compareWait(name: string, own: TargetedWait, baseline: Wait): Benchmark
     own.maxSignMs
       ? report(`first sign, against ${Math.round(baseline.signMs)} ms`, own.signMs, 'ms', own.maxSignMs)
       : report(`trips, against ${baseline.trips}`, own.trips, 'trips', own.maxTrips),
+    ...(own.maxMs ? [report('wait', own.ms, 'ms', own.maxMs)] : []),
   ];
 }
 
@@ -99,20 +117,27 @@ function compareWait(name: string, own: TargetedWait, baseline: Wait): Benchmark
  * Both servers run at once, so that they share the machine's load. Apart from the daily answer, each figure is one sample.
  *
  * @param baselineRoot A built checkout.
+ * @param only The name of the one part to run.
  */
-export async function compareWaits(baselineRoot: string, memberCount: number): Promise<BenchmarkResult[]> {
-  const platforms = {
+export async function compareWaits(
+  baselineRoot: string,
+  memberCount: number,
+  only?: string,
+): Promise<BenchmarkResult[]> {
+  const parts = {
     Discord: (root: string) => withDiscordGroup(root, (group) => measureDiscord(group, memberCount)),
     Slack: (root: string) => withSlackGroup(root, (group, slack) => measureSlack(group, slack, memberCount)),
+    'Slack lesson': (root: string) => withSlackGroup(root, measureSlackLesson),
   };
   const rows: BenchmarkResult[] = [];
-  for (const [platform, measure] of Object.entries(platforms)) {
+  for (const [part, measure] of Object.entries(parts)) {
+    if (only !== undefined && only !== part) continue;
     const runs = [measure(baselineRoot), measure(PROJECT_ROOT)] as const;
     // If one fails, the other must still stop its server.
     await Promise.allSettled(runs);
     const [baseline, own] = await Promise.all(runs);
     for (const [name, wait] of Object.entries(own))
-      rows.push(...compareWait(`${platform}, ${name}`, wait, requireDefined(baseline[name], name)));
+      rows.push(...compareWait(`${part}, ${name}`, wait, requireDefined(baseline[name], name)));
   }
   return rows;
 }
