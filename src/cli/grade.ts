@@ -17,6 +17,7 @@ import {
 } from '../grader/self-test.ts';
 import { encodeLocalGradeToken, hasAllRuns } from '../grader/submission-code.ts';
 import { configureFonts } from '../infra/render/fonts.ts';
+import { MAX_THREADS_PER_SUBMISSION } from '../infra/workers/memory.ts';
 import {
   createChoiceOption,
   createIntegerOption,
@@ -46,9 +47,6 @@ Solutions run with your permissions and no sandbox, so grade only code that you 
 A check with --seed, --stage or fewer --seeds is partial, and doesn't count as a full pass.
 
 Exit status: 0 all checks passed, 1 a check failed or the file doesn't run, 2 bad input.`;
-
-/** Each thread has to warm up on its own, so more than this gains little. */
-const MAX_THREADS = 4;
 
 function defineOptions(command: Command) {
   return command
@@ -147,7 +145,8 @@ async function gradeSubmission(
   // TypeScript starts no processes to clean up, and an unhandled signal also ends a thread that cannot be stopped.
   const isTypeScript = (code.language ?? 'typescript') === 'typescript';
   if (!isTypeScript) exitOnSignals();
-  const grader = createGradingService({ threads: Math.min(availableParallelism(), MAX_THREADS) }, undefined, {
+  const threads = Math.min(availableParallelism(), MAX_THREADS_PER_SUBMISSION);
+  const grader = createGradingService({ threads }, undefined, {
     onWarning: (text) => process.stderr.write(`${text}\n`),
   });
   try {

@@ -3,7 +3,7 @@ import type { Playback } from '@quorum/sim';
 import { InvalidInputError } from '@quorum/util';
 import type { TimelineView } from '../infra/render/timeline/view.ts';
 import { type AdmissionTicket, createAdmissionGate } from '../infra/workers/fair-sharing.ts';
-import { limitGradingThreads } from '../infra/workers/memory.ts';
+import { chooseThreadsPerSubmission, limitGradingThreads } from '../infra/workers/memory.ts';
 import type { GradingProgress, RenderedGradingViolation, SubmissionGrade } from './grade.ts';
 import { SubmissionProcessPool, type TrustedLocalGradingOptions } from './host-pool.ts';
 import type { SubmittedCode } from './language.ts';
@@ -97,6 +97,7 @@ export const CHAT_GRADING_LIMITS: GradingLimits = {
   ...LOCAL_GRADING_LIMITS,
   budgetMs: 600_000,
   shrinkMs: 5000,
+  threads: chooseThreadsPerSubmission(),
 };
 
 const ADMISSION_LIMITS = {

@@ -1,9 +1,15 @@
 /** Fits the process's worker threads into the memory of its container or machine, and frees memory after a burst. */
-import { totalmem } from 'node:os';
+import { availableParallelism, totalmem } from 'node:os';
+import { clamp } from 'es-toolkit/math';
 
 /** What the main thread and the worker pool need while a race search is at its limit. */
 const RESERVED_MB = 600;
 const GRADING_THREAD_MB = 150;
+/** What a grading thread can take before it stops a solution that is written to exhaust memory. */
+const EXHAUSTED_GRADING_THREAD_MB = 300;
+
+/** Each thread has to warm up on its own, so a submission gains little from more than this. */
+export const MAX_THREADS_PER_SUBMISSION = 4;
 
 /** How long a thread for long jobs, and cached outputs with a member's data, stay in memory after their last use. */
 export const IDLE_TIMEOUT_MS = 60_000;
@@ -41,6 +47,21 @@ const countThreadsThatFit = (): number => Math.floor((getMemoryLimitMb() - RESER
 /** Returns how many of the wanted grading threads fit in memory, which is at least one. */
 export const limitGradingThreads = (wanted: number): number =>
   Math.max(1, Math.min(wanted, countThreadsThatFit()));
+
+/**
+ * Returns how many threads a submission may use on a server, from two to four. A third and a fourth only save time, so each
+ * needs a core, and room for the worst case in every thread of the pool, which has a spare one. `limitGradingThreads`
+ * lowers the result on a host that is too small for two.
+ *
+ * @param coreCount Node's count respects a container's CPU quota.
+ */
+export function chooseThreadsPerSubmission(
+  coreCount = availableParallelism(),
+  memoryMb = getMemoryLimitMb(),
+): number {
+  const poolSize = Math.floor((memoryMb - RESERVED_MB) / EXHAUSTED_GRADING_THREAD_MB);
+  return clamp(Math.min(coreCount, poolSize - 1), 2, MAX_THREADS_PER_SUBMISSION);
+}
 
 /** Whether a long job may leave no room for another thread. */
 export const isMemoryScarce = (): boolean => countThreadsThatFit() < 1;

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, it, vi } from 'vitest';
 import {
+  chooseThreadsPerSubmission,
   collectGarbageWhenIdle,
   IDLE_TIMEOUT_MS,
   isMemoryScarce,
@@ -22,6 +23,26 @@ it.each([
 ])('a limit of %i MB fits %i of three grading threads', (limitMb, threadCount, isScarce) => {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(limitMb * 2 ** 20);
   expect([limitGradingThreads(3), isMemoryScarce()]).toEqual([threadCount, isScarce]);
+});
+
+it.each([
+  [1, 16_384, 2],
+  [2, 16_384, 2],
+  [3, 16_384, 3],
+  [64, 16_384, 4],
+  [64, 512, 2],
+  [64, 1024, 2],
+  [64, 1799, 2],
+  [64, 1800, 3],
+  [64, 2099, 3],
+  [4, 2100, 4],
+])('with %i cores and %i MB, a submission may use %i threads', (coreCount, memoryMb, threadCount) => {
+  expect(chooseThreadsPerSubmission(coreCount, memoryMb)).toBe(threadCount);
+});
+
+it('a container’s memory limit keeps a submission to two threads on a large machine', () => {
+  vi.spyOn(process, 'constrainedMemory').mockReturnValue(2 ** 30);
+  expect(chooseThreadsPerSubmission(64)).toBe(2);
 });
 
 it('collects garbage once, and only after the threads of the last job have exited', () => {
