@@ -117,6 +117,11 @@ export class GradingTrialScheduler {
     }
   }
 
+  /** The runs that count toward the grade. Which of the others have a result depends on the threads' timing. */
+  get #countedEntries(): ScheduledTrial[] {
+    return this.#entries.slice(0, this.#lastPosition + 1);
+  }
+
   /** Returns whether no earlier run in the same stage can still become the first failure. */
   #isSettled({ stage, seed }: ScheduledTrial): boolean {
     return !!this.#haltReason || this.#entries.every((e) => e.result || e.stage !== stage || e.seed > seed);
@@ -162,7 +167,7 @@ export class GradingTrialScheduler {
   }
 
   #countByStage(): GradingStageRunCounts[] {
-    const countedStages = new Set(this.#entries.slice(0, this.#lastPosition + 1).map(({ stage }) => stage));
+    const countedStages = new Set(this.#countedEntries.map(({ stage }) => stage));
     return [...countedStages].map((stage) => {
       const all = this.#entries.filter((entry) => entry.stage === stage);
       const results = all.flatMap(({ result, position }) =>
@@ -175,7 +180,7 @@ export class GradingTrialScheduler {
 
   #countFailuresByCheck(): Record<string, number> {
     const counts: Record<string, number> = {};
-    for (const { result } of this.#entries.slice(0, this.#lastPosition + 1))
+    for (const { result } of this.#countedEntries)
       if (result?.verdict === 'fail') counts[result.property] = (counts[result.property] ?? 0) + 1;
     return counts;
   }
@@ -189,7 +194,7 @@ export class GradingTrialScheduler {
 
   #findSkippedChecks(): Pick<SubmissionGrade, 'skippedChecks'> {
     const skippedChecks = this.#optionalChecks.flatMap(({ property, reason }) => {
-      const enabledByRun = this.#entries.flatMap(({ result }) =>
+      const enabledByRun = this.#countedEntries.flatMap(({ result }) =>
         result?.verdict === 'pass' ? (result.isCheckEnabled?.[property] ?? []) : [],
       );
       return enabledByRun.length === 0 || enabledByRun.includes(true) ? [] : [{ property, reason }];
@@ -211,7 +216,7 @@ export class GradingTrialScheduler {
   /** Compares the failure with the other runs of its stage that failed the same check. */
   #narrowDiagnosis(failure: GradingPropertyViolation, stage: string): GradingPropertyViolation {
     if (!failure.diagnosis) return failure;
-    const others = this.#entries.flatMap(({ result }) =>
+    const others = this.#countedEntries.flatMap(({ result }) =>
       result?.verdict === 'fail' && result.stage === stage && result.property === failure.property
         ? (result.diagnosis ?? [])
         : [],

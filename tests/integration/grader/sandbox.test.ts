@@ -1,12 +1,21 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { runAsRequester } from '../../../src/chat/request-context.ts';
-import { createGradingService, type GradingLimits, loadExercise } from '../../../src/grader/index.ts';
+import {
+  createGradingService,
+  type GradingLimits,
+  loadExercise,
+  type SubmissionGrade,
+} from '../../../src/grader/index.ts';
 import { planRuns } from '../../../src/grader/run-plan.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import type { SeedGradingResult } from '../../../src/grader/submission-runner.ts';
-import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grader/grading.ts';
+import {
+  createGradingAppWithStubImages,
+  type GradingTestApp,
+  getBuggyRaftSource,
+} from '../../support/grader/grading.ts';
 import { loadHostileSubmissions, submitHostileFile } from '../../support/grader/hostile-submissions.ts';
 
 const { id, reference } = await loadExercise('leader-election');
@@ -44,18 +53,34 @@ it('a grade does not depend on thread order or on where a time slice ends', { ta
       fc.integer({ min: 1, max: 9 }),
       async (runs, scheduler, sliceSize) => {
         const grade = async (threads: number, maxTrials: number) => {
-          const seedScheduler = new GradingTrialScheduler('x', planRuns(['a', 'b', 'c'], 90), {
-            runTrials(trials) {
-              const seeds = trials.slice(0, maxTrials).map(({ stage, seed }) => {
-                const verdict = runs.find(([s, n]) => s === stage && n === seed)?.[2] ?? 'pass';
-                return { seed, verdict, detail: stage } as SeedGradingResult;
-              });
-              return scheduler.schedule(Promise.resolve({ elapsedMs: 1, seedResults: seeds }));
+          const seedScheduler = new GradingTrialScheduler(
+            'x',
+            planRuns(['a', 'b', 'c'], 90),
+            {
+              runTrials(trials) {
+                const seeds = trials.slice(0, maxTrials).map(({ stage, seed }) => {
+                  const verdict = runs.find(([s, n]) => s === stage && n === seed)?.[2] ?? 'pass';
+                  // These differ between runs, so a run that doesn't count would change the grade if it were consulted.
+                  const isCheckEnabled = { optional: stage === 'c' };
+                  const diagnosis = { stages: seed % 2 ? ['a', 'b'] : ['b'], evidence: '' };
+                  return {
+                    seed,
+                    verdict,
+                    stage,
+                    detail: stage,
+                    wasChecked: {},
+                    isCheckEnabled,
+                    diagnosis,
+                  } as unknown as SeedGradingResult;
+                });
+                return scheduler.schedule(Promise.resolve({ elapsedMs: 1, seedResults: seeds }));
+              },
+              explainFailure: (failed) =>
+                scheduler.schedule(Promise.resolve({ ...failed, isDeterministic: true })),
+              getStopReason: () => undefined,
             },
-            explainFailure: (failed) =>
-              scheduler.schedule(Promise.resolve({ ...failed, isDeterministic: true })),
-            getStopReason: () => undefined,
-          });
+            [{ property: 'optional', reason: '' }],
+          );
           await scheduler.waitFor(
             Promise.all(Array.from({ length: threads }, () => seedScheduler.runUntilDone())),
           );
@@ -66,10 +91,24 @@ it('a grade does not depend on thread order or on where a time slice ends', { ta
         expect([sequentialGrade.stage, sequentialGrade.seed, sequentialGrade.verdict]).toEqual(
           first ?? ['c', null, 'pass'],
         );
-        expect(await grade(3, sliceSize)).toEqual(sequentialGrade);
+        expect(await grade(4, sliceSize)).toEqual(sequentialGrade);
       },
     ),
   );
+});
+
+it('four threads give the same grade and counterexample as one', { tags: 'slow' }, async () => {
+  const request = { exercise: 'raft', source: await getBuggyRaftSource() };
+  const grade = (threads: number) => createLimitedGrading({ seeds: 30, threads }).grade(request);
+  const expected = await grade(1);
+  expect(expected.failure?.runConfig).toBeDefined();
+  // A diff of two pictures would take minutes.
+  const omitPicture = ({ failure, ...rest }: SubmissionGrade) => ({
+    ...rest,
+    ...failure,
+    picture: undefined,
+  });
+  expect(omitPicture(await grade(4))).toEqual(omitPicture(expected));
 });
 
 it('long gradings do not block a short one, and no user has two at once [NET-6]', {
@@ -85,6 +124,21 @@ it('long gradings do not block a short one, and no user has two at once [NET-6]'
   expect((await runAs('Cleo', () => site.grading.grade(correctRequest))).verdict).toBe('pass');
   controller.abort('cancelled');
   expect(await Promise.all(long)).toEqual(['cancelled', 'cancelled']);
+});
+
+it('a submission on four threads leaves a turn for the next learner', { tags: 'slow' }, async () => {
+  const grading = createLimitedGrading({ seeds: 2, threads: 4 });
+  const controller = new AbortController();
+  const { promise: started, resolve: onProgress } = Promise.withResolvers();
+  const long = runAs(
+    'Ana',
+    () => grading.grade({ ...correctRequest, seeds: 20_000, onProgress }),
+    controller.signal,
+  ).catch((error) => error);
+  await started;
+  expect((await runAs('Ben', () => grading.grade(correctRequest))).verdict).toBe('pass');
+  controller.abort('canceled');
+  expect(await long).toBe('canceled');
 });
 
 it('a grading that is canceled after a failure was shown ends with that failure', {
