@@ -58,6 +58,8 @@ export interface GradingProgress extends GradingStageRunCounts {
   readonly failure?: GradingPropertyViolation;
   /** The grade if grading ended now. Its failure may still be replaced by one from an earlier stage. */
   readonly gradeSoFar: SubmissionGrade;
+  /** About how long the rest of the grading will take. It is absent until enough runs have been timed. */
+  readonly remainingMs?: number;
 }
 
 /**

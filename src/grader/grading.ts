@@ -149,14 +149,22 @@ export function createGradingService(
     ticket: AdmissionTicket,
   ): GradingTrialSchedulerHooks => {
     const code = { exercise, source, language, command };
+    const startMs = performance.now();
     let spentMs = 0;
     const runTask = async (work: GradingOperation) => {
       const result = await threads.run({ ...code, ...work }, ticket);
       spentMs += result.elapsedMs;
       return result;
     };
+    // A solution that is too slow is stopped before its last run.
+    const estimateMsUntilBudgetEnds = () =>
+      (Math.max(0, limits.budgetMs - spentMs) * (performance.now() - startMs)) / spentMs;
     return {
-      onProgress,
+      onProgress: ({ remainingMs, ...progress }) =>
+        onProgress?.({
+          ...progress,
+          remainingMs: remainingMs && Math.min(remainingMs, estimateMsUntilBudgetEnds()),
+        }),
       runTrials:
         code.language === 'java'
           ? createInterleavedRunner(runTask)

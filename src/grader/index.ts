@@ -13,7 +13,8 @@
  * 7. `patterns/` grades a node between callers and services, and `service.ts` validates what it sends them.
  * 8. `submission-runner.ts` runs one seed of one stage.
  * 9. `grading.ts` is the service that commands call, `grade.ts` has its results, and `report.ts` describes them.
- * 10. `seed-scheduler.ts` schedules a submission's seeds, and `threads.ts` runs them in `worker.ts`.
+ * 10. `seed-scheduler.ts` schedules a submission's seeds, `threads.ts` runs them in `worker.ts`, and
+ * `time-left.ts` estimates when they will be done.
  * 11. `story.ts` explains a failing run, and `presentation.ts` chooses what to draw. `run-trace.ts` and
  * `livelock.ts` describe it in text, and `failure-playback.ts` records it for the web app.
  * 12. `javascript/` runs TypeScript and JavaScript, natively or in `sandbox/`.

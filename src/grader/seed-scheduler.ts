@@ -11,6 +11,7 @@ import type {
 import { type RunPlan, SHARED_RUN_COUNT } from './run-plan.ts';
 import type { SeedGradingResult } from './submission-runner.ts';
 import type { FailedSeedResult, GradingStageSeed, GradingTaskResult } from './tasks.ts';
+import { estimateRemainingMs, type FinishedRun } from './time-left.ts';
 
 /**
  * The first round spreads this many runs over all stages, and the second brings each stage up to this many.
@@ -60,6 +61,7 @@ export class GradingTrialScheduler {
   readonly #optionalChecks: readonly SkippedCheck[];
   readonly #entries: readonly ScheduledTrial[];
   readonly #queue: readonly ScheduledTrial[];
+  readonly #finishedRuns: FinishedRun[] = [];
   /** The position of the last run that counts toward the grade. */
   #lastPosition: number;
   /** The earliest run that did not pass. */
@@ -113,7 +115,9 @@ export class GradingTrialScheduler {
       const current =
         gradeSoFar.stages.find(({ judged, seeds }) => judged < seeds) ??
         getElementOrThrow(gradeSoFar.stages, -1);
-      this.#hooks.onProgress?.({ ...current, failure: gradeSoFar.failure, gradeSoFar });
+      const pending = this.#countedEntries.filter(({ result }) => !result);
+      const remainingMs = estimateRemainingMs(this.#finishedRuns, pending);
+      this.#hooks.onProgress?.({ ...current, failure: gradeSoFar.failure, gradeSoFar, remainingMs });
     }
   }
 
@@ -154,7 +158,10 @@ export class GradingTrialScheduler {
   #recordResult(entry: ScheduledTrial, result: SeedGradingResult | undefined): void {
     entry.result = result;
     entry.isClaimed = result !== undefined;
-    if (!result || result.verdict === 'pass') return;
+    if (!result) return;
+    const stepCount = result.verdict === 'pass' ? result.steps : undefined;
+    this.#finishedRuns.push({ stage: entry.stage, stepCount, finishedAtMs: performance.now() });
+    if (result.verdict === 'pass') return;
     const last =
       result.verdict === 'error'
         ? entry

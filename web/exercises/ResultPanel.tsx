@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, formatTimeLeft } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import {
   CircleCheck,
@@ -66,6 +66,8 @@ export function ResultPanel({ exercise, submission, onGoToLine, onOpenRun }: Res
         )}
         {!isGrading && !result && exercise.keptPassNotice && <p>{exercise.keptPassNotice}</p>}
       </div>
+      {/* This is outside the status, so that a screen reader doesn't announce every change. */}
+      {progress?.remainingMs !== undefined && <p className="hint">{formatTimeLeft(progress.remainingMs)}</p>}
       {isGrading && report?.problem && <p className="hint">Cancel to stop here and keep these results.</p>}
       {!isGrading && !result && !latest && (
         <p className="empty">Run tries one example. Submit tests your code in many runs, with faults.</p>

@@ -7,9 +7,9 @@ import type {
   ExampleRun,
   ExerciseDetails,
   ExerciseSolution,
+  SubmissionProgress,
   SubmissionResult,
 } from '../../src/features/exercises/api.ts';
-import type { GradeReport } from '../../src/grader/report-types.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { ConnectionError } from '../lib/http.ts';
@@ -24,7 +24,7 @@ export interface SavedSubmissionResult extends SubmissionResult {
 interface GradingState {
   /** It is set while grading is in progress. */
   readonly controller?: AbortController;
-  readonly progress?: GradeReport;
+  readonly progress?: SubmissionProgress;
   /** The result of the last quick run. It lasts until the next run or submission. */
   readonly example?: ExampleRun & { readonly solution: ExerciseSolution };
   /** Why the last submission has no complete result. */

@@ -46,6 +46,13 @@ export function formatApproximateDuration(ms: number): string {
 export const formatTimeUntil = (ms: number): string =>
   ms <= 0 ? 'now' : `in ${formatApproximateDuration(ms)}`;
 
+/** Formats an estimate as a sentence, such as `About 40 seconds left.` It is rounded to ten seconds, or to minutes. */
+export function formatTimeLeft(ms: number): string {
+  const seconds = Math.round(ms / 10_000) * 10;
+  if (seconds === 0) return 'A few seconds left.';
+  return `About ${seconds < 60 ? `${seconds} seconds` : formatApproximateDuration(seconds * 1000)} left.`;
+}
+
 /** Formats milliseconds as a clock shows them, as in `2:05`. A negative duration is `0:00`. */
 export function formatMinutesAndSeconds(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));

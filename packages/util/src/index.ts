@@ -21,6 +21,7 @@ export {
   formatPercent,
   formatSecondsAsDuration,
   formatThousands,
+  formatTimeLeft,
   formatTimeUntil,
   formatUsAsDuration,
   formatUsAsMs,

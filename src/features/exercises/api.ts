@@ -11,7 +11,7 @@ export type ExerciseApi = {
   /** Records the submission code that `quorum grade` printed. It unlocks stages, but earns no points. */
   'exercise/submit-local-grade': { input: { exercise: string; code: string }; output: Record<string, never> };
   /** Canceling it keeps a failure that was already found as an attempt, and otherwise records nothing. */
-  'exercise/submit': { input: ExerciseSolution; output: SubmissionResult; progress: GradeReport };
+  'exercise/submit': { input: ExerciseSolution; output: SubmissionResult; progress: SubmissionProgress };
   /** Tries the code on one run of the caller's current stage, and records nothing. */
   'exercise/run': { input: ExerciseSolution; output: ExampleRun };
   /** Replays one of the caller's own saved attempts. */
@@ -87,6 +87,11 @@ interface LanguageApiReference {
 export interface ApiReferenceEntry {
   readonly signature: string;
   readonly description: string;
+}
+
+export interface SubmissionProgress extends GradeReport {
+  /** About how long the rest of the grading will take. It is absent until enough runs have been timed. */
+  readonly remainingMs?: number;
 }
 
 export interface SubmissionResult {

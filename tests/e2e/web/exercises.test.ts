@@ -137,7 +137,7 @@ it('explains each interruption of grading, and shares a pass with a second tab',
   const secondTab = await page.context().newPage();
   await secondTab.goto('/exercises/vector-clock');
   // Grading must still be running when it is interrupted.
-  setSeedCount(5000);
+  setSeedCount(20_000);
   await submitCode(await createUnpublishedSolution('vector-clock'));
   await page.getByRole('progressbar').first().waitFor();
   await page.reload();
@@ -145,9 +145,11 @@ it('explains each interruption of grading, and shares a pass with a second tab',
   await expect.poll(() => getEditor(secondTab).textContent()).not.toContain('let counter = 0;');
 
   await press('Submit');
-  await page.getByRole('progressbar').first().waitFor();
+  const timeLeft = page.getByText(/(seconds|minutes?) left\./);
+  await timeLeft.waitFor();
   await press('Cancel');
   await page.getByText('You canceled grading').waitFor();
+  expect(await timeLeft.count()).toBe(0);
 
   setSeedCount(FEW_SEEDS);
   await interceptRequests(page, '**/exercise/submit', (route) => route.abort(), { times: 1 });

@@ -94,8 +94,8 @@ export const exerciseEndpoints = defineEndpoints<ExerciseApi, ExerciseServices>(
       const exercise = await loadExercise(solution.exercise);
       await assertGradable(solution, context);
       const outcome = await gradeAndRecordSubmission(exercise, solution, context, {
-        onProgress: ({ gradeSoFar }) =>
-          context.reportProgress(buildWebReport(exercise, gradeSoFar, solution)),
+        onProgress: ({ gradeSoFar, remainingMs }) =>
+          context.reportProgress({ ...buildWebReport(exercise, gradeSoFar, solution), remainingMs }),
       });
       const report = buildWebReport(exercise, outcome.grade, solution);
       if (outcome.status === 'published') return { report, notice: PUBLISHED_SOLUTION_NOTICE };

@@ -6,6 +6,7 @@ import { formatVirtualTime } from '@quorum/sim';
 import {
   formatApproximateDuration,
   formatCountWithNoun,
+  formatTimeLeft,
   getElementOrThrow,
   truncateAtWord,
 } from '@quorum/util';
@@ -24,6 +25,7 @@ import {
 import type {
   CodingExercise,
   GradingLimits,
+  GradingProgress,
   RenderedGradingViolation,
   SubmissionGrade,
 } from '../../../grader/index.ts';
@@ -75,21 +77,22 @@ export const renderGradingStarted = (
 
 export function renderGradingProgress(
   exercise: CodingExercise,
-  gradeSoFar: SubmissionGrade,
+  { gradeSoFar, remainingMs }: GradingProgress,
   source: string,
 ): MessageBlock[] {
   const report = buildGradeReport(exercise, gradeSoFar, { source });
+  const timeLeft = remainingMs === undefined ? '' : ` ${formatTimeLeft(remainingMs)}`;
   if (!report.problem)
     return [
       heading(`${exercise.title}: running tests`),
       renderStages(report),
-      footnote('All checks have passed so far.'),
+      footnote(`All checks have passed so far.${timeLeft}`),
     ];
   return [
     ...renderProblem(exercise, gradeSoFar, report.problem),
     renderStages(report),
     footnote(
-      'The remaining tests are still running. A stage is complete when all of its runs pass. Choose Cancel to stop and keep the results so far.',
+      `The remaining tests are still running.${timeLeft} A stage is complete when all of its runs pass. Choose Cancel to stop and keep the results so far.`,
     ),
   ];
 }

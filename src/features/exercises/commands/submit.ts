@@ -175,7 +175,7 @@ async function gradeSubmission(
   const { source, language } = code;
   const outcome = await gradeAndRecordSubmission(exercise, code, context, {
     onStart: (otherCount) => onProgress?.(renderGradingStarted(exercise, context.grading.limits, otherCount)),
-    onProgress: ({ gradeSoFar }) => onProgress?.(renderGradingProgress(exercise, gradeSoFar, source)),
+    onProgress: (progress) => onProgress?.(renderGradingProgress(exercise, progress, source)),
   });
   const { grade } = outcome;
   if (outcome.status === 'published')

@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { encodeDiscordReply as discord } from '../../../../adapters/discord/encode.ts';
 import {
   packBlocksIntoSlackMessages,
   encodeSlackBlocks as slack,
 } from '../../../../adapters/slack/encode.ts';
-import type { MessageBlock } from '../../../../src/chat/index.ts';
+import { type MessageBlock, toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateCertificateRequirements } from '../../../../src/features/exam/requirements.ts';
 import type {
   ExerciseDetails,
@@ -322,4 +322,27 @@ it.each([
 ])('the web app refuses invalid submission %#', async (change, message) => {
   const solution = { exercise: 'raft', language: 'typescript', source: '1', ...change };
   expect(await callEndpoint('Yan', 'exercise/submit', solution)).toContain(message);
+});
+
+it('says in the progress message how long is left, once that is known', { tags: 'slow' }, async () => {
+  const [{ grade }, { handle }] = [site.grading, site.bot];
+  const notices: string[] = [];
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(site.bot, 'handle').mockImplementation((event) =>
+    handle(event, ({ blocks }) => notices.push(toPlainText(blocks))),
+  );
+  // Seven runs end too soon for an estimate, so each update is repeated with one.
+  vi.spyOn(site.grading, 'grade').mockImplementation((request) =>
+    grade({
+      ...request,
+      onProgress(progress) {
+        request.onProgress?.(progress);
+        request.onProgress?.({ ...progress, remainingMs: 42_000 });
+      },
+    }),
+  );
+  await submitSource(createUser('Tim'), await createUnpublishedSolution('leader-election'));
+  const [unknown, known] = notices.filter((notice) => notice.includes('passed so far'));
+  expect(unknown).not.toContain('left.');
+  expect(known).toContain('About 40 seconds left.');
 });
