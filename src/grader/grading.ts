@@ -3,7 +3,7 @@ import type { Playback } from '@quorum/sim';
 import { InvalidInputError } from '@quorum/util';
 import type { TimelineView } from '../infra/render/timeline/view.ts';
 import { type AdmissionTicket, createAdmissionGate } from '../infra/workers/fair-sharing.ts';
-import { limitGradingThreads } from '../infra/workers/memory.ts';
+import { chooseThreadsPerSubmission, limitGradingThreads } from '../infra/workers/memory.ts';
 import type { GradingProgress, RenderedGradingViolation, SubmissionGrade } from './grade.ts';
 import { SubmissionProcessPool, type TrustedLocalGradingOptions } from './host-pool.ts';
 import type { SubmittedCode } from './language.ts';
@@ -97,6 +97,7 @@ export const CHAT_GRADING_LIMITS: GradingLimits = {
   ...LOCAL_GRADING_LIMITS,
   budgetMs: 600_000,
   shrinkMs: 5000,
+  threads: chooseThreadsPerSubmission(),
 };
 
 const ADMISSION_LIMITS = {
@@ -148,14 +149,22 @@ export function createGradingService(
     ticket: AdmissionTicket,
   ): GradingTrialSchedulerHooks => {
     const code = { exercise, source, language, command };
+    const startMs = performance.now();
     let spentMs = 0;
     const runTask = async (work: GradingOperation) => {
       const result = await threads.run({ ...code, ...work }, ticket);
       spentMs += result.elapsedMs;
       return result;
     };
+    // A solution that is too slow is stopped before its last run.
+    const estimateMsUntilBudgetEnds = () =>
+      (Math.max(0, limits.budgetMs - spentMs) * (performance.now() - startMs)) / spentMs;
     return {
-      onProgress,
+      onProgress: ({ remainingMs, ...progress }) =>
+        onProgress?.({
+          ...progress,
+          remainingMs: remainingMs && Math.min(remainingMs, estimateMsUntilBudgetEnds()),
+        }),
       runTrials:
         code.language === 'java'
           ? createInterleavedRunner(runTask)

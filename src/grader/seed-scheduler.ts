@@ -11,6 +11,7 @@ import type {
 import { type RunPlan, SHARED_RUN_COUNT } from './run-plan.ts';
 import type { SeedGradingResult } from './submission-runner.ts';
 import type { FailedSeedResult, GradingStageSeed, GradingTaskResult } from './tasks.ts';
+import { estimateRemainingMs, type FinishedRun } from './time-left.ts';
 
 /**
  * The first round spreads this many runs over all stages, and the second brings each stage up to this many.
@@ -60,6 +61,7 @@ export class GradingTrialScheduler {
   readonly #optionalChecks: readonly SkippedCheck[];
   readonly #entries: readonly ScheduledTrial[];
   readonly #queue: readonly ScheduledTrial[];
+  readonly #finishedRuns: FinishedRun[] = [];
   /** The position of the last run that counts toward the grade. */
   #lastPosition: number;
   /** The earliest run that did not pass. */
@@ -113,8 +115,15 @@ export class GradingTrialScheduler {
       const current =
         gradeSoFar.stages.find(({ judged, seeds }) => judged < seeds) ??
         getElementOrThrow(gradeSoFar.stages, -1);
-      this.#hooks.onProgress?.({ ...current, failure: gradeSoFar.failure, gradeSoFar });
+      const pending = this.#countedEntries.filter(({ result }) => !result);
+      const remainingMs = estimateRemainingMs(this.#finishedRuns, pending);
+      this.#hooks.onProgress?.({ ...current, failure: gradeSoFar.failure, gradeSoFar, remainingMs });
     }
+  }
+
+  /** The runs that count toward the grade. Which of the others have a result depends on the threads' timing. */
+  get #countedEntries(): ScheduledTrial[] {
+    return this.#entries.slice(0, this.#lastPosition + 1);
   }
 
   /** Returns whether no earlier run in the same stage can still become the first failure. */
@@ -149,7 +158,10 @@ export class GradingTrialScheduler {
   #recordResult(entry: ScheduledTrial, result: SeedGradingResult | undefined): void {
     entry.result = result;
     entry.isClaimed = result !== undefined;
-    if (!result || result.verdict === 'pass') return;
+    if (!result) return;
+    const stepCount = result.verdict === 'pass' ? result.steps : undefined;
+    this.#finishedRuns.push({ stage: entry.stage, stepCount, finishedAtMs: performance.now() });
+    if (result.verdict === 'pass') return;
     const last =
       result.verdict === 'error'
         ? entry
@@ -162,7 +174,7 @@ export class GradingTrialScheduler {
   }
 
   #countByStage(): GradingStageRunCounts[] {
-    const countedStages = new Set(this.#entries.slice(0, this.#lastPosition + 1).map(({ stage }) => stage));
+    const countedStages = new Set(this.#countedEntries.map(({ stage }) => stage));
     return [...countedStages].map((stage) => {
       const all = this.#entries.filter((entry) => entry.stage === stage);
       const results = all.flatMap(({ result, position }) =>
@@ -175,7 +187,7 @@ export class GradingTrialScheduler {
 
   #countFailuresByCheck(): Record<string, number> {
     const counts: Record<string, number> = {};
-    for (const { result } of this.#entries.slice(0, this.#lastPosition + 1))
+    for (const { result } of this.#countedEntries)
       if (result?.verdict === 'fail') counts[result.property] = (counts[result.property] ?? 0) + 1;
     return counts;
   }
@@ -189,7 +201,7 @@ export class GradingTrialScheduler {
 
   #findSkippedChecks(): Pick<SubmissionGrade, 'skippedChecks'> {
     const skippedChecks = this.#optionalChecks.flatMap(({ property, reason }) => {
-      const enabledByRun = this.#entries.flatMap(({ result }) =>
+      const enabledByRun = this.#countedEntries.flatMap(({ result }) =>
         result?.verdict === 'pass' ? (result.isCheckEnabled?.[property] ?? []) : [],
       );
       return enabledByRun.length === 0 || enabledByRun.includes(true) ? [] : [{ property, reason }];
@@ -211,7 +223,7 @@ export class GradingTrialScheduler {
   /** Compares the failure with the other runs of its stage that failed the same check. */
   #narrowDiagnosis(failure: GradingPropertyViolation, stage: string): GradingPropertyViolation {
     if (!failure.diagnosis) return failure;
-    const others = this.#entries.flatMap(({ result }) =>
+    const others = this.#countedEntries.flatMap(({ result }) =>
       result?.verdict === 'fail' && result.stage === stage && result.property === failure.property
         ? (result.diagnosis ?? [])
         : [],
