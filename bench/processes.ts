@@ -18,7 +18,7 @@ interface ProcessSample {
   readonly cpuMs: number;
 }
 
-export function listProcesses(): ProcessSample[] {
+function listProcesses(): ProcessSample[] {
   return readdirSync('/proc')
     .map(Number)
     .filter(Number.isInteger)

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { LOST_CHARGE_DESIGN } from '../tests/support/judge/judged-designs.ts';
-import { BotProcess, findFreePort, QUORUM_MAIN, WITHOUT_JAVA } from '../tests/support/processes/process.ts';
+import { BotProcess, findFreePort, getQuorumMain, WITHOUT_JAVA } from '../tests/support/processes/process.ts';
 import { WebUser } from '../tests/support/web/web-user.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 
@@ -50,7 +50,7 @@ try {
   const member = await WebUser.join(server.url, 'Ana');
   const { token } = (await member.call('settings/create-token', {})) as { token: string };
   const targets = {
-    stdio: [process.execPath, QUORUM_MAIN, 'mcp'],
+    stdio: [process.execPath, getQuorumMain(), 'mcp'],
     http: [`${server.url}/mcp`, '--header', `Authorization: Bearer ${token}`, '--stored-auth-only'],
   };
   for (const [transport, target] of Object.entries(targets))

@@ -17,7 +17,8 @@ export interface WebClientFiles {
 const ASSET_NAME_PATTERN = /^[\w-]+\.(js|css)$/;
 
 /** @throws Error if the client has not been built. */
-export function readWebClientFiles(folder = getBuiltPath('page')): WebClientFiles {
+export function readWebClientFiles(): WebClientFiles {
+  const folder = getBuiltPath('page');
   const read = (name: string) => readFileSync(path.join(folder, name), 'utf8');
   try {
     return {

@@ -2,10 +2,14 @@
 DELETE FROM written_answers WHERE "postId" IS NULL;--> statement-breakpoint
 ALTER TABLE written_answers DROP COLUMN "groupQuestionId";--> statement-breakpoint
 ALTER TABLE written_answers ALTER COLUMN "postId" SET NOT NULL;--> statement-breakpoint
--- The web chat's messages are in this database, so they lose the question and its author's name too.
-UPDATE web_messages SET body = jsonb_set(body::jsonb, '{blocks,0}',
+-- The web chat's messages are in this database, so a post loses its question and the invitation to answer, and the
+-- private replies and change log entries that quote one go too.
+UPDATE web_messages SET body = jsonb_set(body::jsonb #- '{blocks,1}', '{blocks,0}',
   '{"kind":"text","words":[{"tag":"p","has":["A member’s question is no longer shown."]}]}')::text
 WHERE id IN (SELECT "messageId" FROM group_questions);--> statement-breakpoint
+DELETE FROM web_messages WHERE author = 'quorum' AND "onlyUserId" IS NOT NULL AND body LIKE '% asks the group:%';--> statement-breakpoint
+UPDATE web_change_log SET event = 'blank', data = '', channel = NULL, "onlyUserId" = NULL, "exceptUserId" = NULL, author = NULL
+WHERE data LIKE '% asks the group:%';--> statement-breakpoint
 DROP TABLE group_questions;--> statement-breakpoint
 -- A post with a separate result must not open a thread when it is drawn again.
 UPDATE daily_posts SET "threadOpenedAt" = at WHERE "resultMessageId" IS NOT NULL AND "threadOpenedAt" IS NULL;--> statement-breakpoint
@@ -19,5 +23,9 @@ DELETE FROM daily_posts WHERE season IS NOT NULL AND coalesce(question, puzzle) 
 DELETE FROM announcements WHERE kind = 'upgrade';--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "offerSeasonAfter";--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "mixedNoticeAfter";--> statement-breakpoint
+-- A removal from a workspace that only suspended its schedules is recorded, and its retention period starts now.
+INSERT INTO workspaces (platform, "workspaceId", "removedAt")
+SELECT DISTINCT platform, "workspaceId", floor(extract(epoch FROM now())) * 1000 FROM schedules WHERE "suspendedAt" IS NOT NULL
+ON CONFLICT DO NOTHING;--> statement-breakpoint
 -- A design exam that was begun under another judge's rules is withdrawn, and so uses up no attempt.
 DELETE FROM exam_design_submissions WHERE passed IS NULL AND (task IS NULL OR task LIKE '%"predatesUpgrade":true%');

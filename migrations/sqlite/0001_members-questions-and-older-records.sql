@@ -15,10 +15,14 @@ DROP TABLE `written_answers`;--> statement-breakpoint
 ALTER TABLE `__new_written_answers` RENAME TO `written_answers`;--> statement-breakpoint
 CREATE UNIQUE INDEX `written_answers_post` ON `written_answers` (`postId`,`learner`);--> statement-breakpoint
 CREATE INDEX `written_answers_learner` ON `written_answers` (`learner`);--> statement-breakpoint
--- The web chat's messages are in this database, so they lose the question and its author's name too.
-UPDATE web_messages SET body = json_set(body, '$.blocks[0]',
+-- The web chat's messages are in this database, so a post loses its question and the invitation to answer, and the
+-- private replies and change log entries that quote one go too.
+UPDATE web_messages SET body = json_set(json_remove(body, '$.blocks[1]'), '$.blocks[0]',
   json('{"kind":"text","words":[{"tag":"p","has":["A member’s question is no longer shown."]}]}'))
 WHERE id IN (SELECT "messageId" FROM group_questions);--> statement-breakpoint
+DELETE FROM web_messages WHERE author = 'quorum' AND "onlyUserId" IS NOT NULL AND body LIKE '% asks the group:%';--> statement-breakpoint
+UPDATE web_change_log SET event = 'blank', data = '', channel = NULL, "onlyUserId" = NULL, "exceptUserId" = NULL, author = NULL
+WHERE data LIKE '% asks the group:%';--> statement-breakpoint
 DROP TABLE group_questions;--> statement-breakpoint
 -- A post with a separate result must not open a thread when it is drawn again.
 UPDATE daily_posts SET "threadOpenedAt" = at WHERE "resultMessageId" IS NOT NULL AND "threadOpenedAt" IS NULL;--> statement-breakpoint
@@ -32,5 +36,9 @@ DELETE FROM daily_posts WHERE season IS NOT NULL AND coalesce(question, puzzle) 
 DELETE FROM announcements WHERE kind = 'upgrade';--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "offerSeasonAfter";--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "mixedNoticeAfter";--> statement-breakpoint
+-- A removal from a workspace that only suspended its schedules is recorded, and its retention period starts now.
+INSERT INTO workspaces (platform, "workspaceId", "removedAt")
+SELECT DISTINCT platform, "workspaceId", unixepoch() * 1000 FROM schedules WHERE "suspendedAt" IS NOT NULL
+ON CONFLICT DO NOTHING;--> statement-breakpoint
 -- A design exam that was begun under another judge's rules is withdrawn, and so uses up no attempt.
 DELETE FROM exam_design_submissions WHERE passed IS NULL AND (task IS NULL OR task LIKE '%"predatesUpgrade":true%');

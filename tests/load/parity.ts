@@ -8,7 +8,7 @@ import { Command } from '@commander-js/extra-typings';
 import { createRandomStream } from '@quorum/sim';
 import { EXIT_FAILURE, runCliProgram, UsageError } from '../../src/cli/command-line.ts';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/database/postgres.ts';
-import { QUORUM_MAIN } from '../support/processes/process.ts';
+import { getQuorumMain } from '../support/processes/process.ts';
 import { auditEpisodes, formatAuditFindings } from './audit.ts';
 import { type DatabaseEngine, TestDeployment } from './deployment.ts';
 import { createUserPairs, type Episode, type EpisodeOptions, getPairUsers, runEpisode } from './episode.ts';
@@ -82,7 +82,7 @@ async function migrateDeployment(deployment: TestDeployment, [engine, processes]
   await deployment.stop();
   await deployment.switchEngine(engine);
   await promisify(execFile)(process.execPath, [
-    QUORUM_MAIN,
+    getQuorumMain(),
     'migrate-store',
     '--from',
     from,

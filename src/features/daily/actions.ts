@@ -88,7 +88,12 @@ export const dailyActions = {
     }),
   ),
   more: {
-    ...defineAction('daily', 'more', z.object({ scheduleId: optionalScheduleId, shown })),
+    // The unused field keeps `shown` in its place in the ID.
+    ...defineAction(
+      'daily',
+      'more',
+      z.object({ scheduleId: optionalScheduleId, unused: z.string().optional(), shown }),
+    ),
     opener: defineAction(
       'daily',
       'more',

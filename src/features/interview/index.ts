@@ -24,17 +24,12 @@ export {
   AMAZON_ROUND,
   type BehavioralRoundState,
   choosePrinciples,
-  endRound,
-  isRoundOver,
   listToldStories,
   RETELLING_DAYS,
 } from './behavioral/round.ts';
-export { hasWholeStory, isDesignCompleted } from './credit/rules.ts';
 export { withdrawFromInterviews } from './lobby/erasure.ts';
 export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './preparation/agenda.ts';
 export { DEFAULT_LEVEL, getTargetLevel } from './preparation/level.ts';
-export { getElapsedMs, wasAbandoned } from './running/clock.ts';
-export { type InterviewState, isTeamInterview } from './running/interview.ts';
 export type { InterviewServices, InterviewUnitSource } from './services.ts';
 export { MY_STORIES_BUTTON } from './stories/actions.ts';
 export { buildStoryInventory } from './stories/inventory.ts';

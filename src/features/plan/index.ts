@@ -15,6 +15,5 @@
  */
 
 export { parseInterviewDate, saveStudyGoal } from './goal.ts';
-export { chooseInterviewUnit } from './interview-unit.ts';
 export type { PlanServices } from './services.ts';
 export { createStudyPlanAdvisor } from './views.ts';

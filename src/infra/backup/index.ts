@@ -99,7 +99,7 @@ export async function restoreBackup({ backupDriver, secretKey }: DeploymentStora
     throw new BackupError('This backup is from a newer version of Quorum. Restore it with that version.');
   if (schema === 'too-old')
     throw new BackupError(
-      `This backup is older than Quorum 5.0, so an earlier release must restore and upgrade it. Nothing was changed. Move any current database out of the way first. ${describeUpgradeSteps(schemaTime, `npm run quorum -- restore ${quoteForShell(folder)}`)}`,
+      `This backup is older than Quorum 5.0, so an earlier release must restore and upgrade it. Nothing was changed. Move any current database out of the way first. ${describeUpgradeSteps(schemaTime, `node bin/quorum.mjs restore ${quoteForShell(folder)}`)}`,
     );
   const replacedFolder = await backupDriver.load(copy);
   return {

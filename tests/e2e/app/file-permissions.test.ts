@@ -17,7 +17,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { BotProcess, QUORUM_MAIN } from '../../support/processes/process.ts';
+import { BotProcess, getQuorumMain } from '../../support/processes/process.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
@@ -49,7 +49,7 @@ afterAll(async () => {
 
 it('prevents other accounts from reading new and existing files of the bot and its tools [DATA-1]', () => {
   execFileSync(process.execPath, [
-    QUORUM_MAIN,
+    getQuorumMain(),
     'simulate',
     'lock',
     '--format',

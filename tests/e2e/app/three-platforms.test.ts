@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { BotProcess, QUORUM_MAIN } from '../../support/processes/process.ts';
+import { BotProcess, getQuorumMain } from '../../support/processes/process.ts';
 import { chooseSweepSize, sampleSweep } from '../../support/runner/sweep.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
@@ -197,7 +197,7 @@ describe('one process on three platforms', { tags: 'browser' }, () => {
   ];
 
   it.each(sampleSweep(INVALID_SETTINGS, 2))('refuses to start with a one-line error for %j', (env, line) => {
-    const { status, stderr } = spawnSync(process.execPath, [QUORUM_MAIN, 'start'], {
+    const { status, stderr } = spawnSync(process.execPath, [getQuorumMain(), 'start'], {
       env: { PATH: process.env.PATH, ...env },
       encoding: 'utf8',
     });

@@ -10,7 +10,7 @@ import { BOOKING_DRAWING } from '../../support/app/drawings.ts';
 import { createAnswer, createCardState, createChatUser, TEST_NOON_MS } from '../../support/database/store.ts';
 import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judge/judged-designs.ts';
 import { type CliResult, CliRunner, runCliCommand } from '../../support/processes/commands.ts';
-import { QUORUM_MAIN } from '../../support/processes/process.ts';
+import { getQuorumMain } from '../../support/processes/process.ts';
 import { toPosixPath } from '../../support/runner/paths.ts';
 
 /** Tests the CLI from the outside, through its arguments, exit statuses and one-line errors on stderr. */
@@ -189,7 +189,7 @@ describe('design', () => {
     });
     await store.designSubmissions.dispute(learner, id, 'It\u001bretries.');
     await store.close();
-    const { stdout } = spawnSync(process.execPath, [QUORUM_MAIN, 'disputes'], {
+    const { stdout } = spawnSync(process.execPath, [getQuorumMain(), 'disputes'], {
       env: { ...process.env, DATABASE_URL: url },
       encoding: 'utf8',
     });
@@ -463,7 +463,7 @@ describe('rebuild', () => {
     db.exec('delete from activity');
     db.close();
     const env = { ...process.env, DATABASE_URL: file };
-    const rebuilt = spawnSync(process.execPath, [QUORUM_MAIN, 'rebuild'], { env });
+    const rebuilt = spawnSync(process.execPath, [getQuorumMain(), 'rebuild'], { env });
     expect(rebuilt.stdout.toString()).toMatch(/q\.db: 1 answers, [\d.]+ s\n/);
     const reopenedStore = await openStore(file);
     expect(await reopenedStore.leaderboards.list(board)).toMatchObject([
@@ -475,7 +475,7 @@ describe('rebuild', () => {
       ['mysql://x', 'DATABASE_URL must be file:PATH'],
       [`file:${folder}`, 'DATABASE_URL: cannot open'],
     ]) {
-      const result = spawnSync(process.execPath, [QUORUM_MAIN, 'rebuild'], {
+      const result = spawnSync(process.execPath, [getQuorumMain(), 'rebuild'], {
         env: { ...env, DATABASE_URL: url },
       });
       expect(result.status).toBe(2);

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { CliRunner } from '../../support/processes/commands.ts';
-import { QUORUM_MAIN } from '../../support/processes/process.ts';
+import { getQuorumMain } from '../../support/processes/process.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorum-own-problems-'));
 const commands = new CliRunner(root);
@@ -128,7 +128,7 @@ describe('a folder', () => {
 
   it('is judged again after each change, even one with a mistake', async () => {
     const { folder } = createProject({ 'names.problem': PROBLEM, 'names.design': WRONG });
-    const child = spawn(process.execPath, [QUORUM_MAIN, 'design', 'judge', folder, '--watch']);
+    const child = spawn(process.execPath, [getQuorumMain(), 'design', 'judge', folder, '--watch']);
     onTestFinished(() => void child.kill());
     let output = '';
     child.stdout.on('data', (chunk) => {

@@ -25,7 +25,7 @@ import {
   createFakeWorkers,
   createOverviewOutput,
 } from '../../support/app/workers.ts';
-import { QUORUM_MAIN } from '../../support/processes/process.ts';
+import { getQuorumMain } from '../../support/processes/process.ts';
 
 /**
  * Repeating a printed command must reproduce the run that was shown, including its faults, parameters and
@@ -137,7 +137,7 @@ describe('a printed command', () => {
   it('renders the same image when it comes from the CLI', () => {
     const runShell = (command: string) =>
       spawnSync('sh', ['-c', command], { cwd: projectRoot }).stdout.toString();
-    const cli = `${process.execPath} ${QUORUM_MAIN} simulate`;
+    const cli = `${process.execPath} ${getQuorumMain()} simulate`;
     for (const command of [
       `${cli} raft --preset leader-crash --against responds-before-fsync`,
       `${cli} raft --preset election --set 'inject=partition:n1.n2|n3.n4.n5:430.5' --variant half-is-enough`,

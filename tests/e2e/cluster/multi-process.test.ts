@@ -10,7 +10,7 @@ import { createUpload } from '../../contracts/adapter.ts';
 import { startFromLobby } from '../../support/app/interviews.ts';
 import { isPrivatePostgresUnavailable } from '../../support/database/postgres.ts';
 import { createUnpublishedSolution } from '../../support/grader/grading.ts';
-import { QUORUM_MAIN } from '../../support/processes/process.ts';
+import { getQuorumMain } from '../../support/processes/process.ts';
 import { createTwoProcessCluster, waitForOnlyMessage } from '../../support/processes/two-process-cluster.ts';
 
 const EVENT_OWNER_QUERY = 'select owner as id from inbox';
@@ -208,7 +208,7 @@ describe.skipIf(isPrivatePostgresUnavailable)(
     it('retries a failed Slack post, moves it to the dead-letter queue and retries it again on request', async () => {
       const env = { DATABASE_URL: cluster.database.url };
       const runQueueCommand = async (...args: string[]) =>
-        (await promisify(execFile)(process.execPath, [QUORUM_MAIN, 'queue', ...args], { env })).stdout;
+        (await promisify(execFile)(process.execPath, [getQuorumMain(), 'queue', ...args], { env })).stdout;
       const [pia, rob] = [cluster.slack.person('Pia'), cluster.slack.person('Rob')];
       cluster.slack.server.chooseFault = (path) =>
         path.includes('chat.post') ? { status: 200, error: 'fatal_error' } : undefined;

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { Locator, Page } from 'playwright-core';
 import { createUnpublishedSolution } from '../../support/grader/grading.ts';
-import { type BotProcess, QUORUM_MAIN } from '../../support/processes/process.ts';
+import { type BotProcess, getQuorumMain } from '../../support/processes/process.ts';
 import { sendComposerMessage } from '../../support/web/web-driver.ts';
 import { followEventStream } from '../../support/web/web-event-stream.ts';
 import { createBalancedCluster, pollUntil } from './cluster.ts';
@@ -55,7 +55,7 @@ async function testMessaging(ana: Page, ben: Page) {
   for (const page of [ana, ben]) await press(page, 'Close thread');
   await sendComposerMessage(ana, '/assess satisfaction');
   await waitForText(ana, /administrator/);
-  await promisify(execFile)(process.execPath, [QUORUM_MAIN, 'admin', 'add', 'Ana'], { env: cluster.env });
+  await promisify(execFile)(process.execPath, [getQuorumMain(), 'admin', 'add', 'Ana'], { env: cluster.env });
   await sendComposerMessage(ana, '/assess satisfaction');
   await waitForText(ana, 'There are no ratings');
   assert.doesNotMatch(await getMessageLog(ben).innerText(), /satisfaction|no ratings/);

@@ -9,7 +9,7 @@ import {
   createUnpublishedSolution,
   type GradingTestApp,
 } from '../../support/grader/grading.ts';
-import { interceptRequests, WEB_CLIENT_FOLDER } from '../../support/web/browser.ts';
+import { interceptRequests } from '../../support/web/browser.ts';
 import { startTestWebApp } from '../../support/web/web-server.ts';
 import { auditView, startWorkspaceBrowser, VIEWPORTS } from '../../support/web/workspace.ts';
 
@@ -28,7 +28,6 @@ beforeAll(async () => {
   server = await startTestWebApp({
     bot: app.bot,
     store: app.store.webChat,
-    clientDirectory: WEB_CLIENT_FOLDER,
   });
   workspace = await startWorkspaceBrowser(new URL(server.url).origin);
   page = await workspace.openPage('Ana', '/practice?kind=exercise');

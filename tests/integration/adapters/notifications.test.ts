@@ -14,7 +14,6 @@ import {
 import { silentLog } from '../../support/runner/log.ts';
 import { containsText } from '../../support/runner/wait.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';
-import { WEB_CLIENT_FOLDER } from '../../support/web/browser.ts';
 import { joinWebAppOverHttp } from '../../support/web/web-http-user.ts';
 import { startTestWebApp } from '../../support/web/web-server.ts';
 
@@ -156,7 +155,7 @@ it('notifies once on Discord if the interaction has expired by the restart', asy
 
 it('sends a mention in the web app as one new message, even after a crash', async () => {
   const { bot, inbox, answered, recover } = createRecoverableBot(buildInvitation);
-  const app = await startTestWebApp({ bot, inbox, clientDirectory: WEB_CLIENT_FOLDER });
+  const app = await startTestWebApp({ bot, inbox });
   openResources.push(app);
   await app.resume?.();
   const append = vi.spyOn(app.store, 'append');

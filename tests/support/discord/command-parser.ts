@@ -30,7 +30,7 @@ const UNLISTED_SUBCOMMAND =
 
 /**
  * Lets a test use one spelling on every platform. It returns what a user would choose in Discord's picker, or undefined
- * if they would have to mention the bot. Version 1.1 registered every subcommand.
+ * if they would have to mention the bot.
  */
 export function toPickerCommand(world: FakeDiscordState, line: string): string | undefined {
   const [name, word] = line.slice(1).split(' ');
@@ -41,7 +41,7 @@ export function toPickerCommand(world: FakeDiscordState, line: string): string |
   return command === line && UNLISTED_SUBCOMMAND.test(line.replace(/ \w+[=:].*/s, '')) ? undefined : command;
 }
 
-/** Builds the data for `/name subcommand option=value` that a client sends while it still has version 1.1's commands. */
+/** Builds the data for `/name subcommand option=value` that the picker doesn't list, so that a load test gets an acknowledgment. */
 export function buildCachedSubcommand(world: FakeDiscordState, line: string): DiscordJson {
   const [name, subcommand, ...pairs] = line.slice(1).split(' ');
   const { id } = [...world.commands.values()].flat().find((command) => command.name === name)!;

@@ -2,7 +2,7 @@ import { type ChildProcess, fork, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync, truncateSync } from 'node:fs';
 import path from 'node:path';
-import { QUORUM_MAIN } from './process.ts';
+import { getQuorumMain } from './process.ts';
 
 /** The exit status and output of a CLI command. */
 export interface CliResult {
@@ -21,7 +21,7 @@ const createCliResult = (status: number | null, out: Buffer, err: Buffer): CliRe
 
 /** Runs a CLI command, such as `simulate` or `check-history`, in its own process. */
 export function runCliCommand(command: string, ...args: readonly string[]): CliResult {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [QUORUM_MAIN, command, ...args], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [getQuorumMain(), command, ...args], {
     maxBuffer: 1e8,
   });
   return createCliResult(status, stdout, stderr);
@@ -48,7 +48,7 @@ export class CliRunner {
   async run(command: string, ...args: readonly string[]): Promise<CliResult> {
     // Windows cannot truncate a file through a descriptor that is open for appending.
     for (const file of this.#files) truncateSync(file);
-    this.#host.send({ file: QUORUM_MAIN, args: [command, ...args] });
+    this.#host.send({ file: getQuorumMain(), args: [command, ...args] });
     const [status] = await Promise.race([once(this.#host, 'message'), this.#exited.then(() => [])]);
     if (status === undefined)
       throw new Error(`The command process exited: ${readFileSync(this.#files[1], 'utf8')}`);

@@ -8,13 +8,13 @@ import type { FakeDiscordServer } from '../discord/index.ts';
 import { COMPILE_CACHE_FOLDER } from '../runner/global-setup.ts';
 import { APP_TOKEN, BOT_TOKEN, type FakeSlackServer } from '../slack/server.ts';
 
-/** The bundled `quorum` program. Tests start it directly, because bin/quorum.mjs would enter the clone and read its `.env`. */
-export const QUORUM_MAIN = getBuiltPath('bundle/src/main.js');
+/** Returns the path of the bundled `quorum` program. Tests start it directly, because bin/quorum.mjs would enter the clone and read its `.env`. */
+export const getQuorumMain = (): string => getBuiltPath('bundle/src/main.js');
 
 /** Returns the options with which an MCP client starts `quorum mcp` in a folder. */
 export const getMcpLaunchOptions = (cwd: string) => ({
   command: process.execPath,
-  args: [QUORUM_MAIN, 'mcp'],
+  args: [getQuorumMain(), 'mcp'],
   env: { NODE_COMPILE_CACHE: COMPILE_CACHE_FOLDER },
   cwd,
   stderr: 'ignore' as const,
@@ -24,7 +24,7 @@ export const getMcpLaunchOptions = (cwd: string) => ({
 export const runCliAsync = (name: string, args: readonly string[], env: NodeJS.ProcessEnv, cwd?: string) =>
   new Promise<{ status: unknown; stdout: string; stderr: string }>((done) => {
     const options = { env: { NODE_COMPILE_CACHE: COMPILE_CACHE_FOLDER, ...env }, cwd };
-    execFile(process.execPath, [QUORUM_MAIN, name, ...args], options, (error, stdout, stderr) =>
+    execFile(process.execPath, [getQuorumMain(), name, ...args], options, (error, stdout, stderr) =>
       done({ status: error ? error.code : 0, stdout, stderr }),
     );
   });
@@ -73,7 +73,7 @@ export class BotProcess {
   }
 
   /** Starts the process without waiting for it. */
-  launch(mainScript = QUORUM_MAIN): ChildProcess {
+  launch(mainScript = getQuorumMain()): ChildProcess {
     mkdirSync(WORKING_FOLDER, { recursive: true });
     const child = spawn(process.execPath, [...this.#nodeFlags, mainScript, 'start'], {
       cwd: WORKING_FOLDER,
@@ -91,7 +91,7 @@ export class BotProcess {
   }
 
   /** Resolves once every platform is connected. Rejects with the process's output if one fails, or if it exits first. */
-  async start(mainScript = QUORUM_MAIN): Promise<void> {
+  async start(mainScript = getQuorumMain()): Promise<void> {
     const child = this.launch(mainScript);
     for (;;) {
       const exit = child.exitCode ?? child.signalCode;

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { difference, once } from 'es-toolkit';
 import { type Browser, chromium, firefox, type Page, type Route } from 'playwright-core';
-import { getBuiltPath } from '../../../src/lib/built-path.ts';
 import { BROWSER_REQUIRED_MESSAGE, CHROMIUM_PATH } from './installed-browser.ts';
 
 /**
@@ -93,6 +92,3 @@ export async function interceptRequests(
     remaining = 0;
   };
 }
-
-/** The web app's bundled client. */
-export const WEB_CLIENT_FOLDER = getBuiltPath('page');

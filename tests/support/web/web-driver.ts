@@ -4,7 +4,7 @@ import { createKeyedQueue } from '../../../src/chat/ordering.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createErrorList } from '../runner/unexpected-errors.ts';
 import { waitForVisibleMessages } from '../runner/wait.ts';
-import { borrowBrowser, WEB_CLIENT_FOLDER } from './browser.ts';
+import { borrowBrowser } from './browser.ts';
 import { startTestWebApp, type TestWebAppOptions } from './web-server.ts';
 
 /** The worker's shared browser, and a way to serve it the web app. */
@@ -17,7 +17,7 @@ export interface BrowserFixture {
 export async function createBrowserFixture(): Promise<BrowserFixture> {
   return {
     ...(await borrowBrowser()),
-    serve: (bot, options) => startTestWebApp({ bot, clientDirectory: WEB_CLIENT_FOLDER, ...options }),
+    serve: (bot, options) => startTestWebApp({ bot, ...options }),
   };
 }
 

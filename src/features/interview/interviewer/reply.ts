@@ -48,7 +48,7 @@ const MAX_DEBRIEF_TOKENS = 8000;
 /** A transcript goes only to the model that the candidate was told about at the start. */
 export function findModel({ interviewer }: InterviewState, { interviewerModel: model }: InterviewContext) {
   if (interviewer.kind !== 'model' || model?.name !== interviewer.name) return undefined;
-  return interviewer.destination === model.destination ? model : undefined;
+  return (interviewer.destination ?? model.destination) === model.destination ? model : undefined;
 }
 
 const getAccount = ({ id, learner }: InterviewRecord) => ({ learner, interviewKey: `interview:${id}` });

@@ -63,8 +63,8 @@ export type Interviewer =
   | {
       readonly kind: 'model';
       readonly name: string;
-      /** Where the candidate was told that their words go. */
-      readonly destination: string;
+      /** Where the candidate was told that their words go. An older interview may not have recorded it. */
+      readonly destination?: string;
       /** Whether it failed to take its latest turn. */
       readonly hasFailed: boolean;
       readonly review?: ModelReview;

@@ -7,7 +7,6 @@ import { allowAll, type Command, PermissionError } from '../../../../src/bot/com
 import { defineEndpoints } from '../../../../src/bot/endpoints.ts';
 import { getCurrentRequester } from '../../../../src/chat/request-context.ts';
 import { createTestApp, type TestApp } from '../../../support/app/test-app.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 type ProbeApi = {
@@ -66,7 +65,6 @@ beforeAll(async () => {
   app = await createTestApp('file::memory:', [probeCommand], Date.now);
   server = await startTestWebApp({
     bot: app.bot,
-    clientDirectory: WEB_CLIENT_FOLDER,
     store: app.store.webChat,
     now: () => now,
   });

@@ -1,12 +1,11 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openSampleGroup } from '../../../support/group/index.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
 import { joinWebAppOverHttp } from '../../../support/web/web-http-user.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 it('tells nobody else in the channel that a member has erased their data', { tags: 'slow' }, async () => {
   const { bot, store } = await openSampleGroup();
-  const web = await startTestWebApp({ bot, store: store.webChat, clientDirectory: WEB_CLIENT_FOLDER });
+  const web = await startTestWebApp({ bot, store: store.webChat });
   onTestFinished(web.close);
   const ana = await joinWebAppOverHttp(web.url, 'Ana', 'general');
   const ben = await joinWebAppOverHttp(web.url, 'Ben', 'general');

@@ -8,7 +8,6 @@ import type { SignedForm, WebChatMessage } from '../../../../adapters/web/wire.t
 import type { Bot, PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { type Form, privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 /** Tests the web app's HTTP endpoints from a client's point of view, including hostile clients. */
@@ -19,8 +18,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 type RunningServer = PlatformAdapter & { readonly url: string };
-const startServer = (overrides = {}) =>
-  startTestWebApp({ bot: createEchoBot(), clientDirectory: WEB_CLIENT_FOLDER, ...overrides });
+const startServer = (overrides = {}) => startTestWebApp({ bot: createEchoBot(), ...overrides });
 
 /** Joins under the given name and returns a client that keeps its cookie. */
 async function joinAs(page: RunningServer, name: string, accessCookie?: string) {

@@ -23,7 +23,6 @@ import {
   MCP_REVISIONS,
 } from '../../../support/platforms/mcp-client.ts';
 import { createErrorCollectingLog, silentLog } from '../../../support/runner/log.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 import { WebUser } from '../../../support/web/web-user.ts';
 
@@ -61,7 +60,6 @@ async function startServer({
     assistants: { tokens, serve: mcp.serve },
     store: site.store.webChat,
     now: () => now,
-    clientDirectory: WEB_CLIENT_FOLDER,
   });
   onTestFinished(web.close);
   url = web.url;

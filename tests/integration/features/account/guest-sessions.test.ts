@@ -26,7 +26,6 @@ import { skipToTopic, startMockInterview, startTeamInterview } from '../../../su
 import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 const WEB_TOKEN = 'the-access-token';
@@ -53,7 +52,6 @@ async function startProcess(accessToken: string) {
     store: store.webChat,
     token: accessToken,
     now: () => now,
-    clientDirectory: WEB_CLIENT_FOLDER,
   });
   onTestFinished(web.close);
   return { site: { ...unconfigured, bot }, url: web.url };

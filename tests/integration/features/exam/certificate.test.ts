@@ -18,7 +18,7 @@ import { PIXEL_PNG } from '../../../contracts/echo.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { qualifyForCertificate } from '../../../support/exam/exam.ts';
 import { createExamFixture } from '../../../support/exam/examinees.ts';
-import { QUORUM_MAIN } from '../../../support/processes/process.ts';
+import { getQuorumMain } from '../../../support/processes/process.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 import { verifyCredentialIndependently } from './independent-verifier.ts';
 
@@ -174,7 +174,7 @@ it("verifies a certificate on the command line using only the issuer's published
   skip(process.env.TEST_ENGINE === 'postgres', 'passes the file’s URL to the command');
   const { folder, database, png, code } = await awardCertificate();
   const runCli = (line: string, env = {}) =>
-    spawnSync(process.execPath, [QUORUM_MAIN, 'certificate', ...line.split(' ')], {
+    spawnSync(process.execPath, [getQuorumMain(), 'certificate', ...line.split(' ')], {
       cwd: folder,
       env,
       encoding: 'utf8',

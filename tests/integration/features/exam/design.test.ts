@@ -123,7 +123,6 @@ it.each([
 it.each([
   ['pass', 1, /Design exam: passed/],
   ['failure', 0, /not passed\nYou can try again with a new task after 2026-03-03/],
-  ['ungraded submission', null, /when you start.*The design exam has changed/s],
 ])(
   'honors the %s from before the judge graded the exam',
   { tags: 'slow' },

@@ -20,7 +20,7 @@ import {
   POSTGRES_REQUIRED_MESSAGE,
 } from '../../../support/database/postgres.ts';
 import { TEST_NOON_MS } from '../../../support/database/store.ts';
-import { QUORUM_MAIN, runCliAsync } from '../../../support/processes/process.ts';
+import { getQuorumMain, runCliAsync } from '../../../support/processes/process.ts';
 
 let folder = '';
 const getFileUrl = (name = 'source') => `file:${join(folder, name)}`;
@@ -87,7 +87,7 @@ it('copies every table to Postgres and back, survives being killed and reuses no
   );
   const { url, query } = await postgres(true);
   const spawnMigration = () =>
-    spawn(process.execPath, [QUORUM_MAIN, 'migrate-store', '--from', getFileUrl(), '--to', url]);
+    spawn(process.execPath, [getQuorumMain(), 'migrate-store', '--from', getFileUrl(), '--to', url]);
   const killed = spawnMigration();
   await once(killed.stderr, 'data');
   killed.kill('SIGKILL');

@@ -4,6 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { HOUR_MS } from '@quorum/util';
 import Database from 'better-sqlite3';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createAppCore } from '../../../../src/app/create-core.ts';
@@ -101,15 +102,21 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
 
   it('loses its members’ questions and their answers, and keeps the answers to a follow-up', async () => {
     const { url } = await createUsedDatabase(engine, 'played');
-    // The fixture's group is on Slack, so this stands in for the question's message in the web chat.
-    const body = { at: 1, blocks: [{ kind: 'text', words: [{ tag: 'p', has: ['When is SQS better?'] }] }] };
+    // The fixture's group is on Slack, so these stand in for the question's post and a private reply in the web chat.
+    const blocks = ['Ana asks the group: When is SQS better?', 'Write your answer'].map((line) => ({
+      kind: 'text',
+      words: [{ tag: 'p', has: [line] }],
+    }));
+    const body = `'${JSON.stringify({ at: 1, blocks })}'`;
     await query(
       url,
-      `insert into web_messages (id, rev, channel, thread, author, replies, body)
-        select "messageId", 1, 'general', '', 'quorum', 0, '${JSON.stringify(body)}' from group_questions`,
+      `insert into web_messages (id, "onlyUserId", rev, channel, thread, author, replies, body) values
+        ((select "messageId" from group_questions), null, 1, 'general', '', 'quorum', 0, ${body}),
+        ('reply', 'ben', 1, 'general', '', 'quorum', 0, ${body})`,
+      `insert into web_change_log (nonce, event, data) values ('', 'message', ${body})`,
     );
-    const DELETED = /is SQS better|order does not matter|message is a job/g;
-    expect(JSON.stringify(await readTables(url)).match(DELETED)).toHaveLength(4);
+    const DELETED = /is SQS better|order does not matter|message is a job|Write your answer\\/g;
+    expect(JSON.stringify(await readTables(url)).match(DELETED)).toHaveLength(9);
     const store = await openStore(url);
     const rows = JSON.stringify(await readTables(url));
     expect(rows).not.toMatch(DELETED);
@@ -158,6 +165,17 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     );
     expect(attempts!.map(({ seed }) => Number(seed))).toEqual([3, 4, 5]);
     expect(announcements).toEqual([]);
+  });
+
+  it('starts the retention period of a workspace whose removal had only suspended its schedules', async () => {
+    const { url } = await createUsedDatabase(engine, 'played');
+    await query(url, 'update schedules set "suspendedAt" = 1');
+    const store = await openStore(url);
+    onTestFinished(() => store.close());
+    expect(await store.workspaces.listExpired(Date.now() - HOUR_MS)).toEqual([]);
+    expect(await store.workspaces.listExpired(Date.now())).toEqual([
+      { platform: 'slack', workspaceId: 'T1' },
+    ]);
   });
 
   it('goes ahead with a running interview and a booking, on the cards that they had', async () => {
