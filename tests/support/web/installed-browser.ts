@@ -4,13 +4,20 @@ import { delimiter, join } from 'node:path';
 
 const { env } = process;
 
-const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'microsoft-edge'];
+/** The first is Chromium without its window, in which the tests take a quarter less time. */
+const COMMANDS = [
+  'chromium-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'microsoft-edge',
+];
 
 /** Chromium, Chrome or Edge, from `CHROMIUM_PATH`, the `PATH` or where their installers put them. */
 export const CHROMIUM_PATH =
   env.CHROMIUM_PATH ||
   [
-    ...(env.PATH ?? '').split(delimiter).flatMap((folder) => COMMANDS.map((name) => join(folder, name))),
+    ...COMMANDS.flatMap((name) => (env.PATH ?? '').split(delimiter).map((folder) => join(folder, name))),
     ...['Chromium', 'Google Chrome', 'Microsoft Edge'].map(
       (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
     ),
