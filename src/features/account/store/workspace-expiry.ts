@@ -9,6 +9,7 @@ import { workspaceTables } from '../../../infra/db/repositories/workspaces.ts';
 import { type Database, hasRows, type TableGroup, type Transaction } from '../../../infra/db/sql/index.ts';
 import { lobbyTables } from '../../interview/store/lobbies.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
+import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { seasonTables } from '../../season/store/seasons.ts';
 import type { PrivacyRepository } from './privacy.ts';
 
