@@ -23,9 +23,5 @@ DELETE FROM daily_posts WHERE season IS NOT NULL AND coalesce(question, puzzle) 
 DELETE FROM announcements WHERE kind = 'upgrade';--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "offerSeasonAfter";--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "mixedNoticeAfter";--> statement-breakpoint
--- A removal from a workspace that only suspended its schedules is recorded, and its retention period starts now.
-INSERT INTO workspaces (platform, "workspaceId", "removedAt")
-SELECT DISTINCT platform, "workspaceId", floor(extract(epoch FROM now())) * 1000 FROM schedules WHERE "suspendedAt" IS NOT NULL
-ON CONFLICT DO NOTHING;--> statement-breakpoint
 -- A design exam that was begun under another judge's rules is withdrawn, and so uses up no attempt.
 DELETE FROM exam_design_submissions WHERE passed IS NULL AND (task IS NULL OR task LIKE '%"predatesUpgrade":true%');

@@ -96,7 +96,7 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
     // backlog cannot delay the questions.
     await runFollowUps(closings, followUpQueues, { ...services, hasNewTick: () => true });
     for await (const post of claimDuePosts(services)) {
-      if (post.question ?? post.puzzle ?? post.season) await enqueuePost(post);
+      if (post.question ?? post.puzzle) await enqueuePost(post);
       else heldReminders.push(post);
       if (heldReminders.length === MAX_HELD_REMINDERS) await releaseReminders();
     }

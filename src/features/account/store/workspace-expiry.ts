@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { and, eq, getTableColumns, isNull, lte, sql } from 'drizzle-orm';
+import { and, eq, getTableColumns, isNotNull, isNull, lte, sql } from 'drizzle-orm';
 import type { PgColumn } from 'drizzle-orm/pg-core';
 import type { WebChatStore } from '../../../chat/web-store.ts';
 import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
@@ -25,10 +25,33 @@ export function createWorkspaceExpiryRepository(
 ) {
   const { workspaces } = workspaceTables(database);
   const { identities } = learnerTables(database);
+  const { schedules } = scheduleTables(database);
 
   return {
     /** Lists the workspaces that removed the bot at or before `cutoff` and have not added it again. */
-    async listExpired(cutoff: number): Promise<readonly WorkspaceIdentity[]> {
+    async listExpired(cutoff: number, now: number): Promise<readonly WorkspaceIdentity[]> {
+      // If the bot has no record of joining a server, a removal during downtime only suspends its schedules.
+      // Its period starts when it is found.
+      const unrecorded = await database.read((db) =>
+        db
+          .selectDistinct({ platform: schedules.platform, workspaceId: schedules.workspaceId })
+          .from(schedules)
+          .leftJoin(
+            workspaces,
+            and(
+              eq(workspaces.platform, schedules.platform),
+              eq(workspaces.workspaceId, schedules.workspaceId),
+            ),
+          )
+          .where(and(isNotNull(schedules.suspendedAt), isNull(workspaces.workspaceId))),
+      );
+      for (const workspace of unrecorded)
+        await database.write((db) =>
+          db
+            .insert(workspaces)
+            .values({ ...workspace, removedAt: now })
+            .onConflictDoNothing(),
+        );
       return database.read((db) =>
         db
           .select({ platform: workspaces.platform, workspaceId: workspaces.workspaceId })

@@ -96,15 +96,15 @@ export async function buildSimulation(
 
 /** Returns what a message says and offers about the season that has just ended, if one has. */
 async function loadEnding(
-  message: Announcement,
+  announcement: Announcement,
   { channelRef }: DailySchedule,
   services: DailyPostingServices,
 ) {
-  const span = message.season?.ending;
+  const span = announcement.season?.ending;
   if (!span) return undefined;
   const { leaders, topThree } = await loadTopThree(span, channelRef, services);
   // A group that has dwindled or has just moved still has its winners.
-  const isGroup = leaders.length > 1 || (await hasGroup(message, services));
+  const isGroup = leaders.length > 1 || (await hasGroup(announcement, services));
   return {
     isGroup,
     markdown: `**The season is complete.**${isGroup && topThree ? `\n**Winners:** ${topThree}` : ''}`,

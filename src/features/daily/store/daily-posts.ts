@@ -257,7 +257,7 @@ export function createDailyPostRepository(database: Database) {
             .where(and(eq(dailyPosts.schedule, schedule), eq(dailyPosts.messageId, messageId))),
         ),
       ),
-    /** Returns the last post that was sent before the given date, other than a season's ending. */
+    /** Returns the last post that was sent before the given date. */
     findPrevious: (schedule: number, day: string): Promise<DailyPost | undefined> =>
       fetchFirstRow(readPosts((db) => selectPrevious(db, { schedule, day }))),
     /** Counts the posts up to this one that were due from `since` on, and after the last that was delivered. */

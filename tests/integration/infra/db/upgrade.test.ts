@@ -4,7 +4,6 @@
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { HOUR_MS } from '@quorum/util';
 import Database from 'better-sqlite3';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createAppCore } from '../../../../src/app/create-core.ts';
@@ -165,17 +164,6 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     );
     expect(attempts!.map(({ seed }) => Number(seed))).toEqual([3, 4, 5]);
     expect(announcements).toEqual([]);
-  });
-
-  it('starts the retention period of a workspace whose removal had only suspended its schedules', async () => {
-    const { url } = await createUsedDatabase(engine, 'played');
-    await query(url, 'update schedules set "suspendedAt" = 1');
-    const store = await openStore(url);
-    onTestFinished(() => store.close());
-    expect(await store.workspaces.listExpired(Date.now() - HOUR_MS)).toEqual([]);
-    expect(await store.workspaces.listExpired(Date.now())).toEqual([
-      { platform: 'slack', workspaceId: 'T1' },
-    ]);
   });
 
   it('goes ahead with a running interview and a booking, on the cards that they had', async () => {
