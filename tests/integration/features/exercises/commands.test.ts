@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { encodeDiscordReply as discord } from '../../../../adapters/discord/encode.ts';
 import {
   packBlocksIntoSlackMessages,
@@ -33,6 +33,7 @@ let site: GradingTestApp;
 beforeAll(async () => {
   site = await createCachingGradingApp();
 });
+afterEach(() => void vi.restoreAllMocks());
 afterAll(async () => {
   await site.close();
   expect(site.errors).toEqual([]);
@@ -327,7 +328,6 @@ it.each([
 it('says in the progress message how long is left, once that is known', { tags: 'slow' }, async () => {
   const [{ grade }, { handle }] = [site.grading, site.bot];
   const notices: string[] = [];
-  onTestFinished(() => void vi.restoreAllMocks());
   vi.spyOn(site.bot, 'handle').mockImplementation((event) =>
     handle(event, ({ blocks }) => notices.push(toPlainText(blocks))),
   );
