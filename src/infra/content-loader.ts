@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
+import { projectRoot } from '../lib/built-path.ts';
 
 /**
  * Content is discovered rather than registered, so adding a folder under `scenarios/` or a feature's
@@ -14,15 +15,8 @@ const extension = import.meta.url.endsWith('.ts') ? '.ts' : '.js';
 
 /** The directory that the code runs from, which is either the project root or its build output. */
 export const codeRoot = join(moduleDir, '..', '..');
-/** The project's directory, which holds the questions, lessons and migrations. */
-export const projectRoot = findAncestorWith('package.json');
 
-function findAncestorWith(fileName: string): string {
-  let directory = codeRoot;
-  while (!existsSync(join(directory, fileName)) && directory !== dirname(directory))
-    directory = dirname(directory);
-  return directory;
-}
+export { projectRoot };
 
 /**
  * Imports scenarios/<id>/scenario.ts, or returns undefined if there is none. The id may come from a user.

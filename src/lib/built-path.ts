@@ -12,6 +12,9 @@ function findProjectRoot(): string {
   return root;
 }
 
+/** The project's directory, which holds the questions, lessons, migrations and dist/. */
+export const projectRoot = findProjectRoot();
+
 /**
  * Builds dist/ unless it is up to date, or waits for a build that another process has started.
  *
@@ -19,7 +22,7 @@ function findProjectRoot(): string {
  */
 export function buildIfStale(): void {
   // The progress goes to stderr, because stdout may carry JSON.
-  execFileSync(process.execPath, [join(findProjectRoot(), 'tools/build.mjs'), '--if-stale'], {
+  execFileSync(process.execPath, [join(projectRoot, 'tools/build.mjs'), '--if-stale'], {
     stdio: ['ignore', 2, 2],
   });
   isBuildChecked = true;
@@ -33,5 +36,5 @@ export function buildIfStale(): void {
  */
 export function getBuiltPath(relativePath: string): string {
   if (!isBuildChecked) buildIfStale();
-  return join(findProjectRoot(), 'dist', relativePath);
+  return join(projectRoot, 'dist', relativePath);
 }
