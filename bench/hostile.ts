@@ -8,7 +8,7 @@ import { silentLog } from '../tests/support/runner/log.ts';
 export async function benchmarkHostileSubmissions(): Promise<BenchmarkResult[]> {
   const { bot, services } = await createAppCore('file::memory:', silentLog, {
     now: Date.now,
-    outbox: () => undefined,
+    messenger: () => undefined,
     gradingLimits: { ...CHAT_GRADING_LIMITS, seeds: 2 },
   });
   const outcomes: { kind: string; clear: boolean; waits: number[]; ms: number }[] = [];

@@ -60,7 +60,7 @@ export function createDiscordEventHandlers(
     if (refusal) {
       // A direct message is the only private answer to a message, so someone who blocks them gets none.
       if (!event.overheard)
-        await dependencies.outbox.sendDirect(event.user, reply(text(refusal.message)), false, event.id);
+        await dependencies.messenger.sendDirect(event.user, reply(text(refusal.message)), false, event.id);
       return;
     }
     // Mentions wait for this check too, or they would overtake earlier messages.
@@ -68,7 +68,7 @@ export function createDiscordEventHandlers(
     if (!event.overheard && raw.content === '' && raw.mention_roles.length > 0) {
       // An interview must know that it missed something, and decides for itself whether to say so.
       if (isListening) return acceptMessage(raw, { ...event, overheard: true, ignoredContent: 'text' });
-      return void (await dependencies.outbox.send(
+      return void (await dependencies.messenger.send(
         raw.channel_id,
         reply(text(ROLE_MENTION_NOTICE)),
         raw.id,

@@ -1,5 +1,5 @@
 /** Features write a command as it is typed elsewhere, such as `/quiz raft count=3`. This module rewrites it for Discord. */
-import type { Bot, CommandSpec, Outbox } from '../../src/chat/adapter.ts';
+import type { Bot, CommandSpec, Messenger } from '../../src/chat/adapter.ts';
 import type { MessageBlock, Reply } from '../../src/chat/index.ts';
 
 /** Matches any code, so that a closing backtick is never taken for an opening one, and captures a command. */
@@ -63,11 +63,11 @@ export function createCommandRewriter(bot: Bot, botName: string, commandIds: Rea
         return reply && rewriteReply(reply);
       },
     } satisfies Bot,
-    wrapOutbox: (outbox: Outbox): Outbox => ({
-      ...outbox,
-      post: (channelRef, reply) => outbox.post(channelRef, rewriteReply(reply)),
-      edit: (posted, reply) => outbox.edit(posted, rewriteReply(reply)),
-      sendDirect: (user, reply, isRetry) => outbox.sendDirect(user, rewriteReply(reply), isRetry),
+    wrapMessenger: (messenger: Messenger): Messenger => ({
+      ...messenger,
+      post: (channelRef, reply) => messenger.post(channelRef, rewriteReply(reply)),
+      edit: (posted, reply) => messenger.edit(posted, rewriteReply(reply)),
+      sendDirect: (user, reply, isRetry) => messenger.sendDirect(user, rewriteReply(reply), isRetry),
     }),
   };
 }

@@ -3,7 +3,7 @@
  * arrive on the shards in `gateway/`. It uses the REST client and shards of discord.js but not its `Client`,
  * which cannot take over a shard at runtime or resume another process's session.
  *
- * Read next: `answer.ts` (answering events) and `outbox.ts` (posting without an event).
+ * Read next: `answer.ts` (answering events) and `messenger.ts` (posting without an event).
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -35,8 +35,8 @@ import { DiscordGateway } from './gateway/index.ts';
 import { createGuildCache } from './guilds.ts';
 import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
 import { createBotInGuildCheck, createGuildJoinLeaveHandler } from './membership.ts';
+import { createDiscordMessenger } from './messenger.ts';
 import { fetchMissedMessages } from './missed-messages.ts';
-import { createDiscordOutbox } from './outbox.ts';
 import { getInviteUrl } from './permissions.ts';
 import { addPlainTextFallback } from './refusal.ts';
 import { registerDiscordCommands } from './register.ts';
@@ -95,7 +95,7 @@ export async function startDiscordAdapter(options: DiscordAdapterOptions): Promi
     clients.close();
     throw error;
   });
-  const { outbox, guilds, commandIds, onEvent, resume, finish, hasSecondCopy } = createEventPipeline(
+  const { messenger, guilds, commandIds, onEvent, resume, finish, hasSecondCopy } = createEventPipeline(
     { ...options, cluster },
     clients,
     application,
@@ -133,7 +133,7 @@ export async function startDiscordAdapter(options: DiscordAdapterOptions): Promi
       `To let Quorum read interview threads, turn on Message Content Intent at https://discord.com/developers/applications/${application.id}/bot and restart`,
     );
   return {
-    ...outbox,
+    ...messenger,
     resume,
     isReady: () => gateway.isReady(),
     isTokenRejected: () => isDiscordTokenRejected(clients.rest),
@@ -173,11 +173,11 @@ function createEventPipeline(
 ) {
   const { log, inbox = createNonDurableInbox(log), now = Date.now } = options;
   const commandIds = new Map<string, string>();
-  const { bot, wrapOutbox } = createCommandRewriter(options.bot, botName, commandIds);
+  const { bot, wrapMessenger } = createCommandRewriter(options.bot, botName, commandIds);
   const followUpTracker = createDiscordFollowUpTracker(options.cluster);
   const api = addPlainTextFallback(createDiscordApi(clients, id, followUpTracker), log);
   const guilds = createGuildCache(api, botUserId, receivesEventsFor);
-  const outbox = createDiscordOutbox(guilds, api, messageContentIntent, log);
+  const messenger = createDiscordMessenger(guilds, api, messageContentIntent, log);
   const inFlight = trackInFlightWork(inbox);
   const files = createDiscordAttachmentOpener(options.apiUrl, options.fileTimeoutMs);
   // Discord sends an interaction to every session, and accepts one acknowledgment. A single refusal could be a glitch.
@@ -187,11 +187,11 @@ function createEventPipeline(
     if (!options.cluster.isMultiProcess) secondCopy.recordSign();
   };
   const handlers = createDiscordEventHandlers(
-    { bot, api, outbox, log, now, openAttachments: files, inbox: inFlight.inbox, onAcknowledgedElsewhere },
+    { bot, api, messenger, log, now, openAttachments: files, inbox: inFlight.inbox, onAcknowledgedElsewhere },
     messageContentIntent,
   );
-  const featureOutbox = wrapOutbox(outbox);
-  const onMembershipEvent = createGuildJoinLeaveHandler(bot.workspaces, featureOutbox, botUserId, now);
+  const featureMessenger = wrapMessenger(messenger);
+  const onMembershipEvent = createGuildJoinLeaveHandler(bot.workspaces, featureMessenger, botUserId, now);
 
   /**
    * Sessions wait here until recovery has run, so that events pending at the last shutdown are answered
@@ -230,7 +230,7 @@ function createEventPipeline(
     for (const session of sessions) await catchUp(session);
   };
   return {
-    outbox: featureOutbox,
+    messenger: featureMessenger,
     guilds,
     commandIds,
     onEvent,

@@ -61,7 +61,7 @@ const EXPIRED_INTERACTION_CODES = [
 
 /** Creates a handler that answers commands, components and forms through each interaction's webhook. */
 export function createInteractionHandler(services: DiscordServices) {
-  const { bot, api, outbox, log, now, inbox, enqueue, openAttachments } = services;
+  const { bot, api, messenger, log, now, inbox, enqueue, openAttachments } = services;
   /** Replies are displayed in order, or a retried edit could overwrite the reply to the next click. */
   const displayQueue = createKeyedQueue();
   /** The IDs of recent interactions, which tell a redelivery from a race with another copy of the bot. */
@@ -205,7 +205,7 @@ export function createInteractionHandler(services: DiscordServices) {
     if (thread && message) {
       if (isPrivate && !event.channelRef.isDirect)
         await sendBelow(thread.firstMessageWithoutThread ?? thread.firstMessage);
-      else await outbox.openThread(event.channelRef, message, thread, raw.id, sendBelow);
+      else await messenger.openThread(event.channelRef, message, thread, raw.id, sendBelow);
     }
     if (privateFollowUp && message) await sendBelow(privateFollowUp, true);
     if (message && isPrivate)

@@ -13,7 +13,7 @@ import {
   PermissionFlagsBits,
 } from 'discord.js';
 import { sortBy } from 'es-toolkit/array';
-import type { Outbox, WorkspaceLifecycle, WorkspaceRef } from '../../src/chat/adapter.ts';
+import type { Messenger, WorkspaceLifecycle, WorkspaceRef } from '../../src/chat/adapter.ts';
 import { getShardForGuild } from './gateway/assignment.ts';
 import { summarizeGuild } from './guilds.ts';
 import { applyPermissionOverwrites } from './permissions.ts';
@@ -54,7 +54,7 @@ function findGreetingChannel(guild: GatewayGuildCreateDispatchData, botUserId: s
 
 export function createGuildJoinLeaveHandler(
   workspaces: WorkspaceLifecycle | undefined,
-  outbox: Outbox,
+  messenger: Messenger,
   botUserId: string,
   now: () => number,
 ) {
@@ -68,7 +68,7 @@ export function createGuildJoinLeaveHandler(
         [now() - Date.parse(guild.joined_at) < HOUR_MS]
       : await Promise.all([workspaces?.isNew(workspace), workspaces?.onAdded(workspace)]);
     const channel = isNew && !guild.unavailable && findGreetingChannel(guild, botUserId);
-    if (channel) await workspaces?.greet({ ...workspace, channel }, outbox);
+    if (channel) await workspaces?.greet({ ...workspace, channel }, messenger);
   }
 
   return ({ t, d }: GatewayDispatchPayload): Promise<void> | undefined => {

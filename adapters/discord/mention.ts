@@ -19,7 +19,7 @@ import { runWithTypingIndicator } from './typing.ts';
 export function createDiscordMessageHandler({
   bot,
   api,
-  outbox,
+  messenger,
   log,
   enqueue,
   openAttachments,
@@ -34,10 +34,12 @@ export function createDiscordMessageHandler({
     const showNotice = (interim: Reply) => {
       // A channel has no private place to show a notice about a private reply.
       if (ackMode.type === 'reply' && ackMode.private && !event.channelRef.isDirect) return;
-      notice ??= outbox.send(raw.channel_id, interim, `${raw.id}:notice`, raw.id).catch((error: unknown) => {
-        log.info({ ...toRedactedErrorLogFields(error), event: raw.id }, 'failed to send a notice');
-        return undefined;
-      });
+      notice ??= messenger
+        .send(raw.channel_id, interim, `${raw.id}:notice`, raw.id)
+        .catch((error: unknown) => {
+          log.info({ ...toRedactedErrorLogFields(error), event: raw.id }, 'failed to send a notice');
+          return undefined;
+        });
     };
     const files = raw.attachments?.length ? { files: openAttachments({ file: raw.attachments }) } : {};
     const reply = await enqueue(event, ackMode, async (releaseTurn) =>
@@ -73,22 +75,22 @@ export function createDiscordMessageHandler({
         !hasDiscordErrorCode(error, DISCORD_ERROR_CODES.missingAccess, DISCORD_ERROR_CODES.missingPermissions)
       )
         throw error;
-      const reason = await outbox.checkCanPost(event.channelRef);
+      const reason = await messenger.checkCanPost(event.channelRef);
       log.warn(
         { ...toRedactedErrorLogFields(error), event: raw.id, channel: raw.channel_id },
         'missing permission to reply in the channel',
       );
       const blocks = [text(reason ?? "I don't have permission to reply in that channel."), ...reply.blocks];
-      await outbox.sendDirect(event.user, { blocks }, false, event.id);
+      await messenger.sendDirect(event.user, { blocks }, false, event.id);
     }
   }
 
   async function replyTo(raw: DiscordMessageRef, { id, channelRef }: ChatEvent, reply: Reply) {
     // The key is the event's id, because a message and each of its edits get separate replies.
-    const sent = await outbox.send(raw.channel_id, reply, id, raw.id);
+    const sent = await messenger.send(raw.channel_id, reply, id, raw.id);
     if (reply.thread)
-      await outbox.openThread(channelRef, sent, reply.thread, raw.id, async (first) => {
-        await outbox.send(raw.channel_id, { blocks: first }, `${raw.id}:thread`);
+      await messenger.openThread(channelRef, sent, reply.thread, raw.id, async (first) => {
+        await messenger.send(raw.channel_id, { blocks: first }, `${raw.id}:thread`);
       });
   }
 
@@ -96,10 +98,11 @@ export function createDiscordMessageHandler({
     const channel = channelRef.thread ?? channelRef.channel;
     // An error arrives far from the message that caused it, so it says where that message was.
     const source = reply.isRejection ? [footnote(`About your message in ${formatChannelTag(channel)}:`)] : [];
-    if (await outbox.sendDirect(user, { ...reply, blocks: [...source, ...reply.blocks] }, false, id)) return;
+    if (await messenger.sendDirect(user, { ...reply, blocks: [...source, ...reply.blocks] }, false, id))
+      return;
     const explanation =
       "That reply is private, but I can't send you direct messages. Use a slash command instead, and I'll reply here so that only you can see it.";
-    await outbox.send(channel, createReply(text(explanation)), id, id);
+    await messenger.send(channel, createReply(text(explanation)), id, id);
   }
 
   return handleMention;

@@ -35,12 +35,12 @@ export async function rejectInteraction(
  * direct messages.
  */
 export async function rejectMessageAsBusy(
-  { outbox }: DiscordServices,
+  { messenger }: DiscordServices,
   { id, channel_id }: DiscordMessageRef,
   { channelRef, user }: ChatEvent,
   notice: string,
 ): Promise<void> {
   const directNotice = `About your message in ${formatChannelTag(channel_id)}: ${notice}`;
-  if (!channelRef.isDirect && (await outbox.sendDirect(user, reply(text(directNotice))))) return;
-  await outbox.send(channel_id, reply(text(notice)), `${id}:busy`, id);
+  if (!channelRef.isDirect && (await messenger.sendDirect(user, reply(text(directNotice))))) return;
+  await messenger.send(channel_id, reply(text(notice)), `${id}:busy`, id);
 }

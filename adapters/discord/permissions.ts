@@ -22,7 +22,7 @@ type ChannelReader = Pick<DiscordApi, 'getChannel'>;
 const TEXT_CHANNEL_TYPES: readonly ChannelType[] = Constants.GuildTextBasedChannelTypes;
 const CREATE_THREADS_PERMISSION = [PermissionFlagsBits.CreatePublicThreads, 'Create Public Threads'] as const;
 
-/** Implements `Outbox.checkCanPost` for Discord. */
+/** Implements `Messenger.checkCanPost` for Discord. */
 export async function findReasonCannotPost(
   channelRef: ChannelRef,
   api: ChannelReader,
@@ -69,7 +69,7 @@ export async function findReasonCannotPost(
 /** A voice or stage channel has a text chat too, but it cannot have threads. */
 const THREAD_PARENT_TYPES: readonly ChannelType[] = [ChannelType.GuildText, ChannelType.GuildAnnouncement];
 
-/** Implements `Outbox.checkCanListen` for Discord, where the bot follows only threads and direct messages. */
+/** Implements `Messenger.checkCanListen` for Discord, where the bot follows only threads and direct messages. */
 export async function findListeningLimit(
   channelRef: ChannelRef,
   { getChannel }: ChannelReader,
@@ -110,7 +110,7 @@ export const findGuildMember = (guild: string, user: string, api: DiscordApi) =>
     throw error;
   });
 
-/** Implements `Outbox.isMemberOfAny` for Discord, which shows the bot no members of a server that it isn't in. */
+/** Implements `Messenger.isMemberOfAny` for Discord, which shows the bot no members of a server that it isn't in. */
 export async function isInAnyGuild(
   user: string,
   workspaceIds: readonly string[],
@@ -127,7 +127,7 @@ export async function isInAnyGuild(
 }
 
 /**
- * Implements `Outbox.getChannelAccess` for Discord. A thread has its channel's permissions, and a private one is
+ * Implements `Messenger.getChannelAccess` for Discord. A thread has its channel's permissions, and a private one is
  * visible only to its members and to those who can manage threads.
  *
  * @see https://docs.discord.com/developers/topics/threads#permissions
@@ -154,7 +154,7 @@ export async function fetchChannelAccess(
 }
 
 /**
- * Implements `Outbox.checkCanNotify` for Discord. It bypasses the cache, because an organizer tries again right after
+ * Implements `Messenger.checkCanNotify` for Discord. It bypasses the cache, because an organizer tries again right after
  * changing the role.
  */
 export async function findReasonCannotNotify(

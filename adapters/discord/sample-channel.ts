@@ -6,7 +6,7 @@ import { fetchDiscordApplication } from './application.ts';
 import { createDiscordFollowUpTracker } from './follow-up-tracker.ts';
 import { createGuildCache } from './guilds.ts';
 import type { DiscordAdapterOptions } from './index.ts';
-import { createDiscordOutbox } from './outbox.ts';
+import { createDiscordMessenger } from './messenger.ts';
 import { createDiscordRestClients } from './rest-clients.ts';
 
 const describeError = (error: unknown): string =>
@@ -32,12 +32,12 @@ export async function openDiscordSampleChannel(
       return message;
     };
     const guilds = createGuildCache(api, botUserId, () => true);
-    const outbox = createDiscordOutbox(guilds, { ...api, post }, messageContentIntent, settings.log);
+    const messenger = createDiscordMessenger(guilds, { ...api, post }, messageContentIntent, settings.log);
     return {
       id: channel,
       botUserId,
-      post: (reply) => outbox.post({ platform: 'discord', workspaceId, channel }, reply),
-      edit: outbox.edit,
+      post: (reply) => messenger.post({ platform: 'discord', workspaceId, channel }, reply),
+      edit: messenger.edit,
       deletions,
       describeError,
       close: () => clients.close(),

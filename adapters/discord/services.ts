@@ -5,12 +5,12 @@ import type { ConversationQueue } from '../../src/chat/ordering.ts';
 import type { DiscordApi } from './api.ts';
 import type { DiscordInteraction } from './decode.ts';
 import type { DiscordAttachmentOpener } from './files.ts';
-import type { DiscordOutbox } from './outbox.ts';
+import type { DiscordMessenger } from './messenger.ts';
 
 export interface DiscordServices {
   readonly bot: Bot;
   readonly api: DiscordApi;
-  readonly outbox: DiscordOutbox;
+  readonly messenger: DiscordMessenger;
   readonly log: AppLogger;
   readonly inbox: Inbox;
   readonly enqueue: ConversationQueue;

@@ -19,7 +19,12 @@ import { UserError } from '../../src/chat/user-error.ts';
 import { createMcpEventBase, decodeMcpFormSubmission } from './decode.ts';
 import type { McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
-import { createMcpMailbox, createMcpMessageId, type McpMailbox, openThreadAsMcpMessages } from './outbox.ts';
+import {
+  createMcpMailbox,
+  createMcpMessageId,
+  type McpMailbox,
+  openThreadAsMcpMessages,
+} from './messenger.ts';
 
 export interface ToolCallSignalAndProgress {
   /** Aborts when the client cancels the call or disconnects. */

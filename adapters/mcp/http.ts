@@ -4,7 +4,7 @@
  */
 import { createMcpHandler } from '@modelcontextprotocol/server';
 import { LRUCache } from 'lru-cache';
-import type { AppLogger, Bot, Inbox, Outbox } from '../../src/chat/adapter.ts';
+import type { AppLogger, Bot, Inbox, Messenger } from '../../src/chat/adapter.ts';
 import { type AssistantRequest, toAssistantUser } from '../../src/chat/assistant-tokens.ts';
 import { type NamedUser, type Reply, text } from '../../src/chat/index.ts';
 import { McpConversation, type McpSender } from './answer.ts';
@@ -13,7 +13,7 @@ import { createServer } from './index.ts';
 import { MCP_LIMITS } from './limits.ts';
 
 export interface McpHttpAdapter {
-  readonly outbox: Outbox;
+  readonly messenger: Messenger;
   serve(request: AssistantRequest): Promise<Response>;
 }
 
@@ -74,8 +74,8 @@ export function createMcpHttpAdapter({
     },
   );
   // A command's options can name any channel, but never another workspace.
-  const getOutbox = ({ workspaceId }: { readonly workspaceId: string }) =>
-    getMember(workspaceId.replace(/^@/, '')).conversation.mailbox.outbox;
+  const getMessenger = ({ workspaceId }: { readonly workspaceId: string }) =>
+    getMember(workspaceId.replace(/^@/, '')).conversation.mailbox.messenger;
 
   return {
     serve({ request, body, assistant, networkId, isAuthorized }) {
@@ -88,14 +88,14 @@ export function createMcpHttpAdapter({
         authInfo: { token: '', clientId: assistant.id, scopes: [] },
       });
     },
-    outbox: {
+    messenger: {
       platform: 'mcp',
-      post: (channelRef, reply) => getOutbox(channelRef).post(channelRef, reply),
-      edit: (posted, reply) => getOutbox(posted.channelRef).edit(posted, reply),
-      delete: (posted) => getOutbox(posted.channelRef).delete(posted),
-      sendDirect: (user, reply, isRetry) => getOutbox(user).sendDirect(user, reply, isRetry),
-      findByDedupeKey: (channelRef, key) => getOutbox(channelRef).findByDedupeKey(channelRef, key),
-      checkCanPost: (channelRef) => getOutbox(channelRef).checkCanPost(channelRef),
+      post: (channelRef, reply) => getMessenger(channelRef).post(channelRef, reply),
+      edit: (posted, reply) => getMessenger(posted.channelRef).edit(posted, reply),
+      delete: (posted) => getMessenger(posted.channelRef).delete(posted),
+      sendDirect: (user, reply, isRetry) => getMessenger(user).sendDirect(user, reply, isRetry),
+      findByDedupeKey: (channelRef, key) => getMessenger(channelRef).findByDedupeKey(channelRef, key),
+      checkCanPost: (channelRef) => getMessenger(channelRef).checkCanPost(channelRef),
     },
   };
 }

@@ -3,7 +3,7 @@
  * one user in one direct conversation. `http.ts` gives each member of a running server such a conversation.
  *
  * Read next: `register.ts` (the tools), `decode.ts` and `encode.ts` (calls and results), `answer.ts` (slow
- * replies), `controls.ts` (what may be pressed) and `outbox.ts` (unsolicited messages). Forms are exposed as tools because not every client
+ * replies), `controls.ts` (what may be pressed) and `messenger.ts` (unsolicited messages). Forms are exposed as tools because not every client
  * supports elicitation.
  */
 import { McpServer, type ServerContext, type Transport } from '@modelcontextprotocol/server';
@@ -46,7 +46,7 @@ export function startMcpAdapter({
     onerror: (error) => log.warn({ error: error.name }, 'MCP transport error'),
   });
   return {
-    ...conversation.mailbox.outbox,
+    ...conversation.mailbox.messenger,
     isReady: () => true,
     // There is nothing to recover, because the client sees every call end when the connection closes.
     resume: async () => {},

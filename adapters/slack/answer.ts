@@ -22,7 +22,7 @@ import {
   simplifySlackMessage,
 } from './encode.ts';
 import { SLACK_LIMITS } from './limits.ts';
-import { addThreadTitle, getSlackDirectChannel, type SlackOutbox } from './outbox.ts';
+import { addThreadTitle, getSlackDirectChannel, type SlackMessenger } from './messenger.ts';
 import { createProgressMessage, type SlackProgressMessage } from './progress.ts';
 import {
   isRouteClosed,
@@ -64,12 +64,12 @@ export interface SlackResponder {
 
 export function createSlackResponder(services: {
   api: SlackApiClients;
-  outbox: SlackOutbox;
+  messenger: SlackMessenger;
   encode: SlackBlockEncoder;
   botIdentity: SlackBotIdentity;
   log: AppLogger;
 }): SlackResponder {
-  const { api, outbox, encode, botIdentity, log } = services;
+  const { api, messenger, encode, botIdentity, log } = services;
 
   /**
    * Publishes App Home immediately with alt text, and again with images, which take Slack seconds to process.
@@ -88,7 +88,7 @@ export function createSlackResponder(services: {
       return show(simplified).catch(() => show(simplified.filter(({ type }) => type === 'section')));
     });
     if (!blocks.some((b) => b.kind === 'image')) return;
-    const images = await outbox.uploadImages(blocks);
+    const images = await messenger.uploadImages(blocks);
     const showWithImages = () => show(encode(blocks, images));
     await showWithImages()
       .catch(() => sleep(IMAGE_RETRY_DELAY_MS).then(showWithImages))
@@ -174,7 +174,7 @@ export function createSlackResponder(services: {
           const { user, crashedAttemptCount } = event;
           // The text tells an event's reply from its follow-up when they are looked up after a crash.
           const id = `${event.id}:private:${sentCount}:${hash('sha256', message.text).slice(0, 8)}`;
-          await outbox.postMessage(getSlackDirectChannel(user), message, undefined, {
+          await messenger.postMessage(getSlackDirectChannel(user), message, undefined, {
             id,
             crashedAttemptCount,
           });
@@ -206,7 +206,7 @@ export function createSlackResponder(services: {
       crashedAttemptCount: event.crashedAttemptCount,
       reroute: createReroute(delivery),
     };
-    return outbox.sendDirect(event.user, { ...reply, private: false }, false, replyTo);
+    return messenger.sendDirect(event.user, { ...reply, private: false }, false, replyTo);
   };
 
   const sendAsDirectMessage = async (
@@ -231,7 +231,7 @@ export function createSlackResponder(services: {
     const { id, crashedAttemptCount } = event;
     if (event.channelRef.isDirect) {
       try {
-        await outbox.post(event.channelRef, reply, {
+        await messenger.post(event.channelRef, reply, {
           id,
           crashedAttemptCount,
           beforeSend,
@@ -266,7 +266,7 @@ export function createSlackResponder(services: {
   ) => {
     try {
       const { id, crashedAttemptCount } = delivery.event;
-      await outbox.post(channelRef, reply, {
+      await messenger.post(channelRef, reply, {
         id,
         crashedAttemptCount,
         beforeSend,
@@ -308,7 +308,7 @@ export function createSlackResponder(services: {
       url !== undefined && (await postToResponseUrl(url, m, true, log));
     try {
       const { id, crashedAttemptCount, channelRef } = event;
-      await outbox.edit({ channelRef, messageId: message }, reply, {
+      await messenger.edit({ channelRef, messageId: message }, reply, {
         id,
         crashedAttemptCount,
         beforeSend: status.beforeSend,

@@ -14,7 +14,7 @@ const MEMBERS_PER_PAGE = 1000;
 const MAX_MEMBER_PAGES = 20;
 
 /**
- * Implements `Outbox.checkCanListen` for Slack. The bot may post in any public channel, but it receives messages and
+ * Implements `Messenger.checkCanListen` for Slack. The bot may post in any public channel, but it receives messages and
  * mentions only from the channels that it was invited to.
  */
 export async function findListeningLimit(
@@ -48,7 +48,7 @@ export async function findActiveUser(id: string, client: SlackWebClient) {
   return user?.deleted ? undefined : user;
 }
 
-/** Implements `Outbox.getChannelAccess` for Slack. */
+/** Implements `Messenger.getChannelAccess` for Slack. */
 export async function fetchChannelAccess(
   person: ChatUser,
   channelRef: ChannelRef,

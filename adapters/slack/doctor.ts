@@ -85,7 +85,7 @@ export async function* checkSlackHealth(
     );
   yield* checkCanPostInDailyChannels(
     places,
-    createWorkspaceOpener(settings)(botToken, me).outbox.checkCanPost,
+    createWorkspaceOpener(settings)(botToken, me).messenger.checkCanPost,
   );
 }
 
@@ -134,6 +134,6 @@ async function* checkInstalledWorkspaces(
   );
   yield* checkCanPostInDailyChannels(
     places.filter(({ workspaceId }) => accepted.has(workspaceId)),
-    async (channelRef) => accepted.get(channelRef.workspaceId)?.outbox.checkCanPost(channelRef),
+    async (channelRef) => accepted.get(channelRef.workspaceId)?.messenger.checkCanPost(channelRef),
   );
 }

@@ -1,6 +1,6 @@
 /**
  * The Slack adapter. A payload passes through `receiver.ts`, `listen.ts`, `decode.ts`, `process.ts` and
- * `answer.ts`, and `outbox.ts` posts messages. `workspace.ts` bundles everything that uses one token.
+ * `answer.ts`, and `messenger.ts` posts messages. `workspace.ts` bundles everything that uses one token.
  * Multi-workspace support is in `install.ts`, `installed.ts` and `tokens.ts`.
  */
 
@@ -30,7 +30,7 @@ import { createAppTokenError } from './register.ts';
 import { postToResponseUrl } from './respond.ts';
 import {
   connectSingleWorkspace,
-  createMultiWorkspaceOutbox,
+  createMultiWorkspaceMessenger,
   type SlackWorkspaceOptions,
 } from './workspace.ts';
 
@@ -189,7 +189,7 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
   const { now = Date.now } = options;
   let isClosed = false;
   return {
-    ...createMultiWorkspaceOutbox(workspaces),
+    ...createMultiWorkspaceMessenger(workspaces),
     resume: () =>
       inbox.resume('slack', ({ event, replyContext, at }) =>
         track(

@@ -10,7 +10,7 @@ import {
   decodeViewSubmission,
 } from './decode.ts';
 import type { encodeSlackModal } from './form.ts';
-import { createMultiWorkspaceOutbox, type SlackWorkspaceRegistry } from './workspace.ts';
+import { createMultiWorkspaceMessenger, type SlackWorkspaceRegistry } from './workspace.ts';
 
 export type ModalAckResponse =
   | { readonly response_action: 'update'; readonly view: ReturnType<typeof encodeSlackModal> }
@@ -93,7 +93,7 @@ export function registerSlackListeners(
     if (user === (await workspaces.get(workspaceId))?.botIdentity.userId)
       await bot.workspaces?.greet(
         { platform: 'slack', workspaceId, channel },
-        createMultiWorkspaceOutbox(workspaces),
+        createMultiWorkspaceMessenger(workspaces),
       );
   });
   app.event('app_uninstalled', ({ body }) => workspaces.onRevoked(body.team_id, body.event_time * 1000));

@@ -72,7 +72,7 @@ export function createSlackPayloadProcessor({
     }
     // Only new images are slow from here on. A busy indicator for anything else would waste the channel's
     // rate limit.
-    if (reply && workspace.outbox.hasNewImage(reply.blocks)) status.expectImage();
+    if (reply && workspace.messenger.hasNewImage(reply.blocks)) status.expectImage();
     else status.update(EMPTY_REPLY);
     return { enriched, status, reply };
   };
@@ -119,7 +119,7 @@ export function createSlackPayloadProcessor({
 }
 
 /** Starts to upload the images that may follow a reply, as long as the workspace has calls to spare. */
-async function prepareNextImages(reply: Reply, { api, outbox }: SlackWorkspace): Promise<void> {
+async function prepareNextImages(reply: Reply, { api, messenger }: SlackWorkspace): Promise<void> {
   const hasSpareCalls = () =>
     ['files.getUploadURLExternal', 'files.info'].every(
       (method) => api.getRemainingCalls(method) > SLACK_LIMITS.reservedFileCalls,
@@ -127,6 +127,6 @@ async function prepareNextImages(reply: Reply, { api, outbox }: SlackWorkspace):
   if (!reply.renderNextImages || !hasSpareCalls()) return;
   for await (const image of reply.renderNextImages()) {
     if (!hasSpareCalls()) return;
-    void outbox.uploadImages([image]);
+    void messenger.uploadImages([image]);
   }
 }

@@ -4,7 +4,7 @@ import { text } from '../../src/chat/index.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
 import type { SlackApiClients } from './api.ts';
 import { SLACK_LIMITS } from './limits.ts';
-import { getSlackDirectChannel, type SlackOutbox } from './outbox.ts';
+import { getSlackDirectChannel, type SlackMessenger } from './messenger.ts';
 
 /** A message that shows progress and is eventually replaced by the reply. */
 export interface SlackProgressMessage {
@@ -27,19 +27,19 @@ export function createProgressMessage(
   linkFromChannel: (posted: PostedMessage) => Promise<void>,
   {
     api,
-    outbox,
+    messenger,
     log,
-  }: { readonly api: SlackApiClients; readonly outbox: SlackOutbox; readonly log: AppLogger },
+  }: { readonly api: SlackApiClients; readonly messenger: SlackMessenger; readonly log: AppLogger },
 ): SlackProgressMessage {
   const directChannel = getSlackDirectChannel(user);
   let posted: PostedMessage | undefined;
   const show = async (notice: Reply) => {
     if (!posted) {
-      posted = await outbox.post(directChannel, notice, { id: `${id}:progress`, crashedAttemptCount });
+      posted = await messenger.post(directChannel, notice, { id: `${id}:progress`, crashedAttemptCount });
       if (posted.channelRef.channel !== channelRef.channel && !crashedAttemptCount)
         await linkFromChannel(posted);
     } else if (api.getRemainingCalls('chat.update') > SLACK_LIMITS.reservedUpdates)
-      await outbox.edit(posted, notice);
+      await messenger.edit(posted, notice);
   };
   const logFailure = (err: unknown) => {
     log.info({ err }, 'failed to send a progress update');
@@ -57,7 +57,9 @@ export function createProgressMessage(
       const shown = reply.blocks.length > 0 ? reply : { blocks: [text('Canceled.')] };
       return (
         posted !== undefined &&
-        outbox.edit(posted, shown, { id, crashedAttemptCount, canRepost: true }).then(() => true, logFailure)
+        messenger
+          .edit(posted, shown, { id, crashedAttemptCount, canRepost: true })
+          .then(() => true, logFailure)
       );
     },
   };

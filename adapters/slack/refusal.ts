@@ -25,7 +25,7 @@ export const SLACK_REFUSAL_POLICY: RefusalPolicy<SlackMessage> = {
   describeRefusal(error, { blocks }) {
     // A response_url may name no field, so the log also says what the message was made of.
     const blockTypes = blocks.map(({ type }) => type);
-    // The outbox waits for an image that Slack may still be processing.
+    // The messenger waits for an image that Slack may still be processing.
     const mayBePending = isSlackImageUnavailable(error) && blockTypes.includes('image');
     return isSlackRefusal(error) && !mayBePending
       ? { ...toSlackErrorLogFields(error), blockTypes }

@@ -6,7 +6,7 @@ import type { ChannelRef } from '../../src/chat/index.ts';
 import { createBoltLogger, createSlackApiClients, getSlackErrorCode, type SlackApiClients } from './api.ts';
 import type { SlackDoctorOptions } from './doctor.ts';
 import { encodeSlackBlocks } from './encode.ts';
-import { createSlackOutbox } from './outbox.ts';
+import { createSlackMessenger } from './messenger.ts';
 import { createSlackRateLimiters } from './rate-limiter.ts';
 import { authenticateSlackBot } from './register.ts';
 import { createSlackMessageCache } from './shown-images.ts';
@@ -32,7 +32,7 @@ export async function openSlackSampleChannel(
   const { workspaceId, userId: botUserId } = botIdentity;
 
   const deletions: SampleChannel['deletions'] = [];
-  /** The outbox itself deletes a message that it replaces. */
+  /** The messenger itself deletes a message that it replaces. */
   const deleteMessage = (ts: string) =>
     client.chat.delete({ channel, ts }).catch((error: unknown) => {
       if (getSlackErrorCode(error) !== 'message_not_found') throw error;
@@ -53,7 +53,7 @@ export async function openSlackSampleChannel(
     },
   };
 
-  // The outbox works around a refused image or file, and only logs a warning about it.
+  // The messenger works around a refused image or file, and only logs a warning about it.
   const warnings: unknown[] = [];
   const warn: AppLogger['warn'] = (details, message) =>
     warnings.push('err' in details ? details.err : message);
@@ -66,7 +66,7 @@ export async function openSlackSampleChannel(
   };
 
   const files = createImageUploaderFactory(log)(api, workspaceId);
-  const outbox = createSlackOutbox({
+  const messenger = createSlackMessenger({
     api,
     files,
     messageCache: createSlackMessageCache(),
@@ -76,19 +76,19 @@ export async function openSlackSampleChannel(
     now: Date.now,
   });
   const channelRef: ChannelRef = { platform: 'slack', workspaceId, channel };
-  const reason = await outbox.checkCanPost(channelRef);
+  const reason = await messenger.checkCanPost(channelRef);
   if (reason) throw new Error(`Could not open channel ${channel}: ${reason}`);
   return {
     id: channel,
     botUserId,
-    post: (reply) => failOnWarning(() => outbox.post(channelRef, reply)),
+    post: (reply) => failOnWarning(() => messenger.post(channelRef, reply)),
     // A file is already in the message's thread, and an edit would share it again.
     edit: (posted, reply) =>
       failOnWarning(() =>
-        outbox.edit(posted, { ...reply, blocks: reply.blocks.filter(({ kind }) => kind !== 'file') }),
+        messenger.edit(posted, { ...reply, blocks: reply.blocks.filter(({ kind }) => kind !== 'file') }),
       ),
     step: (posted, reply) =>
-      failOnWarning(() => outbox.edit(posted, reply, { id: randomUUID(), canRepost: true })),
+      failOnWarning(() => messenger.edit(posted, reply, { id: randomUUID(), canRepost: true })),
     deletions,
     describeError: (error) =>
       error instanceof webApi.WebAPIPlatformError

@@ -12,7 +12,7 @@ import type { SlackApiClients } from './api.ts';
 import type { DecodedSlackPayload } from './decode.ts';
 import { replaceSlackStatusLine } from './encode.ts';
 import { SLACK_LIMITS } from './limits.ts';
-import { getSlackDirectChannel, type SlackOutbox } from './outbox.ts';
+import { getSlackDirectChannel, type SlackMessenger } from './messenger.ts';
 import { postToResponseUrl } from './respond.ts';
 
 /** How long a user waits before the busy indicator appears. */
@@ -54,7 +54,7 @@ type Indicator = Omit<SlackBusyIndicator, 'showModelTurn'>;
 
 interface IndicatorServices {
   readonly api: Pick<SlackApiClients, 'getRemainingCalls'>;
-  readonly outbox: SlackOutbox;
+  readonly messenger: SlackMessenger;
   readonly log: AppLogger;
 }
 
@@ -85,7 +85,7 @@ export function createSlackBusyIndicator(
       if (!isPublicInThread) return indicator.update(reply(footnote(STATUS_TEXT)));
       void indicator.end(false);
       indicator = createRemovableIndicator(
-        () => postTemporaryMessage(event, services.outbox),
+        () => postTemporaryMessage(event, services.messenger),
         { delayMs: STATUS_DELAY_MS, mayExist: Boolean(event.crashedAttemptCount) },
         services.log,
       );
@@ -96,7 +96,7 @@ export function createSlackBusyIndicator(
 function chooseIndicator(
   ackMode: AckMode,
   delivery: DecodedSlackPayload,
-  { api, outbox, log }: IndicatorServices,
+  { api, messenger, log }: IndicatorServices,
   sendNote: (note: Reply) => Promise<void>,
 ): Indicator {
   const { event, surface } = delivery;
@@ -114,7 +114,7 @@ function chooseIndicator(
     api.getRemainingCalls('chat.delete') > SLACK_LIMITS.reservedDeletes;
   if (channelRef.isDirect && !isEphemeral && canRemove) {
     const show = () =>
-      ackMode.type === 'reply' ? postTemporaryMessage(event, outbox) : addStatusLine(delivery, log);
+      ackMode.type === 'reply' ? postTemporaryMessage(event, messenger) : addStatusLine(delivery, log);
     return createRemovableIndicator(
       show,
       { delayMs: STATUS_DELAY_MS, mayExist: crashedAttemptCount > 0 },
@@ -126,7 +126,7 @@ function chooseIndicator(
   if (isEphemeral) return NO_INDICATOR;
   // The first attempt's note can't be looked up, so another could double it. A direct message is removed afterward.
   const direct = getSlackDirectChannel(user);
-  const show = () => postTemporaryMessage({ ...event, channelRef: direct }, outbox);
+  const show = () => postTemporaryMessage({ ...event, channelRef: direct }, messenger);
   return createRemovableIndicator(show, { delayMs: NOTE_DELAY_MS, mayExist: crashedAttemptCount > 1 }, log);
 }
 
@@ -221,13 +221,13 @@ function createRemovableIndicator(
 
 async function postTemporaryMessage(
   { id, crashedAttemptCount, channelRef }: ChatEvent,
-  outbox: SlackOutbox,
+  messenger: SlackMessenger,
 ): Promise<VisibleStatus> {
-  const posted = await outbox.post(channelRef, reply(footnote(STATUS_TEXT)), {
+  const posted = await messenger.post(channelRef, reply(footnote(STATUS_TEXT)), {
     id: `${id}:status`,
     crashedAttemptCount,
   });
-  return { update: (notice) => outbox.edit(posted, notice), remove: () => outbox.delete(posted) };
+  return { update: (notice) => messenger.edit(posted, notice), remove: () => messenger.delete(posted) };
 }
 
 async function addStatusLine(

@@ -1,4 +1,4 @@
-import type { AppLogger, Bot, Outbox } from '../../src/chat/adapter.ts';
+import type { AppLogger, Bot, Messenger } from '../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../src/chat/index.ts';
 import { retry } from '../../src/lib/retry.ts';
 import { createSlackResponder, type SlackResponder } from './answer.ts';
@@ -15,7 +15,7 @@ import { getMessageTimestamp } from './decode.ts';
 import { createSlackBlockEncoder } from './encode.ts';
 import { createSlackAttachmentOpener, type SlackAttachmentOpener } from './files.ts';
 import { SLACK_LIMITS } from './limits.ts';
-import { createSlackOutbox, type SlackOutbox } from './outbox.ts';
+import { createSlackMessenger, type SlackMessenger } from './messenger.ts';
 import { createSlackRateLimiters } from './rate-limiter.ts';
 import { authenticateSlackBot, type SlackBotIdentity } from './register.ts';
 import { createSlackMessageCache } from './shown-images.ts';
@@ -29,7 +29,7 @@ import { createSlackUserDirectory, getSlackDisplayName } from './users.ts';
 export interface SlackWorkspace {
   readonly botIdentity: SlackBotIdentity;
   readonly api: SlackApiClients;
-  readonly outbox: SlackOutbox;
+  readonly messenger: SlackMessenger;
   readonly responder: SlackResponder;
   readonly openAttachments: SlackAttachmentOpener;
   /** Adds user details to an event. See `SlackUserDirectory`. */
@@ -96,7 +96,7 @@ export function createWorkspaceConnector({
         rateLimiter: getRateLimiter(botIdentity.workspaceId),
         onRevoked,
       });
-      const outbox = createSlackOutbox({
+      const messenger = createSlackMessenger({
         api,
         files: getUploader(api, botIdentity.workspaceId),
         messageCache,
@@ -108,8 +108,8 @@ export function createWorkspaceConnector({
       return {
         botIdentity,
         api,
-        outbox,
-        responder: createSlackResponder({ api, outbox, encode, botIdentity, log }),
+        messenger,
+        responder: createSlackResponder({ api, messenger, encode, botIdentity, log }),
         openAttachments: createSlackAttachmentOpener(api, { botToken, apiUrl, fileTimeoutMs }),
         enrichEvent: (event) =>
           users.enrichEvent(event, { client: api.client, workspaceId: botIdentity.workspaceId }),
@@ -160,29 +160,29 @@ export async function connectSingleWorkspace(
   };
 }
 
-/** Creates an outbox that sends each call with the token of its target workspace. */
-export function createMultiWorkspaceOutbox(workspaces: SlackWorkspaceRegistry): Outbox {
-  const findOutbox = async ({ workspaceId }: { readonly workspaceId: string }) =>
-    (await workspaces.get(workspaceId))?.outbox;
-  const requireOutbox = async (where: { readonly workspaceId: string }) => {
-    const outbox = await findOutbox(where);
-    if (!outbox) throw new Error(workspaces.notInstalledMessage);
-    return outbox;
+/** Creates a messenger that sends each call with the token of its target workspace. */
+export function createMultiWorkspaceMessenger(workspaces: SlackWorkspaceRegistry): Messenger {
+  const findMessenger = async ({ workspaceId }: { readonly workspaceId: string }) =>
+    (await workspaces.get(workspaceId))?.messenger;
+  const requireMessenger = async (where: { readonly workspaceId: string }) => {
+    const messenger = await findMessenger(where);
+    if (!messenger) throw new Error(workspaces.notInstalledMessage);
+    return messenger;
   };
   return {
     platform: 'slack',
     maxPostsPerSecond: SLACK_LIMITS.perSecond,
     postLimitScope: 'workspace',
-    post: async (channelRef, reply) => (await requireOutbox(channelRef)).post(channelRef, reply),
-    edit: async (posted, reply) => (await requireOutbox(posted.channelRef)).edit(posted, reply),
-    delete: async (posted) => (await requireOutbox(posted.channelRef)).delete(posted),
-    listActions: async (posted) => (await requireOutbox(posted.channelRef)).listActions(posted),
+    post: async (channelRef, reply) => (await requireMessenger(channelRef)).post(channelRef, reply),
+    edit: async (posted, reply) => (await requireMessenger(posted.channelRef)).edit(posted, reply),
+    delete: async (posted) => (await requireMessenger(posted.channelRef)).delete(posted),
+    listActions: async (posted) => (await requireMessenger(posted.channelRef)).listActions(posted),
     findByDedupeKey: async (channelRef, dedupeKey) =>
-      (await requireOutbox(channelRef)).findByDedupeKey(channelRef, dedupeKey),
-    sendDirect: async (user, reply, isRetry) => (await findOutbox(user))?.sendDirect(user, reply, isRetry),
+      (await requireMessenger(channelRef)).findByDedupeKey(channelRef, dedupeKey),
+    sendDirect: async (user, reply, isRetry) => (await findMessenger(user))?.sendDirect(user, reply, isRetry),
     async checkCanPost(channelRef) {
-      const outbox = await findOutbox(channelRef);
-      return outbox ? outbox.checkCanPost(channelRef) : workspaces.notInstalledMessage;
+      const messenger = await findMessenger(channelRef);
+      return messenger ? messenger.checkCanPost(channelRef) : workspaces.notInstalledMessage;
     },
     async checkCanListen(channelRef) {
       const workspace = await workspaces.get(channelRef.workspaceId);

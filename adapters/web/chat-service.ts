@@ -1,4 +1,4 @@
-import type { Outbox } from '../../src/chat/adapter.ts';
+import type { Messenger } from '../../src/chat/adapter.ts';
 import { createNonDurableInbox } from '../../src/chat/inbox.ts';
 import type {
   AckMode,
@@ -24,8 +24,8 @@ import { deserializeAttachments, serializeAttachments } from './files.ts';
 import type { EventStreamHub } from './hub.ts';
 import { OVERLOAD_RETRY_SECONDS } from './limits.ts';
 import { createWebChannelRef, WebMessageWriter } from './message-writer.ts';
+import { createWebMessenger } from './messenger.ts';
 import type { WebServices } from './options.ts';
-import { createWebOutbox } from './outbox.ts';
 import { hasChannel, listSharedChannels } from './register.ts';
 import { parseMarkdownToRichText } from './rich-text.ts';
 import type {
@@ -47,7 +47,7 @@ export interface WebChatService {
   accept(event: ClientEvent, sender: Sender, files: AttachmentsByField): Promise<ClientEventAck>;
   /** Starts recovering events that a process acknowledged but never answered. */
   resume(): Promise<void>;
-  readonly outbox: Outbox;
+  readonly messenger: Messenger;
   canAccessChannel(channel: string, userId: string): Promise<boolean>;
   /** Resolves when no replies are in progress. */
   waitUntilIdle(): Promise<void>;
@@ -124,7 +124,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
         };
         return start({ ...replyContext, chatEvent, ackMode: bot.getAckMode(chatEvent) });
       }),
-    outbox: createWebOutbox(services.store, messageWriter),
+    messenger: createWebMessenger(services.store, messageWriter),
     canAccessChannel: (channel, userId) => canAccessChannel(services, channel, userId),
     async waitUntilIdle() {
       while (inFlight.size > 0) await Promise.allSettled(inFlight);

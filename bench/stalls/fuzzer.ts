@@ -4,7 +4,7 @@ import { startWebAdapter } from '../../adapters/web/index.ts';
 import { createAppCore } from '../../src/app/create-core.ts';
 import { preloadContent } from '../../src/app/preload.ts';
 import { createBot } from '../../src/bot/index.ts';
-import type { Outbox } from '../../src/chat/adapter.ts';
+import type { Messenger } from '../../src/chat/adapter.ts';
 import type { ChannelRef, MessageBlock, Reply } from '../../src/chat/index.ts';
 import { startWorkers } from '../../src/infra/start-workers.ts';
 import { measureLongestBlock } from './block-meter.ts';
@@ -132,7 +132,7 @@ async function startBot() {
     posted.push(...reply.blocks);
     return { channelRef, messageId: randomUUID() };
   };
-  const outbox: Outbox = {
+  const messenger: Messenger = {
     platform: 'page',
     post,
     async edit({ channelRef }, reply) {
@@ -146,7 +146,7 @@ async function startBot() {
   };
   const { services, commands } = await createAppCore('file::memory:', log, {
     now: Date.now,
-    outbox: () => outbox,
+    messenger: () => messenger,
   });
   preloadContent(services);
   const workers = startWorkers({ slowJobBudgetMs: SLOW_BUDGET_MS });

@@ -60,7 +60,7 @@ interface ReplaceableParts extends Pick<AppServices, 'random' | 'workers' | 'sto
 }
 
 export interface AppCoreOptions
-  extends Pick<AppServices, 'now' | 'outbox' | 'embeddings'>,
+  extends Pick<AppServices, 'now' | 'messenger' | 'embeddings'>,
     Partial<ReplaceableParts> {
   readonly secrets?: SecretKeys;
   readonly publicUrl?: string;
@@ -84,7 +84,8 @@ export async function createAppCore(
   options: AppCoreOptions,
   model?: LanguageModelSettings,
 ): Promise<AppCore> {
-  const { now, outbox, secrets, embeddings, publicUrl, accessToken, localUrl, allowedWorkspaces } = options;
+  const { now, messenger, secrets, embeddings, publicUrl, accessToken, localUrl, allowedWorkspaces } =
+    options;
   const { workers = startWorkers(), random = Math.random, gradingLimits = CHAT_GRADING_LIMITS } = options;
   // Loading modules blocks this thread. On a busy machine, a connection that was opened meanwhile would time out.
   const store = options.store ?? (await openStore(databaseUrl).catch(throwDatabaseConfigError));
@@ -112,7 +113,7 @@ export async function createAppCore(
     createAllowlist(allowedWorkspaces, {
       log,
       now,
-      outbox,
+      messenger,
       async isOwnDataRequest(event) {
         // A message in a thread may go to its interview, whatever it says.
         if (event.kind === 'message' && event.channelRef.thread) return false;
@@ -141,17 +142,17 @@ export async function createAppCore(
     ...(model && createLanguageModels(model, { store, now }, log)),
     ...(publicUrl &&
       accessToken && {
-        guestSessions: createGuestSessions({ publicUrl, accessToken }, { store, now, outbox, allowlist }),
+        guestSessions: createGuestSessions({ publicUrl, accessToken }, { store, now, messenger, allowlist }),
       }),
     ...(localUrl && {
       assistantTokens: createAssistantTokens(
         { url: publicUrl ?? localUrl, accessToken },
-        { store, now, outbox, allowlist },
+        { store, now, messenger, allowlist },
       ),
     }),
     now,
     random,
-    outbox,
+    messenger,
     issuer,
     embeddings,
   };
@@ -168,7 +169,7 @@ export async function createAppCore(
         log,
         getPlatforms,
         scheduledJobs: commands.flatMap((command) =>
-          command.onTick ? [async (outbox) => command.onTick?.({ ...services, outbox })] : [],
+          command.onTick ? [async (messenger) => command.onTick?.({ ...services, messenger })] : [],
         ),
       }),
   };

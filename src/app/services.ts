@@ -1,6 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { BotServices } from '../bot/services.ts';
-import type { Allowlist, Outbox } from '../chat/adapter.ts';
+import type { Allowlist, Messenger } from '../chat/adapter.ts';
 import type { AssistantTokens } from '../chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
@@ -82,6 +82,6 @@ export interface AppServices {
   now(): number;
   /** Returns a random number in [0, 1). */
   random(): number;
-  /** Returns the outbox of a platform, or `undefined` while it is not connected. */
-  outbox(platform: Platform): Outbox | undefined;
+  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
+  messenger(platform: Platform): Messenger | undefined;
 }

@@ -3,7 +3,7 @@
  * are never stored.
  */
 
-import type { Outbox } from '../chat/adapter.ts';
+import type { Messenger } from '../chat/adapter.ts';
 import { isGuest } from '../chat/guest-sessions.ts';
 import type { ChannelRef, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
@@ -35,7 +35,7 @@ export const isRequestFromChannel = (channel: ChannelRef, { channelRef }: Access
 
 interface ChannelAccessServices {
   readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };
-  outbox(platform: Platform): Outbox | undefined;
+  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** Lists the user ids that a learner may have in a workspace. Linked accounts can make it more than one. */
@@ -63,15 +63,15 @@ export async function canReadChannel(
   if (isRequestFromChannel(channel, context)) return true;
   if (channel.isDirect || channel.isBotAbsent) return false;
   const { platform, workspaceId } = channel;
-  const outbox = context.outbox(platform);
+  const messenger = context.messenger(platform);
   const throwUnverified = (): never => {
     throw new UserError(
       'I couldn’t check that you still have access to that channel. Try again in a minute, or do this in the channel itself.',
     );
   };
   for (const id of await listUserIds(context.learner.id, channel, context.store)) {
-    if (!outbox) return throwUnverified();
-    const access = await outbox
+    if (!messenger) return throwUnverified();
+    const access = await messenger
       .getChannelAccess?.({ platform, workspaceId, id, name: context.user.name }, channel)
       .catch(throwUnverified);
     if (access === undefined || access === 'granted') return true;

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
-import type { Allowlist, AppLogger, Outbox, WorkspaceRef } from '../chat/adapter.ts';
+import type { Allowlist, AppLogger, Messenger, WorkspaceRef } from '../chat/adapter.ts';
 import type { ChatEvent, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 
@@ -32,7 +32,7 @@ const REFUSALS = {
 interface AllowlistServices {
   readonly log: AppLogger;
   now(): number;
-  outbox(platform: Platform): Outbox | undefined;
+  messenger(platform: Platform): Messenger | undefined;
   /** Checks whether an event is a `/privacy` request from someone whose data is stored. */
   isOwnDataRequest(event: ChatEvent): Promise<boolean>;
 }
@@ -79,14 +79,14 @@ export function createAllowlist(workspaceIds: readonly string[], services: Allow
 }
 
 /** If the platform is slow or fails, the check gives its last answer, or undefined if there is none. */
-function createMembershipCheck(workspaceIds: readonly string[], { outbox, now, log }: AllowlistServices) {
+function createMembershipCheck(workspaceIds: readonly string[], { messenger, now, log }: AllowlistServices) {
   const answers = new LRUCache<string, { isMember: boolean; expiresAt: number }>({ max: 10_000 });
   /** A person's events share one lookup, so they continue in the order in which they arrived. */
   const lookups = new Map<string, Promise<unknown>>();
   return async (id: string, { platform, workspaceId }: WorkspaceRef): Promise<boolean | undefined> => {
     const key = `${platform} ${id}`;
     if (now() >= (answers.get(key)?.expiresAt ?? 0) && !lookups.has(key)) {
-      const lookup = outbox(platform)
+      const lookup = messenger(platform)
         ?.isMemberOfAny?.({ workspaceId, id }, workspaceIds)
         .then((isMember) =>
           answers.set(key, { isMember, expiresAt: now() + (isMember ? MEMBER_TTL_MS : STRANGER_TTL_MS) }),
@@ -105,18 +105,20 @@ function createMembershipCheck(workspaceIds: readonly string[], { outbox, now, l
  * Makes a workspace that isn't allowed look like one where the bot has lost its permission to post, which every feature
  * handles. Treating it as a removal would let a typo in the setting expire a group's data.
  */
-export function restrictOutbox(outbox: Outbox, allowlist: Allowlist | undefined): Outbox {
-  if (!allowlist) return outbox;
+export function restrictMessenger(messenger: Messenger, allowlist: Allowlist | undefined): Messenger {
+  if (!allowlist) return messenger;
   const { isPlaceAllowed, isExcluded } = allowlist;
   const { message } = REFUSALS.workspace;
   const refuse = () => Promise.reject(new Error('the workspace is not in ALLOWED_WORKSPACES'));
   return {
-    ...outbox,
-    post: (place, reply) => (isPlaceAllowed(place) ? outbox.post(place, reply) : refuse()),
-    edit: (posted, reply) => (isPlaceAllowed(posted.channelRef) ? outbox.edit(posted, reply) : refuse()),
-    delete: (posted) => (isPlaceAllowed(posted.channelRef) ? outbox.delete(posted) : refuse()),
-    checkCanPost: async (place) => (isPlaceAllowed(place) ? outbox.checkCanPost(place) : message),
+    ...messenger,
+    post: (place, reply) => (isPlaceAllowed(place) ? messenger.post(place, reply) : refuse()),
+    edit: (posted, reply) => (isPlaceAllowed(posted.channelRef) ? messenger.edit(posted, reply) : refuse()),
+    delete: (posted) => (isPlaceAllowed(posted.channelRef) ? messenger.delete(posted) : refuse()),
+    checkCanPost: async (place) => (isPlaceAllowed(place) ? messenger.checkCanPost(place) : message),
     sendDirect: async (user, ...rest) =>
-      (await isExcluded(user.id, { ...user, isDirect: true })) ? undefined : outbox.sendDirect(user, ...rest),
+      (await isExcluded(user.id, { ...user, isDirect: true }))
+        ? undefined
+        : messenger.sendDirect(user, ...rest),
   };
 }

@@ -95,7 +95,7 @@ export interface Command<in Services = unknown> {
   ): Promise<Reply | undefined>;
   /**
    * Called about once a minute in every process, and whenever a process leaves the cluster. Errors are
-   * logged. `services.outbox` returns a given platform in only one process, so skip work for the platforms
+   * logged. `services.messenger` returns a given platform in only one process, so skip work for the platforms
    * that it does not return.
    */
   onTick?(services: Services): Promise<void>;

@@ -119,11 +119,11 @@ async function shareReply(interaction: Interaction, context: Context): Promise<R
 
   // The private reply was delivered as a direct message, so an answer to this click would not reach the channel.
   if (sharedBy !== eventKey) {
-    const outbox = context.outbox(channelRef.platform);
-    const problem = outbox ? await outbox.checkCanPost(channelRef) : 'Please try again in a moment.';
-    if (!outbox || problem) throw new UserError(`I can’t post in that channel. ${problem}`);
+    const messenger = context.messenger(channelRef.platform);
+    const problem = messenger ? await messenger.checkCanPost(channelRef) : 'Please try again in a moment.';
+    if (!messenger || problem) throw new UserError(`I can’t post in that channel. ${problem}`);
     // Presses in one conversation are handled in order, so an unfinished attempt is no longer running.
-    await postOnce(outbox, channelRef, { blocks, dedupeKey: id }, sharedBy !== null);
+    await postOnce(messenger, channelRef, { blocks, dedupeKey: id }, sharedBy !== null);
     await store.savedReplies.transferClaim(id, eventKey);
   }
   return privateReply(text(`This is now shared in ${channel}.`));

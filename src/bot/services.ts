@@ -1,4 +1,4 @@
-import type { Allowlist, Outbox } from '../chat/adapter.ts';
+import type { Allowlist, Messenger } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { ChannelRef, ChatUser, Platform } from '../chat/index.ts';
 import type {
@@ -30,8 +30,8 @@ export interface BotServices {
   now(): number;
   /** Returns a random number in [0, 1). */
   random(): number;
-  /** Returns the outbox of a platform, or `undefined` while it is not connected. */
-  outbox(platform: Platform): Outbox | undefined;
+  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
+  messenger(platform: Platform): Messenger | undefined;
   /** Returns the learner with their group's time zone, which applies if they have none of their own. */
   followGroupTimezone?(member: {
     learner: Learner;

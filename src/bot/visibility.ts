@@ -95,7 +95,7 @@ export function createReplyPresenter(services: BotServices, log: AppLogger) {
     const key = `${getWorkspaceScope(homeRef)} ${home}`;
     let isUsable = usableHomes.get(key);
     if (isUsable === undefined) {
-      const check = services.outbox(platform)?.checkCanPost(homeRef);
+      const check = services.messenger(platform)?.checkCanPost(homeRef);
       isUsable = (await check?.catch(() => undefined)) === undefined;
       usableHomes.set(key, isUsable);
     }

@@ -53,13 +53,13 @@ export function createWorkspaceHooks(
       });
       return !isJoined;
     },
-    greet: (channelRef, outbox) =>
+    greet: (channelRef, messenger) =>
       // A platform can deliver the event twice, and the second delivery must find the first one's message.
       greetingQueue(channelRef.channel, '', async () => {
         if (services.allowlist?.isPlaceAllowed(channelRef) === false) return;
         for (const command of commands) {
           const greeting = await command.buildGreeting?.(channelRef, services);
-          if (greeting) await postOnce(outbox, channelRef, { ...greeting, dedupeKey: 'greeting' }, true);
+          if (greeting) await postOnce(messenger, channelRef, { ...greeting, dedupeKey: 'greeting' }, true);
         }
       }).catch((error: Error) => log.warn({ reason: error.message }, 'failed to post the greeting')),
     onRemoved: ({ platform, workspaceId }) =>

@@ -182,7 +182,7 @@ export interface WorkspaceLifecycle {
   /** Checks whether the workspace was without the bot until now. Ask before calling `onAdded`. */
   isNew(workspace: WorkspaceRef): Promise<boolean>;
   /** Introduces the bot in a channel that it has just joined, unless the channel's recent history has the greeting. */
-  greet(channelRef: ChannelRef, outbox: Outbox): Promise<void>;
+  greet(channelRef: ChannelRef, messenger: Messenger): Promise<void>;
   /**
    * Catches up on removals and additions that were missed while disconnected. `isMember` returns undefined if
    * it cannot tell.
@@ -214,7 +214,7 @@ export interface AutocompleteRequest {
 }
 
 /** A running connection to one chat platform. */
-export interface PlatformAdapter extends Outbox {
+export interface PlatformAdapter extends Messenger {
   /** Returns true if the adapter is connected and can answer events. */
   isReady(): boolean;
   /**
@@ -251,7 +251,7 @@ export interface PostedMessage {
 }
 
 /** Lets the bot post and edit messages on its own initiative, without an incoming event. */
-export interface Outbox {
+export interface Messenger {
   readonly platform: Platform;
   /** Returns false while users cannot reach the bot on this platform, even if posting still works. */
   isReady?(): boolean;

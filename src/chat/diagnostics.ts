@@ -1,5 +1,5 @@
 /** Types and helpers for the health checks that `npm run doctor` runs. */
-import type { Outbox, PostedMessage } from './adapter.ts';
+import type { Messenger, PostedMessage } from './adapter.ts';
 import type { ChannelRef, Reply } from './index.ts';
 
 export interface HealthCheckResult {
@@ -12,13 +12,13 @@ export interface HealthCheckResult {
 /** A check that yields its results. If it throws, the error's message is reported as a problem. */
 export type HealthCheck = AsyncGenerator<HealthCheckResult>;
 
-/** A channel in which the doctor posts samples through the bot's own outbox. Each call rejects if anything is refused. */
-export interface SampleChannel extends Pick<Outbox, 'edit'> {
+/** A channel in which the doctor posts samples through the bot's own messenger. Each call rejects if anything is refused. */
+export interface SampleChannel extends Pick<Messenger, 'edit'> {
   readonly id: string;
   readonly botUserId: string;
   post(reply: Reply): Promise<PostedMessage>;
   /** Changes a message as a step through a run does, on a platform where that takes other calls than `edit`. */
-  readonly step?: Outbox['edit'];
+  readonly step?: Messenger['edit'];
   /** Gains a function that deletes each message or file as soon as it exists, even if the rest of its post fails. */
   readonly deletions: (() => Promise<unknown>)[];
   /** Returns the service's own code and explanation. */
@@ -45,7 +45,7 @@ export const MAX_CHAT_PLACES_TO_CHECK = 50;
 /** Checks that the bot can post in the channels where a daily question is scheduled. */
 export async function* checkCanPostInDailyChannels(
   places: readonly ChannelRef[],
-  checkCanPost: Outbox['checkCanPost'],
+  checkCanPost: Messenger['checkCanPost'],
 ): HealthCheck {
   const sample = places.slice(-MAX_CHAT_PLACES_TO_CHECK);
   let writableCount = 0;

@@ -281,7 +281,7 @@ type BlockContent =
   /**
    * Notifies the given users, or a role or user group by its id. Names in ordinary text never notify anyone.
    * Neither does an edit, so a public reply with a mention is sent as a new message instead of filling its
-   * placeholder. An in-place update and `Outbox.edit` stay edits, and notify nobody.
+   * placeholder. An in-place update and `Messenger.edit` stay edits, and notify nobody.
    */
   | { readonly kind: 'mention'; readonly users: readonly NamedUser[]; readonly group?: string };
 

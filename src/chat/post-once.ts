@@ -1,4 +1,4 @@
-import type { Outbox, PostedMessage } from './adapter.ts';
+import type { Messenger, PostedMessage } from './adapter.ts';
 import type { ChannelRef, Reply, ReplyThread } from './index.ts';
 
 /**
@@ -8,31 +8,31 @@ import type { ChannelRef, Reply, ReplyThread } from './index.ts';
  *   for the reply's deduplication key.
  */
 export async function postOnce(
-  outbox: Outbox,
+  messenger: Messenger,
   channelRef: ChannelRef,
   reply: Reply & { readonly dedupeKey: string },
   isRetry: boolean,
 ): Promise<PostedMessage> {
   const { thread, dedupeKey } = reply;
-  const existing = isRetry ? await outbox.findByDedupeKey(channelRef, dedupeKey) : undefined;
-  if (!thread) return existing ?? outbox.post(channelRef, reply);
+  const existing = isRetry ? await messenger.findByDedupeKey(channelRef, dedupeKey) : undefined;
+  if (!thread) return existing ?? messenger.post(channelRef, reply);
 
   const keyedThread = { ...thread, dedupeKey: `${dedupeKey} thread` };
-  return openThreadOnce(outbox, keyedThread, isRetry, async (emptyThread) => {
+  return openThreadOnce(messenger, keyedThread, isRetry, async (emptyThread) => {
     const parent = { ...reply, thread: emptyThread };
-    if (existing) await outbox.edit(existing, parent);
-    return existing ?? outbox.post(channelRef, parent);
+    if (existing) await messenger.edit(existing, parent);
+    return existing ?? messenger.post(channelRef, parent);
   });
 }
 
 /**
- * Opens a thread, and posts its first message only once. An outbox would post that without a key, so that a retry could
+ * Opens a thread, and posts its first message only once. A messenger would post that without a key, so that a retry could
  * not find it, and would put it in the channel if no thread could be opened.
  *
  * @param sendParent Posts or edits the thread's parent message with the thread that it is given. Its result is returned.
  */
 export async function openThreadOnce<Result>(
-  outbox: Outbox,
+  messenger: Messenger,
   { dedupeKey, ...thread }: ReplyThread & { readonly dedupeKey: string },
   isRetry: boolean,
   sendParent: (emptyThread: ReplyThread) => Promise<Result>,
@@ -44,6 +44,6 @@ export async function openThreadOnce<Result>(
   };
   const result = await sendParent({ ...thread, firstMessage: [], onOpened });
   if (threadRef && thread.firstMessage.length > 0)
-    await postOnce(outbox, threadRef, { blocks: thread.firstMessage, dedupeKey }, isRetry);
+    await postOnce(messenger, threadRef, { blocks: thread.firstMessage, dedupeKey }, isRetry);
   return result;
 }

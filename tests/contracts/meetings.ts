@@ -14,9 +14,9 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
     /** How far the bot's clock is ahead of real time. */
     let clockOffsetMs = 0;
     const now = () => Date.now() + clockOffsetMs;
-    const outbox = () => chat.adapter;
+    const messenger = () => chat.adapter;
     beforeAll(async () => {
-      site = await createTestApp('file::memory:', [mock], now, outbox);
+      site = await createTestApp('file::memory:', [mock], now, messenger);
       chat = await start(site.bot);
     }, 60_000);
     afterAll(async () => {

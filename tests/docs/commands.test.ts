@@ -45,7 +45,7 @@ const platform = Object.assign(new FakePlatform(now, 'slack'), {
 });
 const { bot, services, cluster, issuer } = await createAppCore('file::memory:', log, {
   now,
-  outbox: () => platform,
+  messenger: () => platform,
   publicUrl: 'https://quorum.example',
   accessToken: 'a-long-random-string',
 });

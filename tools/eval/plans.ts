@@ -59,7 +59,7 @@ export async function printPlans(requested: readonly string[]): Promise<void> {
   const log = { info() {}, debug() {}, warn: console.error, error: console.error };
   const { bot, cluster, services } = await createAppCore('file::memory:', log, {
     now: () => NOW,
-    outbox: () => undefined,
+    messenger: () => undefined,
   });
   const place = { platform: 'page', workspaceId: 'plans' } as const;
   try {

@@ -7,7 +7,7 @@ import type { AccountServices } from './services.ts';
 /** @param webApp The web app's address and the value of `WEB_TOKEN`. */
 export function createAssistantTokens(
   webApp: { readonly url: string; readonly accessToken?: string },
-  { store, now, outbox, allowlist }: Pick<AccountServices, 'store' | 'now' | 'outbox' | 'allowlist'>,
+  { store, now, messenger, allowlist }: Pick<AccountServices, 'store' | 'now' | 'messenger' | 'allowlist'>,
 ): AssistantTokens {
   // The access token is the key, so an operator who changes it to lock someone out also locks out their assistant.
   const hashToken = (token: string) =>
@@ -38,7 +38,7 @@ export function createAssistantTokens(
       const row = await store.assistantTokens.find(hashToken(token));
       if (!row || (await allowlist?.isExcluded(row.chatUserId, row.channelRef))) return undefined;
       if (now() - row.checkedAt >= MEMBERSHIP_CHECK_INTERVAL_MS) {
-        if (await hasLeftWorkspace(row, outbox)) {
+        if (await hasLeftWorkspace(row, messenger)) {
           await store.assistantTokens.delete(row.tokenHash);
           return undefined;
         }

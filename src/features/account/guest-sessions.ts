@@ -16,7 +16,7 @@ const createToken = () => randomBytes(32).toString('hex');
 /** @param webApp The values of `PUBLIC_URL` and `WEB_TOKEN`. */
 export function createGuestSessions(
   webApp: { readonly publicUrl: string; readonly accessToken: string },
-  { store, now, outbox, allowlist }: Pick<AccountServices, 'store' | 'now' | 'outbox' | 'allowlist'>,
+  { store, now, messenger, allowlist }: Pick<AccountServices, 'store' | 'now' | 'messenger' | 'allowlist'>,
 ): GuestSessions {
   // The access token is the key, so changing it ends every link and session. The purpose keeps a link from being
   // used as a session, and the reverse.
@@ -35,7 +35,7 @@ export function createGuestSessions(
 
   /** Deletes the link or session of someone who has left their workspace, and returns whether it did. */
   async function endIfDeparted(row: GuestSessionRow): Promise<boolean> {
-    const hasLeft = await hasLeftWorkspace(row, outbox);
+    const hasLeft = await hasLeftWorkspace(row, messenger);
     if (hasLeft) await store.guestSessions.delete(row.tokenHash);
     return hasLeft;
   }

@@ -10,12 +10,12 @@ export const MEMBERSHIP_CHECK_INTERVAL_MS = HOUR_MS;
  */
 export async function hasLeftWorkspace(
   { chatUserId, channelRef }: { readonly chatUserId: string; readonly channelRef: ChannelRef },
-  outbox: AccountServices['outbox'],
+  messenger: AccountServices['messenger'],
 ): Promise<boolean> {
   const { platform, workspaceId, channel, isBotAbsent } = channelRef;
   // A direct message on Discord belongs to no server, and the bot can't see the members of one that it isn't in.
   if (platform === 'discord' && (workspaceId === channel || isBotAbsent)) return false;
-  const access = await outbox(platform)
+  const access = await messenger(platform)
     ?.getChannelAccess?.({ platform, workspaceId, id: chatUserId, name: '' }, channelRef)
     .catch(() => undefined);
   return access === 'departed';

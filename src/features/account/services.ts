@@ -1,5 +1,5 @@
 import type { RequestContext } from '../../bot/command.ts';
-import type { Allowlist, Outbox } from '../../chat/adapter.ts';
+import type { Allowlist, Messenger } from '../../chat/adapter.ts';
 import type { AssistantTokens } from '../../chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
@@ -56,8 +56,8 @@ export interface AccountServices {
   readonly allowlist?: Allowlist;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
-  /** Returns the outbox of a platform, or `undefined` while it is not connected. */
-  outbox(platform: Platform): Outbox | undefined;
+  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
+  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

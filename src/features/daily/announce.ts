@@ -6,7 +6,7 @@
 import { MINUTE_MS } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { sendDurably, UNLEASED_CLAIM_MS } from '../../bot/durable-sender.ts';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { Messenger } from '../../chat/adapter.ts';
 import { text } from '../../chat/index.ts';
 import { postOnce } from '../../chat/post-once.ts';
 import { buildWeeklyBoard, hasGroup, loadWeek } from './group.ts';
@@ -76,7 +76,7 @@ async function listAnnouncements(
 export async function sendAnnouncements(
   post: DailyPost,
   schedule: DailySchedule,
-  outbox: Outbox,
+  messenger: Messenger,
   services: DailyPostingServices,
 ): Promise<void> {
   const { store, now, log, isRushed } = services;
@@ -87,7 +87,7 @@ export async function sendAnnouncements(
     try {
       const message = await buildMessage(announcement, schedule, services);
       if (message.blocks.length === 0) continue;
-      const { messageId } = await postOnce(outbox, schedule.channelRef, message, isRetry);
+      const { messageId } = await postOnce(messenger, schedule.channelRef, message, isRetry);
       await store.announcements.markPosted(announcement.id, messageId);
       // An earlier attempt may name a member who has since hidden, and a rushed one a member who has left.
       const mayBeStale = NAMING_KINDS.includes(key.kind) && (isRetry || isRushed);
@@ -110,8 +110,8 @@ export async function refreshAnnouncement(
   const { store, now, log } = services;
   const { markPosted, finishRefresh } = store.announcements;
   const schedule = await store.schedules.get(announcement.schedule);
-  const outbox = schedule && services.outbox(schedule.channelRef.platform);
-  if (!schedule || !outbox) return;
+  const messenger = schedule && services.messenger(schedule.channelRef.platform);
+  if (!schedule || !messenger) return;
   if (schedule.suspendedAt !== undefined) return finishRefresh(announcement);
   const { channelRef } = schedule;
   await sendDurably<Announcement>(
@@ -123,12 +123,12 @@ export async function refreshAnnouncement(
       async send({ id, kind, messageId }) {
         const posted =
           messageId === null
-            ? await outbox.findByDedupeKey(channelRef, getDedupeKey(announcement))
+            ? await messenger.findByDedupeKey(channelRef, getDedupeKey(announcement))
             : { channelRef, messageId };
         if (posted && messageId === null) await markPosted(id, posted.messageId);
         if (posted && NAMING_KINDS.includes(kind)) {
           const { blocks, dedupeKey } = await buildMessage(announcement, schedule, services);
-          await outbox.edit(posted, { blocks: blocks.length > 0 ? blocks : [EMPTY_BOARD], dedupeKey });
+          await messenger.edit(posted, { blocks: blocks.length > 0 ? blocks : [EMPTY_BOARD], dedupeKey });
         }
         await finishRefresh(announcement);
       },

@@ -37,8 +37,8 @@ export async function isScheduleIdle(
 /** Announces a platform's automatic pauses. A failed notice is logged and retried at a later tick. */
 export async function sendDuePauseNotices(platform: Platform, services: DailyPostingServices): Promise<void> {
   const { store, now, log } = services;
-  const outbox = services.outbox(platform);
-  if (!outbox) return;
+  const messenger = services.messenger(platform);
+  if (!messenger) return;
   for (const schedule of await store.schedules.listDuePauseNotices(platform, now(), MAX_NOTICES_PER_TICK)) {
     const { id, channelRef, autoPausedAt = 0, pauseNoticeAttemptCount: attemptCount = 0 } = schedule;
     const notice = {
@@ -56,7 +56,7 @@ export async function sendDuePauseNotices(platform: Platform, services: DailyPos
         attemptCount,
         claim: (until) => store.schedules.updatePauseNotice(schedule, until, attemptCount + 1),
         async send(claimed) {
-          await postOnce(outbox, channelRef, notice, attemptCount > 0);
+          await postOnce(messenger, channelRef, notice, attemptCount > 0);
           await store.schedules.updatePauseNotice(claimed, null);
         },
         postpone: (claimed, until) => store.schedules.updatePauseNotice(claimed, until),

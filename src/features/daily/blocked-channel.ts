@@ -31,11 +31,11 @@ export async function stopIfChannelIsGone(
   lost: DailyPost,
   services: DailyPostingServices,
 ): Promise<void> {
-  const { store, outbox, now } = services;
+  const { store, messenger, now } = services;
   const { id, kind, channelRef, nextDueAt, restartedAt = 0 } = schedule;
   if (kind !== 'channel' || nextDueAt === undefined) return;
   if ((await store.dailyPosts.countLostInARow(lost, restartedAt)) < MAX_LOST_POSTS) return;
-  const reason = await outbox(channelRef.platform)
+  const reason = await messenger(channelRef.platform)
     ?.checkCanPost(channelRef)
     .catch(() => undefined);
   if (reason === undefined || !(await store.schedules.stopIfRunning(id, now()))) return;
@@ -49,13 +49,13 @@ export async function stopIfChannelIsGone(
 async function notifyCreator(
   schedule: DailySchedule,
   message: string,
-  { store, outbox, log }: DailyPostingServices,
+  { store, messenger, log }: DailyPostingServices,
 ): Promise<void> {
   const advice = `If the channel is gone, use \`/setup\` in another one${schedule.content === 'season' ? ', and press **Move the season here**. It keeps its position and leaderboard' : ''}.`;
   try {
     const creator = await store.schedules.findCreator(schedule);
     if (creator)
-      await outbox(creator.platform)?.sendDirect(creator, { blocks: [text(message), footnote(advice)] });
+      await messenger(creator.platform)?.sendDirect(creator, { blocks: [text(message), footnote(advice)] });
   } catch (error) {
     log?.warn({ err: error, schedule: schedule.id }, 'failed to notify the schedule’s creator');
   }

@@ -5,7 +5,7 @@ import type { Platform } from '../../chat/index.ts';
 import { refreshAnnouncement } from './announce.ts';
 import { isScheduleIdle, sendDuePauseNotices } from './auto-pause.ts';
 import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
-import { createPostWorkQueues, createRateLimitedOutbox, type PostWorkQueues } from './pacing.ts';
+import { createPostWorkQueues, createRateLimitedMessenger, type PostWorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
 import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -40,11 +40,11 @@ interface FollowUp<Row> {
 /** No work is still in progress when this settles. It rejects on database errors. */
 export async function dispatchDuePosts(baseServices: DailyDispatcherServices): Promise<void> {
   const { store, now, log, platform, isStopped, hasNewTick } = baseServices;
-  const platformOutbox = baseServices.outbox(platform);
-  const limitedOutbox = platformOutbox && createRateLimitedOutbox(platformOutbox);
-  const services = { ...baseServices, outbox: () => limitedOutbox };
+  const platformMessenger = baseServices.messenger(platform);
+  const limitedMessenger = platformMessenger && createRateLimitedMessenger(platformMessenger);
+  const services = { ...baseServices, messenger: () => limitedMessenger };
   const getWorkspace =
-    platformOutbox?.postLimitScope &&
+    platformMessenger?.postLimitScope &&
     (async (post: Pick<DailyPost, 'schedule'>) =>
       (await store.schedules.get(post.schedule))?.channelRef.workspaceId);
   const [postQueues, followUpQueues] = [
@@ -53,10 +53,10 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
   ];
   // Asking whether each named member has left takes more calls than the post itself. In a rush, that is left to the
   // announcement's first refresh.
-  const rushedOutbox = limitedOutbox && { ...limitedOutbox, isWorkspaceMember: undefined };
+  const rushedMessenger = limitedMessenger && { ...limitedMessenger, isWorkspaceMember: undefined };
   const rushedServices =
-    platformOutbox?.maxPostsPerSecond && !getWorkspace
-      ? { ...services, outbox: () => rushedOutbox, isRushed: true }
+    platformMessenger?.maxPostsPerSecond && !getWorkspace
+      ? { ...services, messenger: () => rushedMessenger, isRushed: true }
       : services;
   let postCount = 0;
   const enqueuePost = (post: DailyPost) =>

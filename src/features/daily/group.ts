@@ -32,10 +32,10 @@ const formatNames = (members: readonly { readonly name: string }[]): string =>
 export async function loadTopThree(
   span: { readonly from: number; readonly to: number },
   channelRef: ChannelRef,
-  { store, now, outbox }: DailyPostingServices,
+  { store, now, messenger }: DailyPostingServices,
 ) {
   const board = { scope: getWorkspaceScope(channelRef), ...span };
-  const { rows } = await loadRanking(board, { store, now, outbox, channelRef }, TOP_THREE);
+  const { rows } = await loadRanking(board, { store, now, messenger, channelRef }, TOP_THREE);
   const leaders = rows.flatMap(({ learner, name }) => (learner === undefined ? [] : [{ learner, name }]));
   const topThree = [...Map.groupBy(rows, (row) => row.points)]
     .map(([points, tied], index) => {

@@ -3,7 +3,7 @@
 import { EventEmitter, once } from 'node:events';
 import { getOrThrow } from '@quorum/util';
 import { limitAsync } from 'es-toolkit/promise';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { Messenger } from '../../chat/adapter.ts';
 import { createRateLimiter } from '../../chat/rate-limiter.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
@@ -11,10 +11,10 @@ import type { DailyPost } from './store/daily-posts.ts';
 const RATE_LIMIT_FRACTION = 0.95;
 
 /**
- * Wraps an outbox so that it respects the platform's rate limit. Capacity is taken at the moment of the call.
+ * Wraps a messenger so that it respects the platform's rate limit. Capacity is taken at the moment of the call.
  * If it were taken before an image is rendered, posts would bunch up afterward.
  */
-export function createRateLimitedOutbox(outbox: Outbox): Outbox {
+export function createRateLimitedMessenger(messenger: Messenger): Messenger {
   const {
     platform,
     maxPostsPerSecond,
@@ -23,8 +23,8 @@ export function createRateLimitedOutbox(outbox: Outbox): Outbox {
     getChannelAccess,
     isWorkspaceMember,
     getChannelUrl,
-  } = outbox;
-  if (maxPostsPerSecond === undefined) return outbox;
+  } = messenger;
+  if (maxPostsPerSecond === undefined) return messenger;
   const limiters = new Map<string, ReturnType<typeof createRateLimiter>>();
   const waitForCapacity = ({ workspaceId }: { readonly workspaceId: string }, calls: number) => {
     const key = postLimitScope ? workspaceId : '';
@@ -35,14 +35,15 @@ export function createRateLimitedOutbox(outbox: Outbox): Outbox {
   return {
     platform,
     post: (channelRef, reply) =>
-      waitForCapacity(channelRef, reply.thread ? 3 : 1).then(() => outbox.post(channelRef, reply)),
+      waitForCapacity(channelRef, reply.thread ? 3 : 1).then(() => messenger.post(channelRef, reply)),
     edit: (posted, reply) =>
-      waitForCapacity(posted.channelRef, reply.thread ? 4 : 2).then(() => outbox.edit(posted, reply)),
-    delete: (posted) => waitForCapacity(posted.channelRef, 2).then(() => outbox.delete(posted)),
-    sendDirect: (user, ...rest) => waitForCapacity(user, 2).then(() => outbox.sendDirect(user, ...rest)),
+      waitForCapacity(posted.channelRef, reply.thread ? 4 : 2).then(() => messenger.edit(posted, reply)),
+    delete: (posted) => waitForCapacity(posted.channelRef, 2).then(() => messenger.delete(posted)),
+    sendDirect: (user, ...rest) => waitForCapacity(user, 2).then(() => messenger.sendDirect(user, ...rest)),
     findByDedupeKey: (channelRef, dedupeKey) =>
-      waitForCapacity(channelRef, 1).then(() => outbox.findByDedupeKey(channelRef, dedupeKey)),
-    checkCanPost: (channelRef) => waitForCapacity(channelRef, 3).then(() => outbox.checkCanPost(channelRef)),
+      waitForCapacity(channelRef, 1).then(() => messenger.findByDedupeKey(channelRef, dedupeKey)),
+    checkCanPost: (channelRef) =>
+      waitForCapacity(channelRef, 3).then(() => messenger.checkCanPost(channelRef)),
     checkCanListen:
       checkCanListen &&
       ((channelRef) => waitForCapacity(channelRef, 3).then(() => checkCanListen(channelRef))),

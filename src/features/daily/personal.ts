@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { pick } from 'es-toolkit';
 import { getLearnerTimezone, getLocalDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { Messenger } from '../../chat/adapter.ts';
 import { isGuest } from '../../chat/guest-sessions.ts';
 import {
   buttons,
@@ -27,7 +27,7 @@ interface PersonalScheduleServices {
   readonly store: Pick<DailyStore, 'schedules' | 'seasons' | 'dailyPosts'>;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
-  outbox(platform: Platform): Outbox | undefined;
+  messenger(platform: Platform): Messenger | undefined;
 }
 
 export type PersonalScheduleKind = 'personal' | 'reminder';
@@ -71,7 +71,7 @@ export async function preparePersonalSchedule(
   kind: PersonalScheduleKind,
   { minuteOfDay, ...options }: PersonalScheduleOptions,
   requester: { readonly learner: Learner; readonly user: ChatUser; readonly channelRef: ChannelRef },
-  { store, now, outbox, chatEvent }: PersonalScheduleServices & { readonly chatEvent: ChatEvent },
+  { store, now, messenger, chatEvent }: PersonalScheduleServices & { readonly chatEvent: ChatEvent },
 ): Promise<() => Promise<DailySchedule | string>> {
   const { learner } = requester;
   const existing = await store.schedules.findByOwner(learner.id, kind);
@@ -96,7 +96,7 @@ export async function preparePersonalSchedule(
       ? recipient.channelRef
       : existing?.user?.id === user.id && existing.channelRef.platform === user.platform
         ? existing.channelRef
-        : (await outbox(user.platform)?.sendDirect(user, greeting, Boolean(chatEvent.crashedAttemptCount)))
+        : (await messenger(user.platform)?.sendDirect(user, greeting, Boolean(chatEvent.crashedAttemptCount)))
             ?.channelRef;
   if (channelRef === undefined)
     return async () =>

@@ -84,7 +84,7 @@ export async function buildClosedPost(post: DailyPost, services: ContentServices
 }
 
 type MemberContext = Pick<RequestContext, 'user' | 'channelRef' | 'learner'> &
-  Pick<DailyPostingServices, 'store' | 'learning' | 'workers' | 'now' | 'outbox'>;
+  Pick<DailyPostingServices, 'store' | 'learning' | 'workers' | 'now' | 'messenger'>;
 
 /** Each check is a call to the platform. */
 export const MAX_CHECKED_CHANNELS = 10;

@@ -7,8 +7,11 @@ import type { DailyPostingServices, DailyServices } from './services.ts';
 import type { DailySchedule } from './store/schedules.ts';
 
 /** @throws UserError with the platform's reason if the bot can't post in the channel. */
-export async function assertCanPost(channelRef: ChannelRef, { outbox }: DailyPostingServices): Promise<void> {
-  const obstacle = await outbox(channelRef.platform)
+export async function assertCanPost(
+  channelRef: ChannelRef,
+  { messenger }: DailyPostingServices,
+): Promise<void> {
+  const obstacle = await messenger(channelRef.platform)
     ?.checkCanPost(channelRef)
     .catch(() => 'Please try again in a minute.');
   if (obstacle) throw new UserError(`I can’t post in that channel. ${obstacle}`);

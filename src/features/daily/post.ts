@@ -154,10 +154,10 @@ const isWithdrawn = async (post: DailyPost, learning: LearningService): Promise<
  * It shares only the backoff of `sendDurably`, because posts are claimed in batches and are given up on by the clock.
  */
 export async function deliverDailyPost(post: DailyPost, services: DailyPostingServices): Promise<void> {
-  const { store, now, outbox, log } = services;
+  const { store, now, messenger, log } = services;
   const schedule = await store.schedules.get(post.schedule);
-  const platformOutbox = schedule && outbox(schedule.channelRef.platform);
-  if (schedule === undefined || platformOutbox === undefined) return;
+  const platformMessenger = schedule && messenger(schedule.channelRef.platform);
+  if (schedule === undefined || platformMessenger === undefined) return;
   const { channelRef } = schedule;
   const drop = async (reason: string) => {
     await store.dailyPosts.drop(post.id, reason);
@@ -170,7 +170,7 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
     const isRetry = post.attemptCount > 0;
     const earlierPost =
       isRetry && schedule.user === undefined
-        ? await platformOutbox.findByDedupeKey(channelRef, getPostDedupeKey(post))
+        ? await platformMessenger.findByDedupeKey(channelRef, getPostDedupeKey(post))
         : undefined;
     if (earlierPost !== undefined) return await store.dailyPosts.markPosted(post.id, earlierPost.messageId);
     if (schedule.nextDueAt === undefined) return await drop('the schedule was stopped');
@@ -191,11 +191,11 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
         await store.schedules.setLastError(schedule.id, content);
       return await drop(content);
     }
-    await sendAnnouncements(post, schedule, platformOutbox, services);
+    await sendAnnouncements(post, schedule, platformMessenger, services);
     const message = { blocks: content, dedupeKey: getPostDedupeKey(post) };
     const posted = schedule.user
-      ? await platformOutbox.sendDirect(schedule.user, message, isRetry)
-      : await platformOutbox.post(channelRef, message);
+      ? await platformMessenger.sendDirect(schedule.user, message, isRetry)
+      : await platformMessenger.post(channelRef, message);
     if (schedule.kind === 'reminder' && schedule.owner !== undefined)
       await recordReminder(schedule.owner, post.day, posted !== undefined, store.learners);
     if (posted === undefined) {
@@ -206,7 +206,7 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
     await store.dailyPosts.markPosted(post.id, posted.messageId);
     if (schedule.lastError !== undefined) await store.schedules.setLastError(schedule.id, undefined);
   } catch (error) {
-    const reason = await platformOutbox.checkCanPost(channelRef).catch(() => undefined);
+    const reason = await platformMessenger.checkCanPost(channelRef).catch(() => undefined);
     if (reason !== undefined && isTooLateToPostOccurrence(schedule, post, now())) return drop(reason);
     const retryDelayMs =
       reason === undefined ? computeRetryDelayMs(post.attemptCount) : BLOCKED_RETRY_DELAY_MS;

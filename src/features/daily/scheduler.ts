@@ -31,10 +31,10 @@ export interface DailySchedulerServices extends DailyPostingServices {
   getPlatforms(): readonly Platform[];
   readonly cluster?: ClusterCoordination;
   /**
-   * Other jobs to run every minute. Their `outbox` argument covers only the platforms that this process
+   * Other jobs to run every minute. Their `messenger` argument covers only the platforms that this process
    * leads.
    */
-  readonly scheduledJobs?: readonly ((outbox: DailyPostingServices['outbox']) => Promise<void>)[];
+  readonly scheduledJobs?: readonly ((messenger: DailyPostingServices['messenger']) => Promise<void>)[];
 }
 
 const SHUTDOWN_GRACE_MS = 5000;
@@ -42,7 +42,7 @@ const SHUTDOWN_GRACE_MS = 5000;
 const MAX_CLOCK_REGRESSION_MS = 90_000;
 
 export function createDailyScheduler(services: DailySchedulerServices): DailyScheduler {
-  const { store, now, outbox, log, cluster = createSingleProcessCluster() } = services;
+  const { store, now, messenger, log, cluster = createSingleProcessCluster() } = services;
   const leadership = createSchedulerLeadership(cluster);
   /** The platforms whose abandoned claims have been released since a process last left the cluster. */
   const reclaimed = new Set<Platform>();
@@ -117,11 +117,11 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
     return state.done;
   };
 
-  const getOutboxIfLeader = (platform: Platform) =>
-    leadership.isLeader(platform) ? outbox(platform) : undefined;
-  const runScheduledJob = (work: (outbox: typeof getOutboxIfLeader) => Promise<void>) =>
+  const getMessengerIfLeader = (platform: Platform) =>
+    leadership.isLeader(platform) ? messenger(platform) : undefined;
+  const runScheduledJob = (work: (messenger: typeof getMessengerIfLeader) => Promise<void>) =>
     leadership
-      .runFenced(() => work(getOutboxIfLeader))
+      .runFenced(() => work(getMessengerIfLeader))
       .catch((error) => log.error({ err: error }, 'a scheduled job failed'));
 
   const tick = async () => {

@@ -1,6 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
-import type { AppLogger, Outbox } from '../../chat/adapter.ts';
+import type { AppLogger, Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
@@ -85,8 +85,8 @@ export interface DailyServices {
   now(): number;
   /** Returns a random number in [0, 1). */
   random(): number;
-  /** Returns the outbox of a platform, or `undefined` while it is not connected. */
-  outbox(platform: Platform): Outbox | undefined;
+  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
+  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */
@@ -94,10 +94,10 @@ export type DailyContext = RequestContext & DailyServices;
 
 /** What the scheduler needs to send a post. */
 export interface DailyPostingServices
-  extends Pick<DailyServices, 'scenarios' | 'learning' | 'planAdvisor' | 'now' | 'outbox'> {
+  extends Pick<DailyServices, 'scenarios' | 'learning' | 'planAdvisor' | 'now' | 'messenger'> {
   readonly store: DailyStore;
   readonly workers: JobRunner;
   readonly log?: AppLogger;
-  /** Whether so many posts are due that the outbox doesn't look up who has left. */
+  /** Whether so many posts are due that the messenger doesn't look up who has left. */
   readonly isRushed?: boolean;
 }

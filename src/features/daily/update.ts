@@ -25,11 +25,11 @@ export async function refreshDailyPost(post: DailyPost, services: DailyPostingSe
   const { store, now, log } = services;
   await gradeLeftoverAnswers(post, services);
   const schedule = await store.schedules.get(post.schedule);
-  const outbox = schedule && services.outbox(schedule.channelRef.platform);
-  if (!schedule || !outbox || post.messageId === undefined) return;
+  const messenger = schedule && services.messenger(schedule.channelRef.platform);
+  if (!schedule || !messenger || post.messageId === undefined) return;
   try {
     if (schedule.suspendedAt === undefined)
-      await outbox.edit(
+      await messenger.edit(
         { channelRef: schedule.channelRef, messageId: post.messageId },
         { blocks: await buildChannelPost(post, schedule, services), dedupeKey: getPostDedupeKey(post) },
       );
@@ -50,8 +50,8 @@ export async function closeDailyPost(post: DailyPost, services: DailyPostingServ
   if (schedule === undefined || post.messageId === undefined) return;
   if (schedule.suspendedAt !== undefined) return store.dailyPosts.markRevealed(post.id, now());
   const { channelRef } = schedule;
-  const outbox = services.outbox(channelRef.platform);
-  if (outbox === undefined) return;
+  const messenger = services.messenger(channelRef.platform);
+  if (messenger === undefined) return;
   const canOpenThread = (post.threadOpenedAt ?? channelRef.thread) === undefined;
   const thread = canOpenThread ? await planThread(post, services) : undefined;
   const posted = { channelRef, messageId: post.messageId };
@@ -59,10 +59,10 @@ export async function closeDailyPost(post: DailyPost, services: DailyPostingServ
     const closed = { blocks: await buildClosedPost(post, services), dedupeKey: getPostDedupeKey(post) };
     if (thread) {
       const keyedThread = { ...thread, dedupeKey: `t${post.day}-${post.id}` };
-      await openThreadOnce(outbox, keyedThread, post.attemptCount > 0, (emptyThread) =>
-        outbox.edit(posted, { ...closed, thread: emptyThread }),
+      await openThreadOnce(messenger, keyedThread, post.attemptCount > 0, (emptyThread) =>
+        messenger.edit(posted, { ...closed, thread: emptyThread }),
       );
-    } else await outbox.edit(posted, closed);
+    } else await messenger.edit(posted, closed);
     // The decision is final, or a redraw weeks later could open a thread for a late answer.
     if (canOpenThread) await store.dailyPosts.markThreadOpened(post.id, now());
   };

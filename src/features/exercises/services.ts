@@ -1,6 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
@@ -38,7 +38,7 @@ export interface ExerciseServices {
   readonly workers: WorkerPool;
   readonly grading: GradingService;
   readonly learning: { readonly bank: QuestionBank };
-  outbox(platform: Platform): Outbox | undefined;
+  messenger(platform: Platform): Messenger | undefined;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
 }

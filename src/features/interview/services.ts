@@ -1,7 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type {
@@ -70,8 +70,8 @@ export interface InterviewServices {
   now(): number;
   /** Returns a random number in [0, 1). */
   random(): number;
-  /** Returns the outbox of a platform, or `undefined` while it is not connected. */
-  outbox(platform: Platform): Outbox | undefined;
+  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
+  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -7,13 +7,13 @@ import { MINUTE_MS } from '@quorum/util';
 import { noop } from 'es-toolkit/function';
 import { LRUCache } from 'lru-cache';
 import { listUserIds } from '../../bot/access.ts';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { Messenger } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import { getWorkspaceScope, type LearnerRepository, type WorkspaceIdentity } from '../../infra/db/index.ts';
 
 export interface MembershipServices {
   readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };
-  outbox(platform: Platform): Outbox | undefined;
+  messenger(platform: Platform): Messenger | undefined;
   now(): number;
 }
 
@@ -36,10 +36,10 @@ const lookups = new LRUCache<string, Lookup>({ max: 10_000 });
 async function isCurrentMember(
   learner: number,
   { platform, workspaceId }: WorkspaceIdentity,
-  { store, outbox, now }: MembershipServices,
+  { store, messenger, now }: MembershipServices,
   shouldWait: boolean,
 ): Promise<boolean> {
-  const isWorkspaceMember = outbox(platform)?.isWorkspaceMember;
+  const isWorkspaceMember = messenger(platform)?.isWorkspaceMember;
   if (!isWorkspaceMember) return true;
   const accounts = (await listUserIds(learner, { platform, workspaceId }, store)).map((id) => {
     const key = `${getWorkspaceScope({ platform, workspaceId })} ${id}`;

@@ -127,9 +127,9 @@ export async function buildWeekBoardBlocks(
   services: LeaderboardServices,
   label = 'Last week',
 ): Promise<MessageBlock[]> {
-  const { store, now, outbox } = services;
+  const { store, now, messenger } = services;
   const board = { scope: getWorkspaceScope(workspace), ...week };
-  const ranking = await loadRanking(board, { store, now, outbox, channelRef: workspace });
+  const ranking = await loadRanking(board, { store, now, messenger, channelRef: workspace });
   if (ranking.rows.length === 0) return [];
   const { played, wrote, interviewed } = await store.leaderboards.countTurnout(board);
   const streakDays = await store.leaderboards.countGroupStreak(board.scope, week.to);

@@ -1,6 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
-import type { Outbox } from '../../chat/adapter.ts';
+import type { Messenger } from '../../chat/adapter.ts';
 import type { Button, Platform } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
 import type { RatingRepository } from '../../infra/db/index.ts';
@@ -51,8 +51,8 @@ export interface PracticeServices {
   now(): number;
   /** Returns a random number in [0, 1). */
   random(): number;
-  /** Returns the outbox of a platform, or `undefined` while it is not connected. */
-  outbox(platform: Platform): Outbox | undefined;
+  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
+  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

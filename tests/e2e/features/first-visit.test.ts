@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type AppCore, createAppCore } from '../../../src/app/create-core.ts';
-import type { Outbox } from '../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../src/chat/adapter.ts';
 import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { getListedDesign } from '../../support/app/interviews.ts';
@@ -13,11 +13,11 @@ const errors: string[] = [];
 /** The clock starts in the morning, so that the number of days left can't change during a test. */
 const clockOffsetMs = Date.parse('2027-01-05T10:00:00Z') - Date.now();
 let core: AppCore;
-let outbox: Outbox | undefined;
+let messenger: Messenger | undefined;
 beforeAll(async () => {
   core = await createAppCore('file::memory:', createErrorCollectingLog(errors), {
     now: () => Date.now() + clockOffsetMs,
-    outbox: () => outbox,
+    messenger: () => messenger,
   });
 });
 afterAll(async () => {
@@ -30,7 +30,7 @@ it.each(['the web app', 'Discord', 'Slack'])(
   'takes a newcomer on %s to a plan, a lesson and a booked mock interview without a command, and through a tutorial',
   async (platform) => {
     const chat = await platformStarters[platform]!(core.bot);
-    outbox = chat.adapter;
+    messenger = chat.adapter;
     onTestFinished(() => chat.close());
     const ana = chat.person('Ana');
     const waitFor = async (isMatch: (message: VisibleMessage) => boolean) =>

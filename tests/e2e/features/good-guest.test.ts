@@ -60,7 +60,7 @@ async function startSlack(bot: Bot) {
 }
 
 async function open<Workspace extends TestWorkspace>(start: (bot: Bot) => Promise<Workspace>) {
-  const group = await openSampleGroup({ outbox: (): PlatformAdapter => workspace.adapter });
+  const group = await openSampleGroup({ messenger: (): PlatformAdapter => workspace.adapter });
   const workspace: Workspace = await start(group.bot);
   return { group, workspace, ana: workspace.person('Ana'), ben: workspace.person('Ben') };
 }

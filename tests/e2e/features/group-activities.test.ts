@@ -25,8 +25,8 @@ import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../s
 const HOUR_MS = 3_600_000;
 const log = createRecordingLog();
 let now = Date.UTC(2025, 0, 6, 9);
-let currentOutbox: TestChat['adapter'] | FakePlatform | undefined;
-const core = await createAppCore('file::memory:', log, { now: () => now, outbox: () => currentOutbox });
+let currentMessenger: TestChat['adapter'] | FakePlatform | undefined;
+const core = await createAppCore('file::memory:', log, { now: () => now, messenger: () => currentMessenger });
 await core.services.workers.close();
 const { store, scenarios } = core.services;
 const workers = createFakeWorkers(scenarios);
@@ -37,7 +37,11 @@ const learning = createLearningService({
 });
 const services = { ...core.services, workers, learning };
 const bot = withWelcomeMessage(createBot(core.commands, services, log), store);
-const scheduler = createDailyScheduler({ ...services, log, getPlatforms: () => [currentOutbox!.platform] });
+const scheduler = createDailyScheduler({
+  ...services,
+  log,
+  getPlatforms: () => [currentMessenger!.platform],
+});
 afterAll(async () => {
   await Promise.all([services.grading.close(), store.close()]);
   expect([...log.errors, ...log.warnings]).toEqual([]);
@@ -60,7 +64,7 @@ describe.each(['Slack', 'Discord', 'the web app'])('group activities on %s', (pl
       },
     });
     onTestFinished(() => platformChat.close());
-    currentOutbox = platformChat.adapter;
+    currentMessenger = platformChat.adapter;
     const [ana, ben] = [platformChat.person('Ana'), platformChat.person('Ben')];
     await ana.command('/simulate raft preset=partition');
     await ana.press(await expandReply(ana, await waitForText(ana, 'Raft')), 'Compare');
@@ -148,7 +152,7 @@ it.each([
   'mentions a user group on %s and rejects any other mention',
   async (platform: Platform, mention, expectedPayload) => {
     const fake = new FakePlatform(() => now, platform);
-    currentOutbox = fake;
+    currentMessenger = fake;
     const runDailyCommand = async (argumentText: string) => {
       const [channelRef, user] = [
         { platform, workspaceId: '1', channel: 'c' },

@@ -19,7 +19,7 @@ import { silentLog } from '../../support/runner/log.ts';
 async function openServices() {
   const { services } = await createAppCore('file::memory:', silentLog, {
     now: Date.now,
-    outbox: () => undefined,
+    messenger: () => undefined,
   });
   onTestFinished(() => services.workers.close().then(services.store.close));
   return { ...services, workers: createFakeWorkers(allScenarios), random: () => 0.3 };

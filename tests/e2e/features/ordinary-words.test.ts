@@ -3,7 +3,7 @@
 import { DAY_MS } from '@quorum/util';
 import { TimeoutError } from 'es-toolkit';
 import { describe, expect, it, vi } from 'vitest';
-import type { Outbox } from '../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../src/chat/adapter.ts';
 import { heading, toPlainText } from '../../../src/chat/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
@@ -45,7 +45,7 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
   it('quotes no lesson while the post is slow to load', async () => {
     const { member, adapter, askUnder } = await open();
     const post = await waitForChange(member, /Did you mean/, () => member.mention('simulate consensus'));
-    vi.spyOn(adapter as Required<Outbox>, 'listActions').mockRejectedValueOnce(new TimeoutError());
+    vi.spyOn(adapter as Required<Messenger>, 'listActions').mockRejectedValueOnce(new TimeoutError());
     await askUnder(post, 'why did the leader change?', /still loading/);
   });
 

@@ -2,7 +2,7 @@
 
 import { createRandomStream } from '@quorum/sim';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Outbox } from '../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { TestUser } from '../../support/app/test-app.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
@@ -25,10 +25,10 @@ async function submitForm(user: TestChatUser, label: string, fields: Record<stri
 it.each(['Slack', 'Discord', 'the web app'])(
   'quotes a free-text answer, lets its author grade it, then answers and reports an ordering question on %s',
   async (platform) => {
-    let outbox: Outbox | undefined;
-    const site = await createGradingTestApp({}, { outbox: () => outbox });
+    let messenger: Messenger | undefined;
+    const site = await createGradingTestApp({}, { messenger: () => messenger });
     const platformChat = await platformStarters[platform]!(site.bot);
-    outbox = platformChat.adapter;
+    messenger = platformChat.adapter;
     onTestFinished(async () => void (await platformChat.close().then(site.close)));
     const { bank, generators } = site.learning;
     const listQuestions = bank.filter;

@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { stories } from '../../../scenarios/saga/stories.ts';
-import type { Bot, Outbox } from '../../../src/chat/adapter.ts';
+import type { Bot, Messenger } from '../../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../../src/chat/index.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { expandReply, inOrder } from '../../support/app/replies.ts';
@@ -13,9 +13,9 @@ const story = stories['orchestrated-compensate']!;
 
 let app: Awaited<ReturnType<typeof createGradingTestApp>>;
 /** Slack shows a private image in a direct message, so sharing it takes a new post. */
-let outbox: Outbox | undefined;
+let messenger: Messenger | undefined;
 beforeAll(async () => {
-  app = await createGradingTestApp({}, { outbox: () => outbox });
+  app = await createGradingTestApp({}, { messenger: () => messenger });
 });
 afterAll(() => app.close());
 
@@ -67,7 +67,7 @@ it.each(Object.keys(platformStarters))(
   async (platform) => {
     const chat = await platformStarters[platform]!(app.bot);
     onTestFinished(() => chat.close());
-    outbox = chat.adapter;
+    messenger = chat.adapter;
     const [cy, di] = [chat.person('Cy'), chat.person('Di')];
     const { label, headline, tradeOff } = story.contrast;
     const listSeenByDi = async () =>

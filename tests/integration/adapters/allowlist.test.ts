@@ -2,8 +2,8 @@ import { MINUTE_MS } from '@quorum/util';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import { createAppCore } from '../../../src/app/create-core.ts';
-import { restrictOutbox } from '../../../src/bot/allowlist.ts';
-import type { Outbox } from '../../../src/chat/adapter.ts';
+import { restrictMessenger } from '../../../src/bot/allowlist.ts';
+import type { Messenger } from '../../../src/chat/adapter.ts';
 import { reply, text } from '../../../src/chat/index.ts';
 import { readConfig } from '../../../src/lib/config.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
@@ -13,12 +13,12 @@ import { containsText, waitFor } from '../../support/runner/wait.ts';
 import { getMainSlackChannel, startDistributedSlackApp } from '../../support/slack/distributed.ts';
 
 const allowedWorkspaces: string[] = [];
-let outbox: Outbox;
+let messenger: Messenger;
 let now = Date.now();
 const { bot, services } = await createAppCore('file::memory:', log, {
   allowedWorkspaces,
   now: () => now,
-  outbox: () => outbox,
+  messenger: () => messenger,
   publicUrl: 'https://quorum.example',
   accessToken: 'a long access token',
 });
@@ -40,7 +40,7 @@ it('serves the members of a named Discord server anywhere, and nobody once it is
   allowOnly('123456789012345678', 'T0123');
   const adapter = await startDiscordAdapter({ bot, log, token: server.token, apiUrl: server.apiUrl });
   onTestFinished(adapter.close);
-  outbox = restrictOutbox(adapter, allowlist);
+  messenger = restrictMessenger(adapter, allowlist);
 
   const channelRef = getMainDiscordChannel(server);
   const { id } = [...server.world.users.values()].find(({ username }) => /^ana/i.test(username))!;
@@ -74,8 +74,8 @@ it('serves the members of a named Discord server anywhere, and nobody once it is
     [
       await guestSessions!.findGuest(session!.sessionToken),
       (await bot.complete({ name: 'simulate', option: 'scenario', partialValue: '', user, channelRef }))[0],
-      await outbox.post(channelRef, post).catch(() => undefined),
-      await outbox.sendDirect(user, post),
+      await messenger.post(channelRef, post).catch(() => undefined),
+      await messenger.sendDirect(user, post),
     ].map(Boolean);
   expect(await tryEverything()).toEqual([true, true, true, true]);
 
@@ -91,7 +91,7 @@ it('serves the members of a named Discord server anywhere, and nobody once it is
 it('refuses another Slack workspace’s installation, and its people in a shared channel', async () => {
   const site = await startDistributedSlackApp(bot, store.installations);
   onTestFinished(site.close);
-  outbox = site.one.adapter;
+  messenger = site.one.adapter;
   const [host, other] = [site.server.oauth.workspace('A'), site.server.oauth.workspace('B')];
   allowOnly(host.team.id);
   expect(await site.install(other)).toMatch(/^403 .*is private/s);
@@ -108,7 +108,7 @@ it('refuses another Slack workspace’s installation, and its people in a shared
   expect(await store.learners.find(getUser('Eve'))).toBeUndefined();
 
   // While lookups fail, the last answer stands, and someone new is asked to try again.
-  outbox = { ...outbox, isMemberOfAny: () => Promise.reject(new Error('down')) };
+  messenger = { ...messenger, isMemberOfAny: () => Promise.reject(new Error('down')) };
   now += 10 * MINUTE_MS;
   const findRefusal = (name: string) =>
     allowlist!.findRefusal({ kind: 'press', id: '1', action: 'a', channelRef, user: getUser(name) });

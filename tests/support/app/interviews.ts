@@ -97,7 +97,7 @@ async function openThread(user: TestUser): Promise<void> {
 }
 
 const listPosts = ({ site, platform }: TestUser) =>
-  (site().services.outbox(platform) as FakePlatform | undefined)?.posts ?? [];
+  (site().services.messenger(platform) as FakePlatform | undefined)?.posts ?? [];
 
 /** Returns the latest card on the app's `FakePlatform`, as it looks now. */
 export function getLiveCard(user: TestUser, dedupeKey = /^(card|round)-/): Reply | undefined {

@@ -3,7 +3,7 @@ import { requireDefined } from '@quorum/util';
 import { type AppCoreOptions, createAppCore } from '../../../src/app/create-core.ts';
 import type { FeatureServices } from '../../../src/app/services.ts';
 import type { Command } from '../../../src/bot/command.ts';
-import type { Outbox } from '../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../src/chat/adapter.ts';
 import {
   type Button,
   type ChatEvent,
@@ -48,14 +48,14 @@ export async function createTestApp(
   url: string,
   commands: readonly Command<FeatureServices>[],
   now: () => number,
-  outbox: (platform: Platform) => Outbox | undefined = () => undefined,
+  messenger: (platform: Platform) => Messenger | undefined = () => undefined,
   /** Replaces the bot's wait for further messages. By default it does not wait. */
   sleep: (ms: number) => Promise<unknown> = async () => {},
 ) {
   const store = await openStore(url);
   const scenarios = createScenarioRegistry([]);
   const workers = createFakeWorkers(scenarios);
-  const parts = { ...SAMPLE_CONTENT, store, commands, scenarios, workers, now, outbox, sleep };
+  const parts = { ...SAMPLE_CONTENT, store, commands, scenarios, workers, now, messenger, sleep };
   return { ...(await createTestCore(parts)), workers };
 }
 

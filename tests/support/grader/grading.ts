@@ -23,7 +23,7 @@ export async function createGradingTestApp(
 ) {
   const core = await createTestCore({
     now: Date.now,
-    outbox: () => undefined,
+    messenger: () => undefined,
     gradingLimits: { ...CHAT_GRADING_LIMITS, ...limits },
     ...parts,
   });

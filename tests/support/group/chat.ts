@@ -1,4 +1,4 @@
-import type { Outbox, PostedMessage } from '../../../src/chat/adapter.ts';
+import type { Messenger, PostedMessage } from '../../../src/chat/adapter.ts';
 import {
   type AckMode,
   type ChannelRef,
@@ -61,7 +61,7 @@ export const getDirectChannel = ({ platform, workspaceId, id }: ChatUser): Chann
 });
 
 /** One platform's messages, placed by the same rules as its adapter's. It outlives restarts of the bot. */
-export class FakePlatform implements Outbox {
+export class FakePlatform implements Messenger {
   readonly platform: Platform;
   /** Oldest first. */
   readonly messages: ChatMessage[] = [];
@@ -77,7 +77,7 @@ export class FakePlatform implements Outbox {
   /** Counts every post and edit. */
   revision = 0;
   maxPostsPerSecond?: number;
-  isWorkspaceMember?: Outbox['isWorkspaceMember'];
+  isWorkspaceMember?: Messenger['isWorkspaceMember'];
   readonly #series = new ReplySeriesTracker<ChatMessage>();
   readonly #now: () => number;
 
@@ -125,12 +125,12 @@ export class FakePlatform implements Outbox {
     return found && { channelRef, messageId: found.messageId };
   }
 
-  checkCanPost: Outbox['checkCanPost'] = async ({ channel }) => this.blockedChannels.get(channel);
-  listActions: Outbox['listActions'] = async (posted) =>
+  checkCanPost: Messenger['checkCanPost'] = async ({ channel }) => this.blockedChannels.get(channel);
+  listActions: Messenger['listActions'] = async (posted) =>
     listControls(this.#get(posted)).map(({ action }) => action);
-  getChannelAccess: Outbox['getChannelAccess'] = async ({ id }) =>
+  getChannelAccess: Messenger['getChannelAccess'] = async ({ id }) =>
     this.nonMembers.has(id) ? 'denied' : 'granted';
-  findMember: Outbox['findMember'] = async (id, { workspaceId }) => {
+  findMember: Messenger['findMember'] = async (id, { workspaceId }) => {
     const found = this.users.find((user) => user.id === id && user.workspaceId === workspaceId);
     return found && { id, name: found.name };
   };

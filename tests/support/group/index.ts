@@ -107,7 +107,7 @@ export class TestGroup {
       now,
       sleep: async (ms) => (this.now += ms),
       random: createRandomStream(seed ?? 1, 'group'),
-      outbox: (name) => this.chats[name],
+      messenger: (name) => this.chats[name],
       workers: this.workers,
       commands: allCommands,
       bank: fullBank,

@@ -24,7 +24,7 @@ function createObservedBot(services: AppServices, getAdapter: () => PlatformAdap
     info: (_: object, line: string) => void notices.push(line),
   };
   const inner = withWelcomeMessage(
-    createBot(allCommands, { ...services, outbox: getAdapter }, log),
+    createBot(allCommands, { ...services, messenger: getAdapter }, log),
     services.store,
   );
   /** What came of each event, in order. */

@@ -187,7 +187,7 @@ async function saveWrittenAnswer(
 
 /** Makes an answer private, and tries once to tell its author, who may not accept direct messages. */
 async function removeAnswer(args: DailyPostArgs, author: number, context: DailyContext): Promise<void> {
-  const { store, outbox } = context;
+  const { store, messenger } = context;
   const { channelRef } = await requireDiscussion(args, context);
   const answer = await store.discussions.findAnswer(args.postId, author);
   if (!answer?.isShared) return;
@@ -196,7 +196,7 @@ async function removeAnswer(args: DailyPostArgs, author: number, context: DailyC
   const [id] = await listUserIds(author, channelRef, store);
   const notice = `An organizer removed your answer from ${formatChannelTag(channel)}, so only you can read it: “${escapeMemberText(answer.text)}”`;
   if (id)
-    await outbox(platform)
+    await messenger(platform)
       ?.sendDirect({ platform, workspaceId, id, name: '' }, reply(text(notice)))
       .catch(() => undefined);
 }

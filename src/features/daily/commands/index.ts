@@ -327,7 +327,7 @@ async function saveChannelSchedule(
   context: DailyContext,
   isForm = false,
 ): Promise<Reply> {
-  const { store, outbox, now, learner } = context;
+  const { store, messenger, now, learner } = context;
 
   if (channelRef.isDirect) return savePersonalSchedule(input, channelRef, context);
   const existing = await store.schedules.findByChannel(channelRef);
@@ -336,7 +336,7 @@ async function saveChannelSchedule(
   const settings = parseScheduleSettings(input, channelRef, existing, context);
   const isEdit = existing !== undefined && (isForm || !isStopped(existing));
   const schedule = await saveSchedule(settings, existing, context, isEdit);
-  const postingProblem = await outbox(channelRef.platform)
+  const postingProblem = await messenger(channelRef.platform)
     ?.checkCanPost(channelRef)
     .catch(() => undefined);
   if (postingProblem !== undefined) await store.schedules.setLastError(schedule.id, postingProblem);

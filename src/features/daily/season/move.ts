@@ -53,11 +53,11 @@ export function moveSeason(
 export async function announceMove(
   season: Season,
   target: DailySchedule,
-  { outbox }: DailyContext,
+  { messenger }: DailyContext,
 ): Promise<void> {
   if (season.schedule === target.id || season.isStopped) return;
   const blocks = [text(`The season has moved to ${formatChannelTag(target.channelRef.channel)}.`)];
-  await outbox(season.channelRef.platform)
+  await messenger(season.channelRef.platform)
     ?.post(season.channelRef, { blocks })
     .catch(() => undefined);
 }

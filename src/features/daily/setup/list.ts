@@ -53,10 +53,10 @@ export const buildScheduleControls = (schedule: DailySchedule): MessageBlock => 
 /** Warns if the schedule's mention would notify nobody, which the platform would never report. */
 export async function buildMentionWarning(
   { mention, channelRef }: DailySchedule,
-  { outbox }: DailyContext,
+  { messenger }: DailyContext,
 ): Promise<MessageBlock[]> {
   if (mention === undefined) return [];
-  const remedy = await outbox(channelRef.platform)
+  const remedy = await messenger(channelRef.platform)
     ?.checkCanNotify?.(mention, channelRef)
     .catch(() => undefined);
   return remedy ? [text(`⚠ **I can’t notify that role.** ${remedy}`)] : [];
@@ -84,7 +84,7 @@ export async function buildScheduleListReply(context: DailyContext): Promise<Rep
   // Another channel may be private, and asking the platform about each one would take too many requests.
   const canSeeAllChannels =
     isWorkspaceAdmin(getWorkspaceScope(channelRef), context) ||
-    !context.outbox(channelRef.platform)?.getChannelAccess;
+    !context.messenger(channelRef.platform)?.getChannelAccess;
   const others = canSeeAllChannels ? schedules.filter((s) => s !== currentSchedule) : [];
   const personalSchedules = (
     await Promise.all(

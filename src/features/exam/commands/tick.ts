@@ -4,7 +4,7 @@
  * key, so that it appears once even if a process stopped between those steps.
  */
 import { sendDurably } from '../../../bot/durable-sender.ts';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import { buttons, formatTimeTag, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
 import { refreshSavedStatusLists } from '../certificate/publication.ts';
@@ -26,12 +26,12 @@ const MAX_SEND_ATTEMPTS = 41;
 
 /** @throws Error if an attempt or a notice failed. The others are still handled, and a later tick retries it. */
 export async function runExamTick(services: ExamServices): Promise<void> {
-  const { store, now, outbox } = services;
+  const { store, now, messenger } = services;
   const errors: unknown[] = [];
   const collectError = (error: unknown) => void errors.push(error);
   for (const attempt of await store.exams.listUnfinished()) {
-    const platformOutbox = outbox(getAttemptPlatform(attempt));
-    if (platformOutbox && platformOutbox.isReady?.() !== false)
+    const platformMessenger = messenger(getAttemptPlatform(attempt));
+    if (platformMessenger && platformMessenger.isReady?.() !== false)
       await store.exams
         .updateAttempt(attempt.id, (current) => advanceExamClockOnTick(current, now()))
         .catch(collectError);
@@ -49,15 +49,15 @@ const getAttemptPlatform = ({ account, scope }: ExamAttempt): Platform =>
 
 async function deliverNotice(notice: ExamNotice, services: ExamServices): Promise<void> {
   const [recipient] = notice.recipients;
-  const outbox = recipient && services.outbox(recipient.platform);
-  if (!recipient || !outbox) return;
+  const messenger = recipient && services.messenger(recipient.platform);
+  if (!recipient || !messenger) return;
   const { exams } = services.store;
   await sendDurably(services, {
     leaseName: `exam notice ${notice.id}`,
     attemptCount: notice.attemptCount,
     maxAttempts: MAX_SEND_ATTEMPTS,
     claim: async (dueAt) => ((await exams.claimNotice(notice, dueAt)) ? { ...notice, dueAt } : undefined),
-    send: () => sendNotice(notice, recipient, outbox, services),
+    send: () => sendNotice(notice, recipient, messenger, services),
     postpone: exams.claimNotice,
     giveUp: exams.skipNoticeRecipient,
   });
@@ -66,7 +66,7 @@ async function deliverNotice(notice: ExamNotice, services: ExamServices): Promis
 async function sendNotice(
   notice: ExamNotice,
   recipient: ExamAccount,
-  outbox: Outbox,
+  messenger: Messenger,
   services: ExamServices,
 ): Promise<void> {
   const { exams, learners } = services.store;
@@ -74,7 +74,7 @@ async function sendNotice(
   const blocks = await buildNoticeBlocks(notice, services);
   if (!learner || !blocks) return exams.deleteNotice(notice.id);
   const message = { blocks, dedupeKey: `exam ${notice.id}` };
-  const posted = await outbox.sendDirect(
+  const posted = await messenger.sendDirect(
     { ...recipient, name: learner.name },
     message,
     notice.attemptCount > 0,

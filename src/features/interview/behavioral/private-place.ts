@@ -23,14 +23,14 @@ const LEFT_TEXT =
  * @throws UserError if direct messages are blocked, or if an interview is using them.
  */
 export async function openPrivatePlace(greeting: Reply, context: InterviewContext): Promise<ChannelRef> {
-  const { store, learner, user, chatEvent, outbox } = context;
+  const { store, learner, user, chatEvent, messenger } = context;
   // The web app's room shows a thread, whereas Discord's direct messages have none.
   const hasOwnThread = user.platform === 'page';
   if (!hasOwnThread && (await store.interviews.findActive(learner.id))?.channelRef.isDirect)
     throw new UserError(
       'Your system design interview is still running in our direct messages. End it first.',
     );
-  const posted = await outbox(user.platform)?.sendDirect(
+  const posted = await messenger(user.platform)?.sendDirect(
     user,
     greeting,
     Boolean(chatEvent.crashedAttemptCount),

@@ -1,6 +1,6 @@
 /** Runs once a minute to call time on an Amazon round's stories, and to close the rounds that everyone has left. */
 
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
@@ -21,15 +21,15 @@ export async function tickBehavioralRounds(services: InterviewServices): Promise
 async function tickRound(round: BehavioralRound, services: InterviewServices): Promise<void> {
   const { store, now } = services;
   const { id, state, channelRef, partner } = round;
-  const outbox = services.outbox(channelRef.platform);
-  if (!outbox) return;
+  const messenger = services.messenger(channelRef.platform);
+  if (!messenger) return;
   if (isRoundOver(state, now())) {
     await closeRound(id, services);
     if (partner || state.cardPosts) await syncCard(createRoundCardSource(id, services), services);
     // A pair's card has said it, and another interview may have taken the thread.
     if (partner || (await store.threads.getOwner(channelRef))?.subject !== formatThreadSubject(id)) return;
     const blocks = [text('This round ended after a day without activity.'), ...buildEndBlocks(round)];
-    return announce(round, 'end', blocks, outbox);
+    return announce(round, 'end', blocks, messenger);
   }
   // A card whose post failed has no message yet.
   if (partner && state.cardPosts?.live?.messageId === undefined)
@@ -37,7 +37,7 @@ async function tickRound(round: BehavioralRound, services: InterviewServices): P
   // Nobody is cut off, and the design keeps all of its time.
   if (!state.amazon || now() < state.amazon.storiesEndAt || !isHoldingThread(state, now())) return;
   if (!state.amazon.isTimeAnnounced) {
-    if (!partner) await announce(round, 'time', [text(describeStoryTime(state, now()))], outbox);
+    if (!partner) await announce(round, 'time', [text(describeStoryTime(state, now()))], messenger);
     await store.behavioralRounds.update(id, (stored) => ({
       state: updateAmazonPart(stored.state, { isTimeAnnounced: true }),
     }));
@@ -50,11 +50,12 @@ async function announce(
   { id, channelRef }: BehavioralRound,
   key: string,
   blocks: MessageBlock[],
-  outbox: Outbox,
+  messenger: Messenger,
 ) {
   // An assistant finds out in the result of its next call.
-  if (PLATFORM_TRAITS[channelRef.platform].isReadByModel || (await outbox.checkCanPost(channelRef))) return;
-  await postOnce(outbox, channelRef, { blocks, dedupeKey: `round-${id}-${key}` }, true);
+  if (PLATFORM_TRAITS[channelRef.platform].isReadByModel || (await messenger.checkCanPost(channelRef)))
+    return;
+  await postOnce(messenger, channelRef, { blocks, dedupeKey: `round-${id}-${key}` }, true);
 }
 
 /** Ends a round that no move has ended, and concludes it. It is safe to repeat. */

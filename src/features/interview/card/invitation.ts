@@ -2,7 +2,7 @@
 
 import { listUserIds } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import type { ReplyThread } from '../../../chat/index.ts';
 import {
@@ -25,10 +25,10 @@ import { type CardSource, listCardBlocks, syncCard } from './live-card.ts';
 import { findListeningLimit, type InterviewThreadOptions, isSameConversation } from './thread.ts';
 
 /** Discord can allow the bot to write in a channel's threads, as listening requires, but not in the channel. */
-async function canPostInThread(outbox: Outbox, context: InterviewContext): Promise<boolean> {
-  if (!(await outbox.checkCanPost(context.channelRef))) return true;
+async function canPostInThread(messenger: Messenger, context: InterviewContext): Promise<boolean> {
+  if (!(await messenger.checkCanPost(context.channelRef))) return true;
   const limit = await findListeningLimit(context);
-  return limit ? limit.receivesMentions === true : outbox.checkCanListen !== undefined;
+  return limit ? limit.receivesMentions === true : messenger.checkCanListen !== undefined;
 }
 
 /** Builds the thread of a round that has a card. Opening it posts the first card. */
@@ -40,8 +40,8 @@ export async function createCardThread(
   const { channelRef } = context;
   const snapshot = await source.load();
   if (!snapshot) throw createInterviewNotFoundError();
-  const outbox = context.outbox(channelRef.platform);
-  const canPost = outbox && !channelRef.isBotAbsent && (await canPostInThread(outbox, context));
+  const messenger = context.messenger(channelRef.platform);
+  const canPost = messenger && !channelRef.isBotAbsent && (await canPostInThread(messenger, context));
   const firstCard = [...(snapshot.posts.opening ?? []), ...listCardBlocks(snapshot.card)];
   const thread = context.createThread(title, canPost ? [] : firstCard, subject);
   return {
@@ -101,7 +101,7 @@ const splitPeople = (input: string): string[] =>
 export async function resolveNamedPeople(
   input: string,
   maxCount: number,
-  { channelRef, outbox, store, learner, now }: InterviewContext,
+  { channelRef, messenger, store, learner, now }: InterviewContext,
 ): Promise<number[]> {
   const names = [...new Set(splitPeople(input))];
   if (names.length === 0) return [];
@@ -114,9 +114,12 @@ export async function resolveNamedPeople(
   const { platform, workspaceId } = channelRef;
   const ids = new Set<number>();
   for (const name of names) {
-    const member = await outbox(platform)?.findMember?.(name, channelRef);
+    const member = await messenger(platform)?.findMember?.(name, channelRef);
     const user = member && { platform, workspaceId, id: member.id, name: member.name };
-    if (!user || ((await outbox(platform)?.getChannelAccess?.(user, channelRef)) ?? 'granted') !== 'granted')
+    if (
+      !user ||
+      ((await messenger(platform)?.getChannelAccess?.(user, channelRef)) ?? 'granted') !== 'granted'
+    )
       throw new UserError(
         `I can’t find **${escapeDisplayName((user?.name ?? name).slice(0, 40))}** here. Mention each person with @, or name nobody and let them press *Join*.`,
       );

@@ -5,7 +5,7 @@
 
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import { type Button, buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { createKeyedQueue } from '../../../chat/ordering.ts';
 import type { InterviewServices } from '../services.ts';
@@ -27,7 +27,7 @@ export interface CardSource {
   save(posts: CardPosts): Promise<unknown>;
 }
 
-type CardServices = Pick<InterviewServices, 'outbox' | 'cluster'>;
+type CardServices = Pick<InterviewServices, 'messenger' | 'cluster'>;
 
 /** A card has at most this many buttons. */
 const MAX_BUTTONS = 5;
@@ -69,13 +69,13 @@ export const syncCard = (source: CardSource, services: CardServices): Promise<Me
     const snapshot = await source.load();
     if (!snapshot) return [];
     const { channelRef, card } = snapshot;
-    const outbox = services.outbox(channelRef.platform);
-    if (!outbox || channelRef.isBotAbsent) return listCardBlocks(card);
+    const messenger = services.messenger(channelRef.platform);
+    if (!messenger || channelRef.isBotAbsent) return listCardBlocks(card);
     try {
-      await updateMessages(source, snapshot, outbox);
+      await updateMessages(source, snapshot, messenger);
       return [];
     } catch (error) {
-      if (await outbox.checkCanPost(channelRef)) return listCardBlocks(card);
+      if (await messenger.checkCanPost(channelRef)) return listCardBlocks(card);
       throw error;
     }
   });
@@ -83,33 +83,36 @@ export const syncCard = (source: CardSource, services: CardServices): Promise<Me
 async function updateMessages(
   source: CardSource,
   { channelRef, card, posts: stored }: CardSnapshot,
-  outbox: Outbox,
+  messenger: Messenger,
 ): Promise<void> {
   let posts = stored;
   if (posts.live && posts.live.messageId === undefined) {
-    const found = await outbox.findByDedupeKey(posts.live.channelRef, getDedupeKey(source, posts));
+    const found = await messenger.findByDedupeKey(posts.live.channelRef, getDedupeKey(source, posts));
     posts = found ? confirmPost(posts, posts.live, found.messageId) : { ...posts, live: undefined };
     // An edit removes the key, so the message could not be found a second time.
     await source.save(posts);
   }
-  posts = await editOrRetireLiveCard(posts, card, channelRef, outbox);
+  posts = await editOrRetireLiveCard(posts, card, channelRef, messenger);
   if (card && !posts.live) {
     const planned = planPost(posts, card, channelRef);
     const blocks = listLiveBlocks(posts, planned, card);
     const live = { ...planned, contentHash: hashBlocks(blocks) };
     // Saving first lets the next call look for the message, if this one never learns whether it arrived.
     await source.save({ ...posts, live });
-    const { messageId } = await outbox.post(channelRef, { blocks, dedupeKey: getDedupeKey(source, posts) });
+    const { messageId } = await messenger.post(channelRef, {
+      blocks,
+      dedupeKey: getDedupeKey(source, posts),
+    });
     posts = confirmPost(posts, live, messageId);
     // With no button to hide it in, Discord shows the key below the text until an edit removes it.
     if (blocks.every(({ kind }) => kind !== 'buttons')) {
       await source.save(posts);
-      await editMessage({ channelRef, messageId }, blocks, outbox);
+      await editMessage({ channelRef, messageId }, blocks, messenger);
     }
   }
   // The old controls go last, so that the thread is never without any.
   const retired = await Promise.all(
-    (posts.retiring ?? []).map((message) => editMessage(message, message.summary, outbox)),
+    (posts.retiring ?? []).map((message) => editMessage(message, message.summary, messenger)),
   );
   const updated = { ...posts, retiring: retired.filter(({ failedEditCount }) => failedEditCount) };
   if (JSON.stringify(updated) !== JSON.stringify(stored)) await source.save(updated);
@@ -145,7 +148,7 @@ async function editOrRetireLiveCard(
   posts: CardPosts,
   card: Card | undefined,
   { thread }: ChannelRef,
-  outbox: Outbox,
+  messenger: Messenger,
 ): Promise<CardPosts> {
   if (posts.live?.messageId === undefined) return posts;
   const live = { ...posts.live, messageId: posts.live.messageId };
@@ -157,7 +160,7 @@ async function editOrRetireLiveCard(
     !hasNews(card, live) &&
     countNewCues(card, posts) === 0;
   if (staysInPlace) {
-    const edited = await editMessage(live, listLiveBlocks(posts, live, card), outbox);
+    const edited = await editMessage(live, listLiveBlocks(posts, live, card), messenger);
     // A card that can't be edited is replaced, so that deleting it doesn't take the controls away.
     if (!edited.failedEditCount) return { ...posts, live: { ...edited, alert: card.alert } };
   }
@@ -196,13 +199,13 @@ function planPost(posts: CardPosts, card: Card, channelRef: ChannelRef): PostedC
 async function editMessage<Message extends CardMessage>(
   message: Message,
   blocks: readonly MessageBlock[],
-  outbox: Outbox,
+  messenger: Messenger,
 ): Promise<Message> {
   const contentHash = hashBlocks(blocks);
   if (contentHash === message.contentHash) return message;
   try {
-    if (blocks.length === 0) await outbox.delete(message);
-    else await outbox.edit(message, { blocks, dedupeKey: '' });
+    if (blocks.length === 0) await messenger.delete(message);
+    else await messenger.edit(message, { blocks, dedupeKey: '' });
   } catch {
     const failedEditCount = (message.failedEditCount ?? 0) + 1;
     if (failedEditCount < MAX_FAILED_EDITS) return { ...message, failedEditCount };

@@ -109,10 +109,10 @@ export const NO_THREAD_LIMIT: ListeningLimit = {
 
 /** Returns what keeps the bot from hearing an interview that starts with this request, if anything does. */
 export const findListeningLimit = async ({
-  outbox,
+  messenger,
   channelRef,
 }: InterviewContext): Promise<ListeningLimit | undefined> =>
-  outbox(channelRef.platform)
+  messenger(channelRef.platform)
     ?.checkCanListen?.(channelRef)
     .catch(() => UNKNOWN_LIMIT);
 
@@ -136,14 +136,14 @@ export function formatHowToAnswer(limit: ListeningLimit | undefined): string {
 export async function postInInterviewThread(
   { channelRef }: Pick<InterviewRecord, 'channelRef'>,
   reply: Reply & { readonly dedupeKey: string },
-  { outbox, chatEvent }: InterviewContext,
+  { messenger, chatEvent }: InterviewContext,
 ): Promise<boolean> {
-  const platformOutbox = outbox(channelRef.platform);
-  if (!platformOutbox) return false;
-  return postOnce(platformOutbox, channelRef, reply, Boolean(chatEvent.crashedAttemptCount)).then(
+  const platformMessenger = messenger(channelRef.platform);
+  if (!platformMessenger) return false;
+  return postOnce(platformMessenger, channelRef, reply, Boolean(chatEvent.crashedAttemptCount)).then(
     () => true,
     async (error: unknown) => {
-      if (await platformOutbox.checkCanPost(channelRef)) return false;
+      if (await platformMessenger.checkCanPost(channelRef)) return false;
       throw error;
     },
   );

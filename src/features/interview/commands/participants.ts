@@ -59,7 +59,7 @@ export async function handleJoinInterview(
 /** Whoever has left the channel can't press Leave. They keep their seat if the platform gives no answer. */
 async function freeSeatsOfDeparted(
   { id, state, channelRef }: InterviewRecord,
-  { store, outbox }: InterviewContext,
+  { store, messenger }: InterviewContext,
 ): Promise<void> {
   const seated = (await store.interviews.listParticipants(id)).filter(({ role }) => role === 'interviewer');
   if (seated.length < countInterviewerSeats(state)) return;
@@ -67,7 +67,7 @@ async function freeSeatsOfDeparted(
   for (const { learner, name } of seated) {
     const answers = await Promise.all(
       (await listUserIds(learner, channelRef, store)).map((userId) =>
-        outbox(platform)
+        messenger(platform)
           ?.getChannelAccess?.({ platform, workspaceId, id: userId, name }, channelRef)
           .catch(() => undefined),
       ),

@@ -30,7 +30,7 @@ export async function postRejectionTrace(record: InterviewRecord, context: Inter
   const { channelRef } = record;
   const blocks = [text('Here is what the judge found.'), ...trace];
   await context
-    .outbox(channelRef.platform)
+    .messenger(channelRef.platform)
     ?.post(channelRef, { blocks })
     .catch(() => undefined);
 }

@@ -130,10 +130,10 @@ async function addToWhiteboard(
 /** Links to the message, because the address of a file can expire or bypass the channel's permissions. */
 async function saveAttachmentLink(
   record: InterviewRecord,
-  { store, outbox, channelRef, chatEvent, eventKey }: InterviewContext,
+  { store, messenger, channelRef, chatEvent, eventKey }: InterviewContext,
 ): Promise<string | undefined> {
   // The candidate is told that there is no link, and the words in their message still count.
-  const url = await outbox(channelRef.platform)
+  const url = await messenger(channelRef.platform)
     ?.getMessageUrl?.(channelRef, chatEvent.id)
     .catch(() => undefined);
   const { attachments: earlier = [] } = await store.interviews.getDrawingRecord(record.id);

@@ -23,8 +23,8 @@ async function followUp(record: InterviewRecord, services: InterviewServices): P
   const { id, state, channelRef } = record;
   const { interviews } = services.store;
   const { clock } = state;
-  const outbox = services.outbox(channelRef.platform);
-  if (!outbox || clock.status !== 'over') return;
+  const messenger = services.messenger(channelRef.platform);
+  if (!messenger || clock.status !== 'over') return;
   const now = services.now();
   const ageMs = now - clock.since;
   const isClosed =
@@ -43,7 +43,7 @@ async function followUp(record: InterviewRecord, services: InterviewServices): P
   let nextAt = ageMs < WEEK_MS ? now + Math.max(MINUTE_MS, Math.round(ageMs / 4)) : null;
   try {
     await prepareFeedbackForms(record, services);
-    if (await outbox.checkCanPost(channelRef)) return;
+    if (await messenger.checkCanPost(channelRef)) return;
     if ((await syncCard(createInterviewCardSource(id, services), services)).length > 0) return;
     nextAt = isClosed ? null : clock.since + (isOverdue ? FEEDBACK_PERIOD_MS : FEEDBACK_REMINDER_MS);
   } finally {

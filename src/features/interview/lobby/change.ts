@@ -50,9 +50,10 @@ export const isPressOnCard = ({ card }: Lobby, context: InterviewContext): boole
 /** A card that was sent as a reply has no known message until someone presses it. */
 async function adoptPressedCard({ id, channelRef, card }: Lobby, context: InterviewContext): Promise<void> {
   const messageId = getPressedMessageId(context);
-  const outbox = context.outbox(channelRef.platform);
-  if (card || !messageId || !outbox || !canBookIn(channelRef)) return;
-  if (!isSameConversation(channelRef, context.channelRef) || (await outbox.checkCanPost(channelRef))) return;
+  const messenger = context.messenger(channelRef.platform);
+  if (card || !messageId || !messenger || !canBookIn(channelRef)) return;
+  if (!isSameConversation(channelRef, context.channelRef) || (await messenger.checkCanPost(channelRef)))
+    return;
   await context.store.lobbies.update(id, { card: { message: { channelRef, messageId } } });
 }
 

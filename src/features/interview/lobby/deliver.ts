@@ -5,7 +5,7 @@
 
 import { listUserIds } from '../../../bot/access.ts';
 import { sendDurably } from '../../../bot/durable-sender.ts';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import { type ChatUser, markChatOnly, mention } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
 import type { InterviewServices } from '../services.ts';
@@ -25,8 +25,8 @@ export async function deliverNotices({ id }: Lobby, services: InterviewServices)
   const failures: unknown[] = [];
   for (const notice of await lobbies.listNotices(id)) {
     const lobby = await lobbies.get(id);
-    const outbox = lobby && services.outbox(lobby.channelRef.platform);
-    if (!lobby || !outbox || notice.leaseExpiresAt > services.now()) continue;
+    const messenger = lobby && services.messenger(lobby.channelRef.platform);
+    if (!lobby || !messenger || notice.leaseExpiresAt > services.now()) continue;
     await sendDurably(services, {
       leaseName: `lobby notice ${notice.id}`,
       attemptCount: notice.attemptCount,
@@ -37,8 +37,8 @@ export async function deliverNotices({ id }: Lobby, services: InterviewServices)
         const { kind, learner: actor, attemptCount } = notice;
         const attempt = { dedupeKey: `booking ${notice.id}`, isRetry: attemptCount > 0 };
         const tidy = isNews(kind)
-          ? await postNews({ kind, actor, ...attempt }, lobby, outbox, services)
-          : await sendToPerson({ ...notice, ...attempt }, lobby, outbox, services);
+          ? await postNews({ kind, actor, ...attempt }, lobby, messenger, services)
+          : await sendToPerson({ ...notice, ...attempt }, lobby, messenger, services);
         await lobbies.deleteNotice(notice);
         await tidy?.();
       },
@@ -65,7 +65,7 @@ export async function findAccount(
 async function sendToPerson(
   { dedupeKey, isRetry, ...notice }: LobbyNotice & { dedupeKey: string; isRetry: boolean },
   lobby: Lobby,
-  outbox: Outbox,
+  messenger: Messenger,
   services: InterviewServices,
 ): Promise<undefined> {
   const learner = notice.learner ?? lobby.learner;
@@ -73,13 +73,18 @@ async function sendToPerson(
   const blocks = user ? await buildNotice(notice, lobby, user, services) : [];
   if (!user || blocks.length === 0) return;
   const { id, channelRef } = lobby;
-  const sent = await outbox.sendDirect(user, { blocks, dedupeKey }, isRetry);
+  const sent = await messenger.sendDirect(user, { blocks, dedupeKey }, isRetry);
   if (sent && lacksChannel(lobby))
     await services.store.lobbies.update(id, {
       channelRef: { ...sent.channelRef, isDirect: true },
       card: {},
     });
   if (sent || channelRef.isDirect || !lobby.card) return;
-  const place = await openLobbyThread(lobby, outbox, services);
-  await postOnce(outbox, place, { blocks: [mention(user), ...blocks].map(markChatOnly), dedupeKey }, isRetry);
+  const place = await openLobbyThread(lobby, messenger, services);
+  await postOnce(
+    messenger,
+    place,
+    { blocks: [mention(user), ...blocks].map(markChatOnly), dedupeKey },
+    isRetry,
+  );
 }

@@ -99,5 +99,5 @@ async function tellCandidate(round: RoundPart, services: InterviewServices): Pro
   const { learner, channelRef } = round;
   const mentions = await mentionLearners([learner], round, services);
   const notice = text('An interviewer has left. Press *More* for the ways to go on.');
-  await services.outbox(channelRef.platform)?.post(channelRef, reply(...mentions, notice));
+  await services.messenger(channelRef.platform)?.post(channelRef, reply(...mentions, notice));
 }

@@ -1,7 +1,7 @@
 /** News goes into the card's thread as a short mention, because an edit notifies nobody. */
 
 import { compact, partition } from 'es-toolkit';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import type { Button } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, markChatOnly, text } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
@@ -78,7 +78,7 @@ export async function postNews(
     isRetry,
   }: { kind: NewsKind; actor: number | null; dedupeKey: string; isRetry: boolean },
   lobby: Lobby,
-  outbox: Outbox,
+  messenger: Messenger,
   services: InterviewServices,
 ): Promise<(() => Promise<void>) | undefined> {
   const { lobbies } = services.store;
@@ -98,14 +98,14 @@ export async function postNews(
     ...(controls ? [markChatOnly(buttons(...controls))] : []),
   ];
   try {
-    const place = channelRef.isDirect ? channelRef : await openLobbyThread(lobby, outbox, services);
-    const message = await postOnce(outbox, place, { blocks, dedupeKey }, isRetry);
+    const place = channelRef.isDirect ? channelRef : await openLobbyThread(lobby, messenger, services);
+    const message = await postOnce(messenger, place, { blocks, dedupeKey }, isRetry);
     // With no button to hide it in, Discord shows the key below the text.
-    if (!controls) return () => outbox.edit(message, { blocks, dedupeKey: '' }).catch(() => undefined);
+    if (!controls) return () => messenger.edit(message, { blocks, dedupeKey: '' }).catch(() => undefined);
     if (message.messageId !== card.prompt?.message.messageId)
       await replacePrompt(id, { message, words, kind }, services);
   } catch (error) {
-    if (!(await outbox.checkCanPost(channelRef))) throw error;
+    if (!(await messenger.checkCanPost(channelRef))) throw error;
     // Other news can be done without, but an interview can't be held where nobody can be called to it.
     if (kind === 'opened') await lobbies.update(id, cancelLobby(lobby, services.now()));
   }
@@ -122,14 +122,14 @@ export async function retireOldPrompt(lobby: Lobby, services: InterviewServices)
 async function replacePrompt(
   id: number,
   prompt: LobbyCard['prompt'],
-  { store, outbox }: InterviewServices,
+  { store, messenger }: InterviewServices,
 ): Promise<void> {
   const card = (await store.lobbies.get(id))?.card;
   if (!card) return;
   if (card.prompt) {
     const { message, words } = card.prompt;
     // If this fails, the buttons still say what became of the interview.
-    await outbox(message.channelRef.platform)
+    await messenger(message.channelRef.platform)
       ?.edit(message, { blocks: [markChatOnly(text(words))], dedupeKey: '' })
       .catch(() => undefined);
   }

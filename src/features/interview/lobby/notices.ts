@@ -66,7 +66,7 @@ export async function buildNotice(
         title: `Mock interview: ${joinWithAnd(people.map(({ name }) => name))}`,
         startsAt,
         isCancellation: !isAttending,
-        channelUrl: services.outbox(channelRef.platform)?.getChannelUrl?.(channelRef),
+        channelUrl: services.messenger(channelRef.platform)?.getChannelUrl?.(channelRef),
       },
       services.now(),
     );

@@ -61,10 +61,10 @@ export async function requestRound(
 }
 
 /** Where the bot is a guest, it knows only the members who have used it, so it assumes that there are others. */
-const canOthersJoin = async ({ channelRef, outbox }: InterviewContext): Promise<boolean> =>
+const canOthersJoin = async ({ channelRef, messenger }: InterviewContext): Promise<boolean> =>
   isSharedPlace(channelRef) &&
   (PLATFORM_TRAITS[channelRef.platform].isBotGuest ??
-    (await outbox(channelRef.platform)?.hasSeveralMembers?.()) ??
+    (await messenger(channelRef.platform)?.hasSeveralMembers?.()) ??
     false);
 
 async function completeSetup(
@@ -112,7 +112,7 @@ export async function openLobby(
     interviewers,
     dedupeKey,
     openEvent: eventKey,
-    card: canBookIn(channelRef) && context.outbox(channelRef.platform) ? {} : null,
+    card: canBookIn(channelRef) && context.messenger(channelRef.platform) ? {} : null,
     at: now(),
   });
   if (lobby.openEvent !== eventKey) throw new UserError(TURN_TAKEN_TEXT);

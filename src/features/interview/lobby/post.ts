@@ -1,7 +1,7 @@
 /** Posts and edits a lobby's card, and opens its thread. Call these under the lobby's lock. They are safe to repeat after a crash. */
 
 import { joinWithAnd } from '@quorum/util';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { buildMentionBlocks } from '../card/invitation.ts';
 import { hashBlocks } from '../card/live-card.ts';
@@ -28,8 +28,8 @@ export async function syncLobbyCard(
   invited = lobby.interviewers,
 ): Promise<void> {
   const { id, channelRef } = lobby;
-  const outbox = services.outbox(channelRef.platform);
-  if (!outbox || !lobby.card) return;
+  const messenger = services.messenger(channelRef.platform);
+  if (!messenger || !lobby.card) return;
   let { card } = lobby;
   const save = (next: LobbyCard) => {
     card = next;
@@ -37,7 +37,7 @@ export async function syncLobbyCard(
   };
   const postCount = (card.postCount ?? 0) + 1;
   const dedupeKey = `lobby-${id}-${postCount}`;
-  const found = card.isPosting && (await outbox.findByDedupeKey(channelRef, dedupeKey));
+  const found = card.isPosting && (await messenger.findByDedupeKey(channelRef, dedupeKey));
   if (found) await save({ prompt: card.prompt, postCount, message: found });
 
   const blocks = await buildLobbyCard(lobby, services);
@@ -45,7 +45,7 @@ export async function syncLobbyCard(
   const { message: shown } = card;
   if (shown) {
     if (card.contentHash === contentHash) return;
-    const isEdited = await outbox.edit(shown, { blocks, dedupeKey: getKeyForEdit(card) }).then(
+    const isEdited = await messenger.edit(shown, { blocks, dedupeKey: getKeyForEdit(card) }).then(
       () => true,
       () => false,
     );
@@ -55,7 +55,7 @@ export async function syncLobbyCard(
   }
   // Only a card with controls is worth replacing, and only if they are really gone.
   if (!isOpenStage(lobby)) return;
-  if (shown && (await outbox.listActions?.(shown).catch(() => []))?.length) return;
+  if (shown && (await messenger.listActions?.(shown).catch(() => []))?.length) return;
 
   const mentions = await buildMentionBlocks(
     await loadPeople(lobby, services, [...invited]),
@@ -64,10 +64,10 @@ export async function syncLobbyCard(
   );
   await save({ ...card, isPosting: true });
   try {
-    const message = await outbox.post(channelRef, { blocks: [...mentions, ...blocks], dedupeKey });
+    const message = await messenger.post(channelRef, { blocks: [...mentions, ...blocks], dedupeKey });
     await save({ prompt: card.prompt, postCount, message, contentHash });
   } catch (error) {
-    if (!(await outbox.checkCanPost(channelRef))) throw error;
+    if (!(await messenger.checkCanPost(channelRef))) throw error;
     await services.store.lobbies.update(id, { card: shown ? { ...card, isPosting: undefined } : null });
   }
 }
@@ -75,7 +75,7 @@ export async function syncLobbyCard(
 /** Returns the card's thread, which is opened on first use. If the bot can't have one or write in it, this is the card's channel. */
 export async function openLobbyThread(
   lobby: Lobby,
-  outbox: Outbox,
+  messenger: Messenger,
   services: InterviewServices,
 ): Promise<ChannelRef> {
   const { id, card, channelRef, setup } = lobby;
@@ -84,7 +84,7 @@ export async function openLobbyThread(
   if (!thread) {
     const names = (await loadPeople(lobby, services)).slice(0, 2).map(({ name }) => name);
     const blocks = await buildLobbyCard(lobby, services);
-    await outbox.edit(card.message, {
+    await messenger.edit(card.message, {
       blocks,
       dedupeKey: getKeyForEdit(card),
       thread: {
@@ -102,7 +102,7 @@ export async function openLobbyThread(
   }
   if (!thread) return channelRef;
   // The channel is no better if it lacks a permission too.
-  return (await outbox.checkCanPost(thread)) && !(await outbox.checkCanPost(channelRef))
+  return (await messenger.checkCanPost(thread)) && !(await messenger.checkCanPost(channelRef))
     ? channelRef
     : thread;
 }

@@ -4,7 +4,7 @@ import { requireDefined } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { isRequestFromChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import type { MessageBlock, Reply, ReplyThread } from '../../../chat/index.ts';
 import { buttons, EMPTY_REPLY, formatTimeTag, privateReply, reply, text } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
@@ -50,8 +50,8 @@ export const startFromLobby = (
     if (startsAt !== null && startsAt !== confirmedAt && isLongBeforeBooking(lobby, now()))
       return askBeforeStarting(lobbyId, startsAt, isAlone);
 
-    const outbox = lobby.card ? context.outbox(channelRef.platform) : undefined;
-    const place = outbox ? await openLobbyThread(lobby, outbox, context) : context.channelRef;
+    const messenger = lobby.card ? context.messenger(channelRef.platform) : undefined;
+    const place = messenger ? await openLobbyThread(lobby, messenger, context) : context.channelRef;
     // The turn is the idempotency key, so that if a later step fails, the next press gets the same round.
     const turnKey = compact(['lobby', lobbyId, setup.turnCount]).join(' ');
     const interviewers = isAlone ? [] : lobby.interviewers.slice(0, countSeats(setup.round));
@@ -68,9 +68,9 @@ export const startFromLobby = (
         startEvent: eventKey,
         roundKey: getRoundKey(round),
       });
-    const unposted = outbox ? await postOpening(round, response.thread, outbox, roundContext) : [];
+    const unposted = messenger ? await postOpening(round, response.thread, messenger, roundContext) : [];
     await showLobbyChanges(lobbyId, context);
-    if (!outbox) return response;
+    if (!messenger) return response;
     // The card says what the first block does.
     const notes = [...response.blocks.slice(1), ...unposted];
     if (isPressOnCard(lobby, context)) return notes.length > 0 ? privateReply(...notes) : EMPTY_REPLY;
@@ -105,7 +105,7 @@ const askBeforeStarting = (lobbyId: number, confirmedAt: number, isAlone: boolea
 async function postOpening(
   round: RoundPart,
   { onOpened, firstMessage, firstMessageWithoutThread = firstMessage }: ReplyThread,
-  outbox: Outbox,
+  messenger: Messenger,
   context: InterviewContext,
 ): Promise<readonly MessageBlock[]> {
   const { channelRef, eventKey, chatEvent } = context;
@@ -121,7 +121,7 @@ async function postOpening(
         context,
       );
     await postOnce(
-      outbox,
+      messenger,
       channelRef,
       { blocks, dedupeKey: eventKey },
       Boolean(chatEvent.crashedAttemptCount),

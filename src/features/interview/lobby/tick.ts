@@ -19,10 +19,10 @@ const RETENTION_MS = 7 * DAY_MS;
 
 /** Runs once a minute to remind people, follow each round to its end, close unused cards, and finish what a crash interrupted. */
 export async function advanceLobbies(services: InterviewServices): Promise<void> {
-  const { store, now, outbox } = services;
+  const { store, now, messenger } = services;
   const failures: unknown[] = [];
   for (const { id, channelRef } of await store.lobbies.listUnsettled(now() - REPAIR_MS))
-    if (outbox(channelRef.platform))
+    if (messenger(channelRef.platform))
       await lockLobby(id, services, () => advanceLobby(id, services)).catch((error) => failures.push(error));
   await store.lobbies.deleteEndedBefore(now() - RETENTION_MS);
   if (failures.length > 0)
@@ -85,11 +85,11 @@ async function replaceMissingProblem({ learner, setup, channelRef }: Lobby, serv
 /** Finds out who can no longer read the channel. If the platform doesn't answer, the interview goes ahead. */
 async function removeAbsentPeople(lobby: Lobby, services: InterviewServices) {
   const { channelRef } = lobby;
-  const outbox = services.outbox(channelRef.platform);
+  const messenger = services.messenger(channelRef.platform);
   const absent: number[] = [];
   for (const learner of channelRef.isDirect ? [] : listPeople(lobby)) {
     const user = await findAccount(learner, lobby, services);
-    const access = user && (await outbox?.getChannelAccess?.(user, channelRef).catch(() => undefined));
+    const access = user && (await messenger?.getChannelAccess?.(user, channelRef).catch(() => undefined));
     if (access === 'departed' || access === 'denied') absent.push(learner);
   }
   if (absent.includes(lobby.learner)) return cancelLobby(lobby, services.now());

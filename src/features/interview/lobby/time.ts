@@ -39,7 +39,7 @@ async function assertCanBook(lobby: Lobby, context: InterviewContext): Promise<v
   if (needsProblem(lobby)) throw new UserError('Choose the problem first.');
   if (card) return;
   const obstacle =
-    canBookIn(channelRef) && (await context.outbox(channelRef.platform)?.checkCanPost(channelRef));
+    canBookIn(channelRef) && (await context.messenger(channelRef.platform)?.checkCanPost(channelRef));
   throw new UserError(`I can’t send reminders here. ${obstacle || 'Press *Start* when you’re ready.'}`);
 }
 

@@ -2,7 +2,7 @@
 
 import { requireDefined } from '@quorum/util';
 import { listUserIds } from '../../../bot/access.ts';
-import type { Outbox } from '../../../chat/adapter.ts';
+import type { Messenger } from '../../../chat/adapter.ts';
 import { reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { DEFAULT_TURN_TIMEOUT_MS } from '../../../infra/llm/interviewer-model.ts';
@@ -28,7 +28,7 @@ export const keepsThreadAfterEnd = ({ channelRef, state }: InterviewRecord): boo
 
 export async function tickActiveInterviews(services: InterviewServices): Promise<void> {
   const active = (await services.store.interviews.listActive()).filter(({ channelRef }) =>
-    services.outbox(channelRef.platform),
+    services.messenger(channelRef.platform),
   );
   // One missing thread must not hold up the other interviews.
   const failures = (await Promise.allSettled(active.map((record) => tickInterview(record, services)))).filter(
@@ -44,7 +44,7 @@ async function tickInterview(
   { id, channelRef }: InterviewRecord,
   services: InterviewServices,
 ): Promise<void> {
-  const { store, outbox, now } = services;
+  const { store, messenger, now } = services;
   const at = now();
   const updated = await applyUpdateAndConclude(services, id, `minute ${at}`, ({ state }) => {
     // A model's time is given back when its turn ends, so it must not set off a time limit before then.
@@ -59,25 +59,26 @@ async function tickInterview(
   if (!updated) return;
   const { record } = updated;
   if (isInterviewOver(record.state) && !keepsThreadAfterEnd(record)) await store.threads.release(channelRef);
-  const platformOutbox = outbox(channelRef.platform);
+  const platformMessenger = messenger(channelRef.platform);
   if (isTeamInterview(record.state)) {
     if (replyText === undefined && record.state.clock.status !== 'running') return;
     // This also repairs a card after a failed post.
     const unposted = await syncCard(createInterviewCardSource(id, services), services);
     if (unposted.length === 0 || replyText === undefined || isInterviewOver(record.state)) return;
-    const reason = await platformOutbox?.checkCanPost(channelRef);
-    if (platformOutbox && reason) await pauseUnreachableInterview(record, reason, platformOutbox, services);
+    const reason = await platformMessenger?.checkCanPost(channelRef);
+    if (platformMessenger && reason)
+      await pauseUnreachableInterview(record, reason, platformMessenger, services);
     return;
   }
   if (replyText === undefined) return;
   const announcement = isInterviewOver(record.state)
     ? reply(text(replyText), ...buildInterviewEndBlocks(id))
     : reply(text(replyText), buildTimeAlertButtons(record));
-  await platformOutbox?.post(channelRef, announcement).catch(async (error: unknown) => {
-    const blockedReason = await platformOutbox.checkCanPost(channelRef);
+  await platformMessenger?.post(channelRef, announcement).catch(async (error: unknown) => {
+    const blockedReason = await platformMessenger.checkCanPost(channelRef);
     if (blockedReason === undefined) throw error;
     if (!isInterviewOver(record.state))
-      await pauseUnreachableInterview(record, blockedReason, platformOutbox, { store, now });
+      await pauseUnreachableInterview(record, blockedReason, platformMessenger, { store, now });
   });
 }
 
@@ -91,7 +92,7 @@ async function tickInterview(
 async function pauseUnreachableInterview(
   { id, learner, channelRef, state }: InterviewRecord,
   reason: string,
-  outbox: Outbox,
+  messenger: Messenger,
   { store, now }: Pick<InterviewServices, 'store' | 'now'>,
 ): Promise<void> {
   const problem = findInterviewProblem(state);
@@ -113,7 +114,7 @@ async function pauseUnreachableInterview(
     id: userId,
     name,
   };
-  const posted = await outbox.sendDirect(
+  const posted = await messenger.sendDirect(
     user,
     reply(
       text(

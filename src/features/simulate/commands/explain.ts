@@ -56,9 +56,9 @@ export async function explainPostedRun(
  */
 function listPostActions(
   post: PostedMessage,
-  { outbox }: SimulateCommandContext,
+  { messenger }: SimulateCommandContext,
 ): Promise<readonly string[] | 'timed-out'> {
-  const list = async () => (await outbox(post.channelRef.platform)?.listActions?.(post)) ?? [];
+  const list = async () => (await messenger(post.channelRef.platform)?.listActions?.(post)) ?? [];
   return withTimeout(list, LOOKUP_TIMEOUT_MS).catch((error) =>
     error instanceof TimeoutError ? ('timed-out' as const) : [],
   );

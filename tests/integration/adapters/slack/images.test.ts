@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { createBoltLogger, createSlackApiClients } from '../../../../adapters/slack/api.ts';
 import { encodeSlackBlocks } from '../../../../adapters/slack/encode.ts';
-import { createSlackOutbox } from '../../../../adapters/slack/outbox.ts';
+import { createSlackMessenger } from '../../../../adapters/slack/messenger.ts';
 import { createSlackRateLimiters } from '../../../../adapters/slack/rate-limiter.ts';
 import { authenticateSlackBot } from '../../../../adapters/slack/register.ts';
 import { createSlackMessageCache } from '../../../../adapters/slack/shown-images.ts';
@@ -28,7 +28,7 @@ async function postFirstImage() {
   });
   const botIdentity = await authenticateSlackBot(api.client);
   const restart = () =>
-    createSlackOutbox({
+    createSlackMessenger({
       api,
       botIdentity,
       log,
@@ -42,8 +42,8 @@ async function postFirstImage() {
         async evictMissingFiles() {},
       },
     });
-  const outbox = restart();
-  const posted = await outbox.post(
+  const messenger = restart();
+  const posted = await messenger.post(
     { platform: 'slack', workspaceId: botIdentity.workspaceId, channel },
     build('first', 'A'),
   );
@@ -51,7 +51,7 @@ async function postFirstImage() {
     server.world.messages
       .filter(({ gone }) => !gone)
       .map((m) => `${m.thread ? '> ' : ''}${m.text.replace('\n\n', ' ')}`);
-  return { server, api, outbox, restart, posted, listTexts };
+  return { server, api, messenger, restart, posted, listTexts };
 }
 
 it('fails a test in which an edit introduces an image', async () => {
@@ -64,18 +64,18 @@ it('fails a test in which an edit introduces an image', async () => {
 });
 
 it('posts nothing for edits that keep the image, and reads the message once after a restart', async () => {
-  const { server, outbox, restart, posted, listTexts } = await postFirstImage();
+  const { server, messenger, restart, posted, listTexts } = await postFirstImage();
   const restarted = restart();
-  for (const [i, sender] of [outbox, restarted, restarted].entries())
+  for (const [i, sender] of [messenger, restarted, restarted].entries())
     await sender.edit(posted, build(`count ${i}`, 'A'));
   expect(listTexts()).toEqual(['count 2 A']);
   expect(server.calls.filter(({ method }) => method === 'conversations.replies')).toHaveLength(1);
 });
 
 it('shows a stored message’s new image in its thread once, and removes it when it is outdated', async () => {
-  const { server, outbox, restart, posted, listTexts } = await postFirstImage();
+  const { server, messenger, restart, posted, listTexts } = await postFirstImage();
   server.failNext('chat.update', { status: 200, error: 'update_failed' });
-  await expect(outbox.edit(posted, build('closed', 'B'))).rejects.toThrow('update_failed');
+  await expect(messenger.edit(posted, build('closed', 'B'))).rejects.toThrow('update_failed');
   await restart().edit(posted, build('closed', 'B'));
   expect([listTexts(), server.world.messages.length]).toEqual([['closed B', '> B'], 2]);
   await restart().edit(posted, build('erased', 'C'));
@@ -83,31 +83,31 @@ it('shows a stored message’s new image in its thread once, and removes it when
 });
 
 it('posts an image in the thread once while Slack keeps refusing the message’s layout', async () => {
-  const { server, outbox, posted, listTexts } = await postFirstImage();
+  const { server, messenger, posted, listTexts } = await postFirstImage();
   for (const caption of ['one vote', 'two votes']) {
     server.failNext('chat.update', { status: 200, error: 'invalid_blocks' });
-    await outbox.edit(posted, build(caption, 'B'));
+    await messenger.edit(posted, build(caption, 'B'));
   }
   expect([listTexts(), server.world.messages.length]).toEqual([['two votes B', '> B'], 2]);
 });
 
 it('still edits a message whose thread is locked', async () => {
-  const { server, outbox, posted, listTexts } = await postFirstImage();
+  const { server, messenger, posted, listTexts } = await postFirstImage();
   server.failNext('chat.postMessage', { status: 200, error: 'restricted_action_thread_locked' });
-  await outbox.edit(posted, build('closed', 'B'));
+  await messenger.edit(posted, build('closed', 'B'));
   expect(listTexts()).toEqual(['closed B']);
 });
 
 it('replaces a step once, despite a second press and a retry after a restart', async () => {
-  const { server, outbox, restart, posted, listTexts } = await postFirstImage();
-  for (const id of ['one', 'two']) await outbox.edit(posted, build('next', 'B'), { id, canRepost: true });
+  const { server, messenger, restart, posted, listTexts } = await postFirstImage();
+  for (const id of ['one', 'two']) await messenger.edit(posted, build('next', 'B'), { id, canRepost: true });
   await restart().edit(posted, build('next', 'B'), { id: 'one', canRepost: true, crashedAttemptCount: 1 });
   expect([listTexts(), server.world.messages.length]).toEqual([['next B'], 2]);
 });
 
 it('empties a replaced step that it may not delete', async () => {
-  const { server, outbox, posted, listTexts } = await postFirstImage();
+  const { server, messenger, posted, listTexts } = await postFirstImage();
   server.failNext('chat.delete', { status: 200, error: 'cant_delete_message' });
-  await outbox.edit(posted, build('next', 'B'), { id: 'one', canRepost: true });
+  await messenger.edit(posted, build('next', 'B'), { id: 'one', canRepost: true });
   expect(listTexts()).toEqual(['This continues in a newer message.', 'next B']);
 });

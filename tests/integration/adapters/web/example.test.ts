@@ -29,7 +29,7 @@ const openExample = vi.fn((timezone?: string) => {
 
 beforeAll(async () => {
   const offsetMs = NOW_MS - Date.now();
-  core = await createTestCore({ now: () => Date.now() + offsetMs, outbox: () => app });
+  core = await createTestCore({ now: () => Date.now() + offsetMs, messenger: () => app });
   app = await startTestWebApp({ bot: core.bot, store: core.store.webChat, openExample });
 });
 afterAll(async () => {

@@ -5,7 +5,7 @@ import { createMcpHttpAdapter } from '../../../../adapters/mcp/http.ts';
 import { MCP_LIMITS } from '../../../../adapters/mcp/limits.ts';
 import { MAX_ENDPOINT_BODY_BYTES, USER_EVENT_RATE_LIMIT } from '../../../../adapters/web/limits.ts';
 import { createBot } from '../../../../src/bot/index.ts';
-import type { Bot, ChannelAccess, Outbox } from '../../../../src/chat/adapter.ts';
+import type { Bot, ChannelAccess, Messenger } from '../../../../src/chat/adapter.ts';
 import { type AssistantTokens, toAssistantUser } from '../../../../src/chat/assistant-tokens.ts';
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { reply, text } from '../../../../src/chat/index.ts';
@@ -34,7 +34,7 @@ let access: ChannelAccess;
 let site: TestApp;
 let tokens: AssistantTokens;
 let url: string;
-let outbox: Outbox;
+let messenger: Messenger;
 let ana: TestUser;
 let ben: TestUser;
 
@@ -63,13 +63,13 @@ async function startServer({
   });
   onTestFinished(web.close);
   url = web.url;
-  outbox = mcp.outbox;
+  messenger = mcp.messenger;
 }
 
 beforeEach(async () => {
   now = Date.UTC(2027, 0, 4);
   access = 'granted';
-  const slack = { getChannelAccess: async () => access } as unknown as Outbox;
+  const slack = { getChannelAccess: async () => access } as unknown as Messenger;
   const app = await createTestApp(
     'file::memory:',
     [],
@@ -125,7 +125,7 @@ describe.each(MCP_REVISIONS)('an assistant on revision %s', (revision) => {
     const [mine, theirs] = [await connect(token, revision), await connect(await createToken(ben), revision)];
     const shown = await mine.call('command', { line: '/settings' });
     expect(getResultText(shown)).toContain('Europe/Lisbon');
-    await outbox.sendDirect(toAssistantUser((await tokens.findAssistant(token))!), reply(text('For Ana')));
+    await messenger.sendDirect(toAssistantUser((await tokens.findAssistant(token))!), reply(text('For Ana')));
     const stolen = getResultText(await theirs.follow(getResultMessages(shown), 'Hide from leaderboards'));
     expect(stolen).toContain('not offered');
     expect(stolen + (await theirs.run('/settings'))).not.toMatch(/Lisbon|For Ana/);
@@ -294,7 +294,7 @@ describe('the MCP endpoint', () => {
     const token = await createToken();
     const others = Array.from({ length: MCP_LIMITS.conversations }, (_, i) => ({ id: `${i}`, name: '' }));
     for (const member of [(await tokens.findAssistant(token))!, ...others])
-      await outbox.sendDirect(toAssistantUser(member), reply(text('Undelivered')));
+      await messenger.sendDirect(toAssistantUser(member), reply(text('Undelivered')));
     expect(await (await connect(token)).run('/settings')).not.toContain('Undelivered');
   });
 });

@@ -60,15 +60,15 @@ async function startProcess(accessToken: string) {
 beforeEach(async () => {
   now = 1_800_000_000_000;
   access = 'granted';
-  const outbox = Object.assign(new FakePlatform(() => now, 'discord'), {
+  const messenger = Object.assign(new FakePlatform(() => now, 'discord'), {
     getChannelAccess: async () => access,
   });
-  ({ posts } = outbox);
+  ({ posts } = messenger);
   unconfigured = await createTestApp(
     'file::memory:',
     COMMANDS,
     () => now,
-    (platform) => (platform === 'page' ? undefined : outbox),
+    (platform) => (platform === 'page' ? undefined : messenger),
   );
   ({ site, url } = await startProcess(WEB_TOKEN));
   ana = new TestUser(() => site, 'Ana', 'discord');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../../../src/bot/learner-days.ts';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../../src/chat/adapter.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import leaderboard from '../../../../src/features/leaderboard/commands/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
@@ -21,7 +21,7 @@ let site: TestApp;
 let now: number;
 let notifiedUserIds: string[];
 
-const outbox: Partial<Outbox> = {
+const messenger: Partial<Messenger> = {
   async sendDirect(person) {
     notifiedUserIds.push(person.id);
     return {
@@ -36,7 +36,7 @@ const openTestSite = async () => {
     `file:${join(folder, 'q.db')}`,
     commands,
     () => now,
-    () => outbox as Outbox,
+    () => messenger as Messenger,
   );
 };
 beforeEach(async () => {

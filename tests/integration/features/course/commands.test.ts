@@ -59,7 +59,7 @@ async function restart() {
 beforeAll(async () => {
   core = await createAppCore(await resolveTestDatabaseUrl(databaseUrl), log, {
     now: () => now++,
-    outbox: () => undefined,
+    messenger: () => undefined,
   });
 });
 afterAll(async () => {

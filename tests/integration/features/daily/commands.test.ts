@@ -444,7 +444,7 @@ describe('/daily', () => {
 
 describe('personal schedules', () => {
   const user = { platform: 'page', workspaceId: 'page', id: 'Ana', name: 'Ana' } as const;
-  const getServices = () => ({ store, now: () => group.now, outbox: () => platform });
+  const getServices = () => ({ store, now: () => group.now, messenger: () => platform });
 
   it("send a private question at the learner's chosen time with the usual quiz buttons", async () => {
     const ana = group.join('Ana').openDirectMessages();

@@ -67,11 +67,11 @@ async function runWithCrashes(
   let incarnation = createCrashInjector(remainingCrashes.shift());
   const incarnations = [incarnation];
   const start = async () => {
-    const outbox = incarnation.wrap(platform);
+    const messenger = incarnation.wrap(platform);
     const parts = {
       ...SAMPLE_CONTENT,
       store: incarnation.store(store, ['schedules', 'dailyPosts', 'practiceSessions', 'answers']),
-      outbox: () => outbox,
+      messenger: () => messenger,
       commands: [],
       workers: createFakeWorkers(sims),
       bank,

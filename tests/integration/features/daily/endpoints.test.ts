@@ -120,7 +120,7 @@ describe('a group’s post in the web app', () => {
   it('is shown only to those who are known to be in its channel', async () => {
     const ana = await joinGroup('season');
     await openToday(ana, 'question');
-    vi.spyOn(ana.group.services.outbox('slack')!, 'getChannelAccess').mockRejectedValueOnce(
+    vi.spyOn(ana.group.services.messenger('slack')!, 'getChannelAccess').mockRejectedValueOnce(
       new Error('Down'),
     );
     await expect(ana.callEndpoint('daily/today')).rejects.toThrow('couldn’t check');

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../../src/chat/adapter.ts';
 import { createDailySchedule } from '../../../support/app/daily.ts';
 import { TEST_NOON_MS } from '../../../support/database/store.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
@@ -16,7 +16,7 @@ async function setUpDueChannels(workspaces: readonly string[], beforePost: (spac
       }),
       TEST_NOON_MS,
     );
-  const post: Outbox['post'] = platform.post.bind(platform);
+  const post: Messenger['post'] = platform.post.bind(platform);
   platform.post = (place, reply) => beforePost(place.workspaceId).then(() => post(place, reply));
   return { store, platform, group };
 }

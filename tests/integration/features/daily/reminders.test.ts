@@ -2,7 +2,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { createAppCore } from '../../../../src/app/create-core.ts';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../../src/chat/adapter.ts';
 import { type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { createDailyScheduler } from '../../../../src/features/daily/index.ts';
 import type { TestChatUser } from '../../../contracts/adapter.ts';
@@ -17,15 +17,15 @@ import { platformStarters } from '../../../support/platforms/platforms.ts';
 const START = Date.UTC(2027, 2, 11, 12);
 const log = createRecordingLog();
 let now = START;
-let outbox: Outbox;
+let messenger: Messenger;
 let userCount = 0;
 const core = await createAppCore(await resolveTestDatabaseUrl('file::memory:'), log, {
   now: () => now,
-  outbox: () => outbox,
+  messenger: () => messenger,
 });
 const { store } = core.services;
 const startScheduler = (services = core.services) =>
-  createDailyScheduler({ ...services, cluster: undefined, log, getPlatforms: () => [outbox.platform] });
+  createDailyScheduler({ ...services, cluster: undefined, log, getPlatforms: () => [messenger.platform] });
 afterAll(async () => {
   const { workers, grading } = core.services;
   await Promise.all([core.cluster.close(), store.close(), workers.close(), grading.close()]);
@@ -33,9 +33,9 @@ afterAll(async () => {
   expect([...log.errors, ...log.warnings.filter((one) => !one.startsWith('clock skew'))]).toEqual([]);
 });
 
-function connect<Connected extends Outbox>(connected: Connected): Connected {
+function connect<Connected extends Messenger>(connected: Connected): Connected {
   now = START;
-  outbox = connected;
+  messenger = connected;
   onTestFinished(async () => {
     const active = await store.schedules.listActive();
     await store.schedules.updateDueTimes(active.map(({ id }) => ({ id, nextDueAt: undefined })));
@@ -169,7 +169,7 @@ it('tries closed direct messages once a day, and tells the learner once', async 
   const ben = server.person('Ben');
   connect(adapter);
   await setUpPlanInChat(ben);
-  outbox = {
+  messenger = {
     ...adapter,
     sendDirect(user, ...rest) {
       attemptCount++;

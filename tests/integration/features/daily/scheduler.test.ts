@@ -34,7 +34,7 @@ describe('scheduler tick', () => {
       store: { repairFutureTimestamps: async () => {}, schedules: { listActive: async () => [] } },
       now: Date.now,
       log: createErrorCollectingLog(createErrorList()),
-      outbox: () => undefined,
+      messenger: () => undefined,
       getPlatforms: () => {
         ticks.push(new Date().toISOString().slice(11, 19));
         return [];

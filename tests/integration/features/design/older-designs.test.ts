@@ -1,6 +1,6 @@
 /** Earlier versions guessed at free-form phrases, so saved designs may contain text that is now an error. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../../src/chat/adapter.ts';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
@@ -18,12 +18,14 @@ let ana: TestUser;
 let posts: Reply[];
 beforeEach(async () => {
   posts = [];
-  const outbox = { post: async (_place: unknown, reply: Reply) => posts.push(reply) } as unknown as Outbox;
+  const messenger = {
+    post: async (_place: unknown, reply: Reply) => posts.push(reply),
+  } as unknown as Messenger;
   site = await createTestApp(
     'file::memory:',
     [design, mock],
     () => 1_800_000_000_000,
-    () => outbox,
+    () => messenger,
   );
   ana = new TestUser(() => site, 'Ana');
   await startMockInterview(ana, 'payments');

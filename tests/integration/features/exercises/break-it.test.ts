@@ -196,12 +196,12 @@ describe('/exercise break', () => {
       new TestUser(() => site, 'Max', 'discord'),
     ];
     await playSolution(ned, 'same-token');
-    const outbox = vi.spyOn(site.services, 'outbox').mockReturnValue(
+    const messenger = vi.spyOn(site.services, 'messenger').mockReturnValue(
       Object.assign(new FakePlatform(site.services.now, 'discord'), {
         isWorkspaceMember: async ({ id }: { id: string }) => id !== 'Ned',
       }),
     );
-    onTestFinished(() => outbox.mockRestore());
+    onTestFinished(() => messenger.mockRestore());
     // The first board starts the lookups without waiting for them.
     await playSolution(max, 'same-token', addNeedlessMove);
     const solved = await playSolution(max, 'same-token', addNeedlessMove);

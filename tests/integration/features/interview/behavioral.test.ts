@@ -640,7 +640,7 @@ it('explains bad options, and neither warns nor invites a partner in a direct me
 it.each(Object.keys(platformStarters))('plays and assesses a story on %s', { tags: 'slow' }, async (name) => {
   const chat = await platformStarters[name]!(site.bot);
   onTestFinished(() => chat.close());
-  Object.assign(site.services, { outbox: () => chat.adapter });
+  Object.assign(site.services, { messenger: () => chat.adapter });
   const ada = chat.person('Ada');
   const waitFor = async (words: string) => {
     const seen = await ada.waitForMessages((all) => all.some(({ text }) => text.includes(words)));

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../../src/chat/adapter.ts';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
@@ -26,9 +26,9 @@ let folder: string;
 let site: TestApp;
 let now: number;
 let posts: Reply[];
-/** Returns an outbox that records the messages the bot posts on its own. */
-const getOutbox = () =>
-  ({ post: async (_place: unknown, reply: Reply) => posts.push(reply) }) as unknown as Outbox;
+/** Returns a messenger that records the messages the bot posts on its own. */
+const getMessenger = () =>
+  ({ post: async (_place: unknown, reply: Reply) => posts.push(reply) }) as unknown as Messenger;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'mock-'));
@@ -42,7 +42,7 @@ afterEach(async () => {
   expect(site.errors).toEqual([]);
 });
 const openTestSite = async () => {
-  site = await createTestApp(`file:${join(folder, 'q.db')}`, [mock, privacy], () => now, getOutbox);
+  site = await createTestApp(`file:${join(folder, 'q.db')}`, [mock, privacy], () => now, getMessenger);
 };
 
 const createUser = (name: string) => new TestUser(() => site, name);
@@ -102,7 +102,7 @@ it('resumes after a restart with the remaining time and offers to deduct the dow
   await oldSite.store.close();
 });
 
-const getServices = () => ({ store: site.store, outbox: getOutbox, now: () => now }) as never;
+const getServices = () => ({ store: site.store, messenger: getMessenger, now: () => now }) as never;
 
 it('survives a long outage and refunds the time even if the candidate speaks first', async () => {
   const ana = createUser('Ana');

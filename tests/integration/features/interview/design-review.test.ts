@@ -29,15 +29,15 @@ const problem = getProblem('payments');
 const review = getTopic(problem, 'design-review');
 
 let site: TestApp;
-let outbox: FakePlatform;
+let messenger: FakePlatform;
 let ana: TestUser;
 beforeEach(async () => {
-  outbox = new FakePlatform(() => NOW);
+  messenger = new FakePlatform(() => NOW);
   site = await createTestApp(
     'file::memory:',
     [mock],
     () => NOW,
-    () => outbox,
+    () => messenger,
   );
   ana = new TestUser(() => site, 'Ana');
 });
@@ -91,7 +91,7 @@ it('gives a partner the answer, and posts the trace once when they choose', asyn
   await startTeamInterview(cy, problem.id, ben);
   await skipToTopic(cy, review.id);
   expect(await ben.press('Interviewer guide')).toContain(review.answer);
-  const readThread = () => outbox.posts.map(({ reply }) => toPlainText(reply.blocks)).join('\n');
+  const readThread = () => messenger.posts.map(({ reply }) => toPlainText(reply.blocks)).join('\n');
   expect(readThread()).toContain(review.question);
   expect(readThread()).not.toContain(review.answer);
   const { action } = ben.button('Post the trace and answer');

@@ -32,12 +32,12 @@ let ana: TestUser;
 let ben: TestUser;
 beforeEach(async () => {
   now = 1_800_000_000_000;
-  const outbox = new FakePlatform(() => now);
+  const messenger = new FakePlatform(() => now);
   site = await createTestApp(
     'file::memory:',
     [mock, design, privacy, settings],
     () => now,
-    () => outbox,
+    () => messenger,
   );
   ana = new TeamMember(() => site, 'Ana');
   ben = new TeamMember(() => site, 'Ben');

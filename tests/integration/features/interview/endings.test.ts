@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Outbox } from '../../../../src/chat/adapter.ts';
+import type { Messenger } from '../../../../src/chat/adapter.ts';
 import { type ChannelRef, type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getRequirement } from '../../../support/app/interviews.ts';
@@ -18,7 +18,7 @@ let directMessages: Reply[];
 /** Whether the bot can still send direct messages. */
 let canSendDirect: boolean;
 const directChannel: ChannelRef = { platform: 'page', workspaceId: 'page', channel: '@Ana', isDirect: true };
-const deletedThreadOutbox = {
+const deletedThreadMessenger = {
   async post() {
     throw new Error('Unknown Channel');
   },
@@ -27,12 +27,12 @@ const deletedThreadOutbox = {
     if (canSendDirect) directMessages.push(reply);
     return canSendDirect ? { channelRef: directChannel, message: 'm' } : undefined;
   },
-} as unknown as Outbox;
-const getOutbox = () => deletedThreadOutbox;
+} as unknown as Messenger;
+const getMessenger = () => deletedThreadMessenger;
 const advanceMinutes = async (minutes: number) => {
   for (let i = 0; i < minutes; i++) {
     now += MINUTE_MS;
-    await mock.onTick?.({ store: site.store, outbox: getOutbox, now: () => now } as never);
+    await mock.onTick?.({ store: site.store, messenger: getMessenger, now: () => now } as never);
   }
 };
 
@@ -41,7 +41,7 @@ beforeEach(async () => {
   now = Date.parse('2026-12-17T18:00:00Z');
   directMessages = [];
   canSendDirect = true;
-  site = await createTestApp('file::memory:', [mock], () => now, getOutbox);
+  site = await createTestApp('file::memory:', [mock], () => now, getMessenger);
   ana = new TestUser(() => site, 'Ana');
   await ana.runCommand('/mock start problem=ticket-sales');
   await ana.reply!.thread!.onOpened?.({

@@ -24,16 +24,16 @@ import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 let site: TestApp;
 let now: number;
-let outbox: FakePlatform;
+let messenger: FakePlatform;
 let ana: TestUser;
 beforeEach(async () => {
   now = 1_800_000_000_000;
-  outbox = new FakePlatform(() => now);
+  messenger = new FakePlatform(() => now);
   site = await createTestApp(
     'file::memory:',
     [mock, privacy, settings],
     () => now,
-    () => outbox,
+    () => messenger,
   );
   ana = createUser('Ana');
   // These hooks run in reverse, so a test's web app finishes its last reply before the store closes.
@@ -44,7 +44,7 @@ beforeEach(async () => {
 });
 
 const createUser = (name: string, platform?: 'discord') => new TeamMember(() => site, name, platform);
-const listPosts = () => outbox.posts.map(({ reply }) => reply);
+const listPosts = () => messenger.posts.map(({ reply }) => reply);
 const ROOM = { interviewId: 1 };
 const DESIGN = await getListedDesign('payments', 'rejected');
 
@@ -293,7 +293,7 @@ it('opens the room of a Discord interview for a linked account, and exports and 
 it('seats an interviewer who is named in the web chat', { tags: 'slow' }, async () => {
   const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
   onTestFinished(page.close);
-  Object.assign(site.services, { outbox: () => page });
+  Object.assign(site.services, { messenger: () => page });
   const { origin } = new URL(page.url);
   await (await joinWebAppOverHttp(origin, 'Ben Ali', 'general')).sendOnce('/mock start payments');
   await vi.waitUntil(() => site.store.interviews.get(1), 30_000);
@@ -305,12 +305,12 @@ it('seats an interviewer who is named in the web chat', { tags: 'slow' }, async 
 it('opens no room for an interview in a thread under a private message [AUTH-4]', async () => {
   const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
   onTestFinished(page.close);
-  outbox.post = page.post;
-  outbox.edit = page.edit;
+  messenger.post = page.post;
+  messenger.edit = page.edit;
   const author = await joinWebAppOverHttp(new URL(page.url).origin, 'Ana', 'general');
   await author.sendOnce('/mock history');
   const root = await vi.waitUntil(async () => (await author.messages()).find(({ from }) => from.bot), 30_000);
-  Object.assign(outbox, { findMember: async (id: string) => ({ id, name: id }) });
+  Object.assign(messenger, { findMember: async (id: string) => ({ id, name: id }) });
   await author.sendWithRetry('/mock start payments @Cem', root.id);
   const start = 'mock:lobby-start:1';
   const lobby = await vi.waitUntil(

@@ -23,18 +23,18 @@ const ADVICE = `${'You drove the call well. '.repeat(50)}You never mentioned a p
 
 let site: TestApp;
 let now: number;
-let outbox: FakePlatform;
+let messenger: FakePlatform;
 let ana: TestUser;
 let ben: TestUser;
 let eva: TestUser;
 beforeEach(async () => {
   now = Date.parse('2026-12-17T18:00:00Z');
-  outbox = new FakePlatform(() => now);
+  messenger = new FakePlatform(() => now);
   site = await createTestApp(
     'file::memory:',
     [mock],
     () => now,
-    () => outbox,
+    () => messenger,
   );
   ana = new TeamMember(() => site, 'Ana');
   ben = new TeamMember(() => site, 'Ben');
@@ -59,9 +59,9 @@ async function readTranscript(user: TestUser) {
 
 /** Returns the new messages that an action causes, apart from its reply. */
 async function listPostsOf(act: () => unknown): Promise<string[]> {
-  const count = outbox.posts.length;
+  const count = messenger.posts.length;
   await act();
-  return outbox.posts.slice(count).map(({ reply }) => toPlainText(reply.blocks));
+  return messenger.posts.slice(count).map(({ reply }) => toPlainText(reply.blocks));
 }
 
 function wait(ms: number): Promise<string[]> {
@@ -82,7 +82,7 @@ it('takes one form, and gives all of it to the candidate and none to the thread'
     ben.fill('Give feedback', { hire: 'no', worked: '[Clear](https://evil.example)', change: ADVICE }),
   );
   expect(posts).toEqual([expect.stringMatching(inOrder('@Ana', 'Ben', 'has arrived'))]);
-  expect(JSON.stringify([outbox.posts, await loadOwnInterview(ana)])).not.toMatch(/parking lot|No hire/);
+  expect(JSON.stringify([messenger.posts, await loadOwnInterview(ana)])).not.toMatch(/parking lot|No hire/);
 
   const debrief = await ana.press('My debrief');
   expect(debrief).toMatch(inOrder('Ben: No hire', ADVICE, 'Practice next'));
@@ -153,17 +153,17 @@ it('sends no reminder after the deadline', async () => {
 
 it('says why the interview ended once the bot is back', async () => {
   await startTeamInterview(ana, problem.id, ben);
-  outbox.blockedChannels.set(ana.channel, 'I was removed.');
+  messenger.blockedChannels.set(ana.channel, 'I was removed.');
   await mock.onBotRemoved?.(() => true, site.services);
   expect(await wait(MINUTE_MS)).toEqual([]);
-  outbox.blockedChannels.clear();
+  messenger.blockedChannels.clear();
   expect(await wait(MINUTE_MS)).toEqual([expect.stringContaining('because I was removed')]);
   expect(await wait(4 * HOUR_MS)).toEqual([]);
 });
 
 it('frees the seat of an interviewer who departs or leaves, and pays the candidate as if alone', async () => {
   await startTeamInterview(ana, problem.id, ben);
-  outbox.getChannelAccess = async ({ id }) => (id === 'Ben' ? 'departed' : 'granted');
+  messenger.getChannelAccess = async ({ id }) => (id === 'Ben' ? 'departed' : 'granted');
   await press(eva, 'join:1:interviewer');
   expect(readCard()).toContain('**Eva** is interviewing');
   await eva.press('More');

@@ -18,7 +18,7 @@ import { FakePlatform } from '../../../support/group/chat.ts';
 const api = getTopic(getProblem('payments'), 'api');
 
 let site: TestApp;
-let outbox: FakePlatform;
+let messenger: FakePlatform;
 let ana: TestUser;
 let ben: TestUser;
 let eva: TestUser;
@@ -26,8 +26,8 @@ let eva: TestUser;
 /** Ben and Eva interview Ana, and each has a guide open at the API. */
 beforeEach(async () => {
   const getNow = () => Date.parse('2026-12-17T18:00:00Z');
-  outbox = new FakePlatform(getNow);
-  site = await createTestApp('file::memory:', [mock], getNow, () => outbox);
+  messenger = new FakePlatform(getNow);
+  site = await createTestApp('file::memory:', [mock], getNow, () => messenger);
   ana = new TeamMember(() => site, 'Ana');
   ben = new TeamMember(() => site, 'Ben');
   eva = new TeamMember(() => site, 'Eva');
@@ -44,7 +44,8 @@ afterEach(async () => {
 const goToTopic = (user: TestUser, topic: string) =>
   user.press('Full guide').then(() => user.choose('Go to a topic', topic));
 
-const readThread = () => outbox.posts.map(({ reply, edits }) => toPlainText((edits.at(-1) ?? reply).blocks));
+const readThread = () =>
+  messenger.posts.map(({ reply, edits }) => toPlainText((edits.at(-1) ?? reply).blocks));
 
 /** Counts a text in the thread and in the transcript. */
 async function countCopies(text: string): Promise<number[]> {
@@ -72,8 +73,8 @@ it('posts the question, the pushback, a hint and a fact once each, with the guid
 });
 
 it.each(['before', 'after'])('asks once if the connection is lost %s the post', async (moment) => {
-  const post = outbox.post.bind(outbox);
-  vi.spyOn(outbox, 'post').mockImplementationOnce(async (...args) => {
+  const post = messenger.post.bind(messenger);
+  vi.spyOn(messenger, 'post').mockImplementationOnce(async (...args) => {
     if (moment === 'after') await post(...args);
     throw new Error('Connection lost');
   });

@@ -163,7 +163,7 @@ it.each([true, false])(
       const store = injector.store(site.store, ['interviews']);
       const dying = createBot(
         [mock],
-        { ...site.services, store, outbox: () => injector.wrap(platform) },
+        { ...site.services, store, messenger: () => injector.wrap(platform) },
         silentLog,
       );
       const event = { ...ben.lastEvent, id: 'next', action: ben.button('Next topic').action } as ChatEvent;

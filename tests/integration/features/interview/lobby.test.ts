@@ -145,7 +145,7 @@ it.each(Object.keys(platformStarters))(
   'seats three who join within moments on %s',
   { tags: 'slow' },
   async (name) => {
-    await group.restart({ outbox: () => chat.adapter });
+    await group.restart({ messenger: () => chat.adapter });
     const chat: TestChat = await platformStarters[name]!(group.bot);
     onTestFinished(() => chat.close());
     const see = async (person: string, pattern: RegExp) => {
@@ -168,7 +168,7 @@ it.each(Object.keys(platformStarters))(
 it('keeps the focus on Join when someone else’s join moves the button', {
   tags: ['slow', 'browser'],
 }, async () => {
-  await group.restart({ outbox: () => server });
+  await group.restart({ messenger: () => server });
   const fixture = await createBrowserFixture();
   onTestFinished(() => fixture.close());
   const server: Awaited<ReturnType<typeof fixture.serve>> = await fixture.serve(group.bot);

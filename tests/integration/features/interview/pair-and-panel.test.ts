@@ -17,15 +17,15 @@ import { FakePlatform } from '../../../support/group/chat.ts';
 
 let site: TestApp;
 let now: number;
-let outbox: FakePlatform;
+let messenger: FakePlatform;
 beforeEach(async () => {
   now = Date.parse('2026-12-17T18:00:00Z');
-  outbox = new FakePlatform(() => now);
+  messenger = new FakePlatform(() => now);
   site = await createTestApp(
     'file::memory:',
     [mock],
     () => now,
-    () => outbox,
+    () => messenger,
   );
 });
 afterEach(async () => {
@@ -122,14 +122,14 @@ it('gives a partner each question in private, and shows their ticks only in the 
   for (const part of [question, ...secrets]) expect(guide).toContain(part);
   expect(ben.reply?.private).toBe(true);
 
-  const postsBefore = JSON.stringify(outbox.posts);
+  const postsBefore = JSON.stringify(messenger.posts);
   const tick = { kind: 'press', action: ben.buttons.find(({ label }) => label.startsWith('○'))!.action };
   for (const user of [ana, ina]) {
     await user.sendEvent(tick);
     expectRejection(user.reply, 'interviewers');
   }
   for (let press = 0; press < 2; press++) expect(await ben.sendEvent(tick)).toContain('[✓ 1.');
-  expect([ben.reply?.private, JSON.stringify(outbox.posts)]).toEqual([true, postsBefore]);
+  expect([ben.reply?.private, JSON.stringify(messenger.posts)]).toEqual([true, postsBefore]);
 
   await ana.runCommand('/mock end');
   expect(await ana.press('My debrief')).not.toContain('You missed');
@@ -139,7 +139,7 @@ it('gives a partner each question in private, and shows their ticks only in the 
   );
   await ben.sendEvent({ kind: 'press', action: 'mock:transcript:1' });
   for (const secret of [...secrets, 'Assessed by'])
-    expect(JSON.stringify(outbox.posts) + ben.file('.txt')).not.toContain(secret);
+    expect(JSON.stringify(messenger.posts) + ben.file('.txt')).not.toContain(secret);
 });
 
 it('lets a late observer neither end the interview nor change roles', async () => {

@@ -36,7 +36,7 @@ const requirement = getRequirement('ticket-sales');
 const ANSWERED = new RegExp(escapeRegExp(requirement.answer));
 const DIAGRAM: TestUpload = { name: 'design.txt', bytes: new TextEncoder().encode('client -> api') };
 
-/** Starts the bot for the duration of a test. `connect` gives it a platform's outbox. */
+/** Starts the bot for the duration of a test. `connect` gives it a platform's messenger. */
 async function startBot() {
   const clock = { offsetMs: 0 };
   const log = createRecordingLog();
@@ -138,7 +138,7 @@ async function pressForged(
   const label = `Forgery ${++forgeryCount}.`;
   const user = person(name);
   const listPrivate = (all: readonly VisibleMessage[]) => all.filter((message) => message.private);
-  await site.services.outbox(main.platform)?.post(main, reply(text(label), buttons({ action, label })));
+  await site.services.messenger(main.platform)?.post(main, reply(text(label), buttons({ action, label })));
   const message = await waitForMatch(user, new RegExp(label.replace('.', '\\.')));
   const before = listPrivate(await user.waitForMessages(() => true)).length;
   await user.press(message, label);
@@ -580,7 +580,7 @@ it('lets thread managers read a private Discord thread, and nobody a deleted one
   const { id: thread } = server.world.privateThread('panel', ['Ada']);
   const getAccess = (name: string) =>
     site.services
-      .outbox('discord')
+      .messenger('discord')
       ?.getChannelAccess?.({ ...main, id: getId(name), name }, { ...main, thread });
   server.person('Mod', { manager: true });
   expect(await Promise.all(['Ada', 'Owner', 'Mod'].map(getAccess))).toEqual(['granted', 'granted', 'denied']);

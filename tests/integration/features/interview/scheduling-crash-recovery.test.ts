@@ -54,9 +54,9 @@ async function runWithCrash(crash?: { readonly at: number; readonly after: boole
   const firstIncarnation = incarnation;
   for (const [from, minutes] of ACTIVE_WINDOWS)
     for (now = from; now < from + minutes * MINUTE_MS; now += MINUTE_MS) {
-      const outbox = incarnation.wrap(platform);
+      const messenger = incarnation.wrap(platform);
       const lobbies = incarnation.wrap(store.lobbies, ['update', 'leaseNotice', 'deleteNotice']);
-      const tools = { store: { ...store, lobbies }, now: () => now, outbox: () => outbox };
+      const tools = { store: { ...store, lobbies }, now: () => now, messenger: () => messenger };
       await mock.onTick?.(tools as unknown as AppServices).catch(() => undefined);
       if (incarnation.dead) incarnation = createCrashInjector(undefined);
     }

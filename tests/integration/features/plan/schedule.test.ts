@@ -23,7 +23,7 @@ import { IS_FULL_SWEEP } from '../../../support/runner/sweep.ts';
 const START = '2027-01-04';
 const { services, cluster } = await createAppCore('file::memory:', createErrorCollectingLog([]), {
   now: () => Date.parse(START),
-  outbox: () => undefined,
+  messenger: () => undefined,
 });
 afterAll(() =>
   Promise.all([cluster, services.store, services.workers, services.grading].map((one) => one.close())),

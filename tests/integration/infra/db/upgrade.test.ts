@@ -43,7 +43,10 @@ const listUpgradeBackups = (folder: string) => globSync(`${folder}/backups/*-bef
 const upgrade = async (url: string) => (await openStore(url)).close();
 
 async function startApp(url: string, time: string) {
-  const core = await createAppCore(url, silentLog, { now: () => Date.parse(time), outbox: () => undefined });
+  const core = await createAppCore(url, silentLog, {
+    now: () => Date.parse(time),
+    messenger: () => undefined,
+  });
   const { store, workers } = core.services;
   onTestFinished(
     async () => void (await Promise.all([core.cluster.close(), workers.close(), store.close()])),

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { DecodedSlackPayload } from '../../../../adapters/slack/decode.ts';
-import type { SlackOutbox } from '../../../../adapters/slack/outbox.ts';
+import type { SlackMessenger } from '../../../../adapters/slack/messenger.ts';
 import { createSlackBusyIndicator, IMAGE_NOTE, SLOW_REPLY_NOTE } from '../../../../adapters/slack/status.ts';
 import {
   type AckMode,
@@ -63,16 +63,16 @@ it.each<{
   },
 ])('shows $name in a channel', async ({ ackMode = PUBLIC, ms, notice, crashes, hasImage, expected }) => {
   const shown: string[] = [];
-  const outbox = {
+  const messenger = {
     post: async ({ channel }: ChannelRef) => shown.push(`post to ${channel}`),
     edit: async (_: unknown, { blocks }: Reply) => shown.push(`edit to ${toPlainText(blocks)}`),
     delete: async () => shown.push('remove'),
-  } as unknown as SlackOutbox;
+  } as unknown as SlackMessenger;
   const event = { channelRef: { channel: 'C1' }, user: { id: 'U1' }, crashedAttemptCount: crashes };
   const status = createSlackBusyIndicator(
     ackMode,
     { event, surface: {} } as DecodedSlackPayload,
-    { api: { getRemainingCalls: () => 50 }, outbox, log },
+    { api: { getRemainingCalls: () => 50 }, messenger, log },
     async ({ blocks }) => void shown.push(toPlainText(blocks)),
   );
   if (hasImage) status.expectImage();

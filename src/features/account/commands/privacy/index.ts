@@ -77,10 +77,10 @@ export default privacyCommand;
 const REMOVED_WORKSPACE_RETENTION_MS = 30 * 86_400_000;
 
 /** It waits until the platform is connected, because the bot may have been added again while it was offline. */
-async function deleteExpiredWorkspaces({ store, outbox, now }: AccountServices): Promise<void> {
+async function deleteExpiredWorkspaces({ store, messenger, now }: AccountServices): Promise<void> {
   const cutoff = now() - REMOVED_WORKSPACE_RETENTION_MS;
   for (const workspace of await store.workspaces.listExpired(cutoff, now()))
-    if (outbox(workspace.platform)) await store.workspaces.deleteExpired(workspace, cutoff);
+    if (messenger(workspace.platform)) await store.workspaces.deleteExpired(workspace, cutoff);
 }
 
 const gzipAsync = promisify(gzip);

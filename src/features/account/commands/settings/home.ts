@@ -38,9 +38,9 @@ export const homeChannelSubcommand = defineSubcommand<AccountServices, typeof in
 
 const findPostingProblem = (
   channel: string,
-  { outbox, channelRef: { platform, workspaceId } }: AccountContext,
+  { messenger, channelRef: { platform, workspaceId } }: AccountContext,
 ) =>
-  outbox(platform)
+  messenger(platform)
     ?.checkCanPost({ platform, workspaceId, channel })
     .catch(() => undefined);
 

@@ -96,11 +96,11 @@ async function describeSubmission(
   };
 }
 
-function describeVenue(channelRef: ChannelRef, { outbox }: InterviewContext): InterviewVenue {
+function describeVenue(channelRef: ChannelRef, { messenger }: InterviewContext): InterviewVenue {
   const { platform, channel, thread } = channelRef;
   return platform === 'page'
     ? { channel, thread }
-    : { platformName: PLATFORM_TRAITS[platform].name, url: outbox(platform)?.getChannelUrl?.(channelRef) };
+    : { platformName: PLATFORM_TRAITS[platform].name, url: messenger(platform)?.getChannelUrl?.(channelRef) };
 }
 
 export function describeBehavioralRoom(round: BehavioralRound, context: InterviewContext): BehavioralRoom {

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { sumBy } from 'es-toolkit/math';
 import { LRUCache } from 'lru-cache';
-import type { Outbox, PostedMessage } from '../../src/chat/adapter.ts';
+import type { Messenger, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, Reply } from '../../src/chat/index.ts';
 import type { McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
@@ -30,7 +30,7 @@ const countAttachedBytes = ({ blocks }: McpMessage) =>
   sumBy(blocks, (block) => ('bytes' in block ? block.bytes.length : 0));
 
 export interface McpMailbox {
-  readonly outbox: Outbox;
+  readonly messenger: Messenger;
   enqueue(messages: readonly McpMessage[]): void;
   /** Removes and returns the queued messages, oldest first. */
   drain(): McpMessage[];
@@ -54,7 +54,7 @@ export function createMcpMailbox(channelRef: ChannelRef): McpMailbox {
   return {
     enqueue,
     drain: () => queued.splice(0),
-    outbox: {
+    messenger: {
       platform: 'mcp',
       post: (_, reply) => post(reply),
       edit: async ({ messageId }, reply) =>

@@ -1,4 +1,4 @@
-import type { Outbox, PostedMessage } from '../../src/chat/adapter.ts';
+import type { Messenger, PostedMessage } from '../../src/chat/adapter.ts';
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import type { ChannelRef } from '../../src/chat/index.ts';
 import { getDirectMessageChannelName, isDirectChannel } from '../../src/chat/web-store.ts';
@@ -10,8 +10,8 @@ import type { WebChatMessage } from './wire.ts';
 
 const isRecipientId = (id: string) => isWebUserId(id) || isGuestId(id);
 
-/** Creates the outbox for messages that the bot posts on its own initiative. */
-export function createWebOutbox(store: WebServices['store'], messages: WebMessageWriter): Outbox {
+/** Creates the messenger for messages that the bot posts on its own initiative. */
+export function createWebMessenger(store: WebServices['store'], messages: WebMessageWriter): Messenger {
   const toPostedMessage = (message: WebChatMessage): PostedMessage => ({
     channelRef: createWebChannelRef(message.channel, message.thread),
     messageId: message.id,
@@ -27,7 +27,7 @@ export function createWebOutbox(store: WebServices['store'], messages: WebMessag
     return undefined;
   };
 
-  const findByDedupeKey: Outbox['findByDedupeKey'] = async ({ channel, thread }, dedupeKey) => {
+  const findByDedupeKey: Messenger['findByDedupeKey'] = async ({ channel, thread }, dedupeKey) => {
     const found = await store.findByDedupeKey(channel, thread, dedupeKey);
     return found && toPostedMessage(found);
   };

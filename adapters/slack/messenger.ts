@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import type { AppLogger, Outbox, PostedMessage } from '../../src/chat/adapter.ts';
+import type { AppLogger, Messenger, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
 import { describeMissingFile, sendOrSimplify } from '../../src/chat/refusal.ts';
 import { retry } from '../../src/lib/retry.ts';
@@ -37,8 +37,8 @@ import { type ImageUploader, type SlackFileShareThread, uploadSlackFile } from '
 
 type ImageBlock = Extract<MessageBlock, { kind: 'image' }>;
 
-export interface SlackOutbox
-  extends Pick<Required<Outbox>, 'delete' | 'findByDedupeKey' | 'listActions' | 'checkCanPost'> {
+export interface SlackMessenger
+  extends Pick<Required<Messenger>, 'delete' | 'findByDedupeKey' | 'listActions' | 'checkCanPost'> {
   sendDirect(
     user: ChatUser,
     reply: Reply,
@@ -64,7 +64,7 @@ export interface SlackOutbox
 const IMAGE_RETRY_DELAYS_MS = [700, 1000, 1500, 3000];
 const POST_ACTIONS_TTL_MS = 600_000;
 
-export function createSlackOutbox(services: {
+export function createSlackMessenger(services: {
   api: SlackApiClients;
   files: ImageUploader;
   messageCache: ReturnType<typeof createSlackMessageCache>;
@@ -72,7 +72,7 @@ export function createSlackOutbox(services: {
   botIdentity: SlackBotIdentity;
   log: AppLogger;
   now: () => number;
-}): SlackOutbox {
+}): SlackMessenger {
   const { api, files: uploads, encode, botIdentity, log, now } = services;
   const { client, singleAttemptClient } = api;
 
@@ -222,7 +222,7 @@ export function createSlackOutbox(services: {
     await post(location, { blocks: addThreadTitle(title, firstMessage) }, threadTarget);
   };
 
-  const post: SlackOutbox['post'] = async (channelRef, reply, target) => {
+  const post: SlackMessenger['post'] = async (channelRef, reply, target) => {
     const { sent, hasInlineImages } = await sendAll(reply.blocks, async (message, i) => {
       await target?.beforeSend?.();
       return postMessage(
@@ -248,7 +248,7 @@ export function createSlackOutbox(services: {
   };
 
   /** Edits a message and posts any overflow as new messages. */
-  const edit: SlackOutbox['edit'] = async (posted, reply, target) => {
+  const edit: SlackMessenger['edit'] = async (posted, reply, target) => {
     const { channelRef } = posted;
     const update = await updater.prepare(posted, reply, getPartTarget(target, 0));
     const send = async (message: SlackMessage, i: number | string) => {

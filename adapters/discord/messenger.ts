@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { type APIMessage, channelLink, DiscordAPIError, messageLink } from 'discord.js';
-import type { AppLogger, Outbox, PostedMessage } from '../../src/chat/adapter.ts';
+import type { AppLogger, Messenger, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
 import { type DiscordApi, hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import type { DiscordApplication } from './application.ts';
@@ -19,11 +19,16 @@ import {
 import { deleteMultipartDiscordPost, editMultipartDiscordPost } from './rewrite.ts';
 import { truncateAtSentence } from './text.ts';
 
-export interface DiscordOutbox extends Outbox {
+export interface DiscordMessenger extends Messenger {
   /** Posts a reply. Retries with the same `key` appear only once. */
   send(channel: string, reply: Reply, key: string, replyTo?: string): Promise<APIMessage>;
-  /** As in `Outbox`, and retries with the same `key` appear only once. */
-  sendDirect(user: ChatUser, reply: Reply, isRetry?: boolean, key?: string): ReturnType<Outbox['sendDirect']>;
+  /** As in `Messenger`, and retries with the same `key` appear only once. */
+  sendDirect(
+    user: ChatUser,
+    reply: Reply,
+    isRetry?: boolean,
+    key?: string,
+  ): ReturnType<Messenger['sendDirect']>;
   /** Opens a thread under `messageId`, or calls `postWithoutThread` if Discord does not allow one there. */
   openThread(
     channelRef: ChannelRef,
@@ -34,13 +39,13 @@ export interface DiscordOutbox extends Outbox {
   ): Promise<void>;
 }
 
-/** Creates the outbox for messages that are not responses to an interaction. */
-export function createDiscordOutbox(
+/** Creates the messenger for messages that are not responses to an interaction. */
+export function createDiscordMessenger(
   guilds: GuildCache,
   api: DiscordApi,
   intent: DiscordApplication['messageContentIntent'],
   log: AppLogger,
-): DiscordOutbox {
+): DiscordMessenger {
   const { botUserId } = guilds;
   const getChannelId = (channelRef: ChannelRef) => channelRef.thread ?? channelRef.channel;
 
