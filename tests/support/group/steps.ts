@@ -1,6 +1,7 @@
 /** What members do in many tests, made of their own actions. */
 import { requireDefined } from '@quorum/util';
 import { toPlainText } from '../../../src/chat/index.ts';
+import { VAGUE_ANSWER } from '../app/interviews.ts';
 import { type ChatMessage, listControls } from './chat.ts';
 import type { Member } from './member.ts';
 
@@ -69,3 +70,23 @@ export const openUnit = (member: Member, unitId: string): Promise<string> =>
 
 export const giveFeedback = (interviewer: Member, worked: string): Promise<string> =>
   interviewer.fill('Give feedback', { hire: 'yes', worked });
+
+export const loadOwnInterview = async (member: Member) =>
+  requireDefined(
+    (await member.group.store.interviews.listByLearner(await member.getLearnerId(), 1))[0],
+    'an interview',
+  );
+
+/** Gives Quorum a whole answer, and returns what pressing Done shows. */
+export const answerAndFinish = (candidate: Member, answer = VAGUE_ANSWER): Promise<string> =>
+  candidate.say(answer).then(() => candidate.press('Done'));
+
+/** Presses Next topic until a topic such as `design` is open, and returns what opening it showed. */
+export async function skipToTopic(member: Member, topic: string, candidate = member): Promise<string> {
+  let shown = '';
+  while ((await loadOwnInterview(candidate)).state.topic !== topic) {
+    if (!member.controls.some(({ label }) => label === 'Next topic')) await member.press('More');
+    shown = await member.press('Next topic');
+  }
+  return shown;
+}
