@@ -1,13 +1,15 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 /** The launcher has already updated the build that a bundle belongs to. Only code that runs from source must check. */
-let isBuildChecked = !import.meta.filename.endsWith('.ts');
+let isBuildChecked = !import.meta.url.endsWith('.ts');
 
 /** This module runs at different depths from source and from the bundle, so it searches upward. */
 function findProjectRoot(): string {
-  let root = import.meta.dirname;
+  // drizzle-kit loads the tables as CommonJS, in which `import.meta` has only a `url`.
+  let root = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);
   return root;
 }
