@@ -1,6 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { type APIMessage, channelLink, DiscordAPIError, messageLink } from 'discord.js';
-import type { AppLogger, Messenger, PostedMessage } from '../../src/chat/adapter.ts';
+import {
+  type AppLogger,
+  MessageNotFoundError,
+  type Messenger,
+  type PostedMessage,
+} from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
 import { type DiscordApi, hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
 import type { DiscordApplication } from './application.ts';
@@ -175,7 +180,12 @@ export function createDiscordMessenger(
     platform: 'discord',
     maxPostsPerSecond: DISCORD_LIMITS.perSecond,
     post,
-    edit,
+    edit: (posted, reply) =>
+      edit(posted, reply).catch((cause: unknown) => {
+        const { unknownMessage, unknownChannel } = DISCORD_ERROR_CODES;
+        if (!hasDiscordErrorCode(cause, unknownMessage, unknownChannel)) throw cause;
+        throw new MessageNotFoundError('Discord has no such message.', { cause });
+      }),
     delete: ({ channelRef, messageId }) =>
       deleteMultipartDiscordPost(api, {
         channelId: getChannelId(channelRef),

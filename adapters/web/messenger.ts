@@ -1,4 +1,4 @@
-import type { Messenger, PostedMessage } from '../../src/chat/adapter.ts';
+import { MessageNotFoundError, type Messenger, type PostedMessage } from '../../src/chat/adapter.ts';
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import type { ChannelRef } from '../../src/chat/index.ts';
 import { getDirectMessageChannelName, isDirectChannel } from '../../src/chat/web-store.ts';
@@ -41,7 +41,7 @@ export function createWebMessenger(store: WebServices['store'], messages: WebMes
     },
     async edit({ messageId }, reply) {
       if (!(await messages.edit(messageId, reply)))
-        throw new Error('cannot edit: that message is no longer available');
+        throw new MessageNotFoundError('cannot edit: that message is no longer available');
     },
     delete: ({ messageId }) => messages.delete(messageId),
     async sendDirect(user, reply, isRetry = false) {

@@ -250,6 +250,9 @@ export interface PostedMessage {
   readonly messageId: string;
 }
 
+/** The message that was to be edited has been deleted, or its thread or channel has. */
+export class MessageNotFoundError extends Error {}
+
 /** Lets the bot post and edit messages on its own initiative, without an incoming event. */
 export interface Messenger {
   readonly platform: Platform;
@@ -259,6 +262,8 @@ export interface Messenger {
   /**
    * Edits a message. If the reply has a thread, it is opened under the message, or reused if it already
    * exists.
+   *
+   * @throws MessageNotFoundError if the message is gone.
    */
   edit(posted: PostedMessage, reply: Reply): Promise<void>;
   /**

@@ -116,10 +116,8 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       await dailyPosts.saveAnswer({ postId: post!.id, learner, response: {}, at, day: post!.day }, at);
       expect(await dailyPosts.listLatestTurnout(id, 7)).toEqual([{ at, playerCount: 1 }]);
 
-      await schedules.pauseAutomatically(id, pausedAt);
-      const [due] = await schedules.listDuePauseNotices('page', pausedAt, 9);
       for (const change of [
-        () => schedules.updatePauseNotice(due!, later, 1),
+        () => schedules.pauseAutomatically(id, pausedAt),
         () => schedules.endAutomaticPause(id, later, later),
       ])
         expect((await Promise.all([change(), change()])).filter(Boolean)).toHaveLength(1);
@@ -193,19 +191,19 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
           { postId: slot!.id, learner: ana.id, response, at, day: '2026-11-22' },
           at,
         );
-      const listStale = () => store.dailyPosts.listDueToRefresh('page', TEST_NOON_MS + 9, 9);
+      const listStale = () => store.outbox.listDue(['daily-post'], TEST_NOON_MS + 9);
       expect(await listStale()).toEqual([]);
       expect(await submitAnswer({ option: 2 }, TEST_NOON_MS + 1)).toEqual({ isNew: true });
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 2)).toEqual({ isNew: false });
       const [stale] = await listStale();
       expect(
         await store.dailyPosts.listOpen(createScheduleSettings().channelRef, TEST_NOON_MS, 9),
-      ).toMatchObject([{ post: stale }]);
+      ).toMatchObject([{ post: { id: Number(stale!.subject), messageId: stale!.messageId } }]);
       // A change during an edit needs another edit.
       for (const hidden of [true, false]) await store.learners.setHidden(ana.id, hidden);
-      await store.dailyPosts.finishRefresh(stale!);
+      await store.outbox.finish(stale!, 'never');
       expect(await listStale()).toHaveLength(1);
-      await store.dailyPosts.finishRefresh((await listStale())[0]!);
+      await store.outbox.finish((await listStale())[0]!, 'never');
       expect(await listStale()).toEqual([]);
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + DAY_MS)).toBeUndefined();
       expect(await store.answers.listUngraded(ana.id)).toMatchObject([{ day: '2026-11-22' }]);
@@ -214,15 +212,16 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       expect(await store.dailyPosts.listDueToClose('page', TEST_NOON_MS + DAY_MS, 9)).toHaveLength(1);
       for (const session of [7, 8])
         expect(await store.dailyPosts.claimGradingSession(slot!.id, ana.id, session)).toBe(7);
-      await store.dailyPosts.markRevealed(slot!.id, TEST_NOON_MS + DAY_MS);
+      const [closing] = await store.dailyPosts.closeDue('page', TEST_NOON_MS + DAY_MS, 9);
+      await store.outbox.finish(closing!, 'never');
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 4)).toBeUndefined();
       const reopened = await getFixture().reopen();
       // A draft that its author hasn't graded still counts toward the streak.
       expect(await reopened.answers.listUngraded(ana.id)).toHaveLength(1);
       expect(await reopened.dailyPosts.listDueToClose('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toEqual([]);
       await reopened.learners.setHidden(ana.id, true);
-      expect(await reopened.dailyPosts.listDueToClose('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toMatchObject([
-        { id: slot!.id },
+      expect(await reopened.outbox.listDue(['daily-post'], TEST_NOON_MS)).toMatchObject([
+        { subject: String(slot!.id) },
       ]);
     });
   });

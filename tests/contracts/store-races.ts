@@ -157,12 +157,14 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
         countDistinct(await runConcurrently((s, i) => s.certificates.revoke(reserved[0]!.code, i, i > 2))),
       ).toBe(1);
       const listResetNotices = async (s: Store) =>
-        (await s.exams.listDueNotices(0)).filter(({ subject }) => subject.kind === 'reset');
+        (await s.outbox.listDue(['exam-notice'], 0)).filter(({ details }) =>
+          JSON.stringify(details).includes('reset'),
+        );
       await runConcurrently((s) => s.exams.resetAttempt(examAttempts[0]!.id, TEST_NOON_MS));
       const notices = (await runConcurrently(listResetNotices))[0]!;
       expect(notices).toHaveLength(1);
       expect(
-        (await runConcurrently((s) => s.exams.claimNotice(notices[0]!, 1))).filter(Boolean),
+        (await runConcurrently((s) => s.outbox.claim(notices[0]!.id, 0, 1))).filter(Boolean),
       ).toHaveLength(1);
     });
 
@@ -208,11 +210,11 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       expect(countDistinct(opened)).toBe(1);
       const lobbyId = opened[0]!.id;
       expect(await store.lobbies.listOpen(ana)).toHaveLength(1);
-      await store.lobbies.update(lobbyId, { stage: 'closed', notices: [{ kind: 'missed', learner: ana }] });
+      await runConcurrently((s) => s.lobbies.update(lobbyId, { stage: 'closed', card: {} }));
+      const listCards = () => store.outbox.listDue(['lobby-card'], 0);
+      expect(await listCards()).toHaveLength(1);
       await store.lobbies.deleteEndedBefore(TEST_NOON_MS + 1);
-      expect(await store.lobbies.listUnsettled(TEST_NOON_MS + 1)).toHaveLength(1);
-      const [notice] = await store.lobbies.listNotices(lobbyId);
-      expect(await countWinners((s) => s.lobbies.leaseNotice(notice!, TEST_NOON_MS))).toBe(1);
+      expect(await listCards()).toEqual([]);
     });
 
     it('claims a day once and keeps one answer for each learner', async () => {

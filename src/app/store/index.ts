@@ -7,7 +7,6 @@ import { createPrivacyRepository } from '../../features/account/store/privacy.ts
 import { recomputeAnswerDates } from '../../features/account/store/recount.ts';
 import { createWorkspaceExpiryRepository } from '../../features/account/store/workspace-expiry.ts';
 import { createPageViewRepository } from '../../features/course/store/page-views.ts';
-import { createAnnouncementRepository } from '../../features/daily/store/announcements.ts';
 import {
   createDailyAnswerRepository,
   selectUngradedDailyAnswers,
@@ -47,6 +46,7 @@ import { createDraftRepository } from '../../infra/db/repositories/drafts.ts';
 import { createSlackInstallationStore } from '../../infra/db/repositories/installations.ts';
 import { createLearnerRepository } from '../../infra/db/repositories/learners.ts';
 import { createModelUsageRepository } from '../../infra/db/repositories/model-usage.ts';
+import { createOutboxRepository } from '../../infra/db/repositories/outbox.ts';
 import { createRatingRepository } from '../../infra/db/repositories/ratings.ts';
 import { createSavedReplyRepository } from '../../infra/db/repositories/saved-replies.ts';
 import { createThreadBindingRepository } from '../../infra/db/repositories/threads.ts';
@@ -114,10 +114,10 @@ export function createStore(opened: Database) {
     leaderboards: createLeaderboardRepository(database),
     schedules: createScheduleRepository(database),
     seasons: createSeasonRepository(database),
-    announcements: createAnnouncementRepository(database),
     dailyPosts: { ...createDailyPostRepository(database), ...createDailyAnswerRepository(database) },
     discussions: createDiscussionRepository(database),
     deliveries,
+    outbox: createOutboxRepository(database),
     accountLinks: createAccountLinkRepository(database, allTables, answerQueue.flush),
     answers: createAnswerRepository(database, answerQueue, {
       selectUngraded: (db, learner) => selectUngradedDailyAnswers(db, { learner }),

@@ -9,7 +9,6 @@ import { designTranslationTables } from '../../features/design/store/translation
 import { certificateKeyTables } from '../../features/exam/store/certificate-keys.ts';
 import { certificateTables } from '../../features/exam/store/certificates.ts';
 import { examTables } from '../../features/exam/store/exams.ts';
-import { examNoticeTables } from '../../features/exam/store/notices.ts';
 import { bugHuntSolutionTables } from '../../features/exercises/store/bug-hunt-solutions.ts';
 import { exerciseAttemptTables } from '../../features/exercises/store/exercise-attempts.ts';
 import { attendanceTables } from '../../features/interview/store/attendance.ts';
@@ -38,6 +37,7 @@ import { draftTables } from '../../infra/db/repositories/drafts.ts';
 import { slackInstallationTables } from '../../infra/db/repositories/installations.ts';
 import { learnerTables } from '../../infra/db/repositories/learners.ts';
 import { modelUsageTables } from '../../infra/db/repositories/model-usage.ts';
+import { outboxTables } from '../../infra/db/repositories/outbox.ts';
 import { ratingTables } from '../../infra/db/repositories/ratings.ts';
 import { savedReplyTables } from '../../infra/db/repositories/saved-replies.ts';
 import { threadTables } from '../../infra/db/repositories/threads.ts';
@@ -58,6 +58,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   exerciseAttemptTables,
   bugHuntSolutionTables,
   deliveryTables,
+  outboxTables,
   threadTables,
   scheduleTables,
   seasonTables,
@@ -73,7 +74,6 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   examTables,
   certificateTables,
   certificateKeyTables,
-  examNoticeTables,
   slackInstallationTables,
   interviewTables,
   learnerTables,

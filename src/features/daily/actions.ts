@@ -54,6 +54,8 @@ export const dailyActions = {
     manage: z.object({ scheduleId: optionalScheduleId }),
     resume: z.object({ scheduleId: integerArg }),
     early: z.object({ scheduleId: integerArg }),
+    /** Replaces the open post, which someone has deleted. */
+    repost: z.object({ scheduleId: integerArg }),
     stop: z.object({ scheduleId: integerArg }),
     stopped: z.object({ scheduleId: integerArg }),
     later: noArgs,

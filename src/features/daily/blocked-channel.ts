@@ -3,6 +3,7 @@
  * keeps trying for a few posts, and then stops.
  */
 
+import type { MessageKind } from '../../bot/outbox.ts';
 import { footnote, formatChannelTag, text } from '../../chat/index.ts';
 import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -11,19 +12,20 @@ import type { DailySchedule } from './store/schedules.ts';
 const MAX_LOST_POSTS = 3;
 
 /** Records why posting fails, and tells the schedule's creator if the reason is new. */
-export async function reportBlockedChannel(
-  schedule: DailySchedule,
+export const reportBlockedChannel = (
+  { id, kind, nextDueAt, channelRef }: DailySchedule,
   reason: string,
-  services: DailyPostingServices,
-): Promise<void> {
-  if (!(await services.store.schedules.setLastError(schedule.id, reason))) return;
-  if (schedule.kind !== 'channel' || schedule.nextDueAt === undefined) return;
-  await notifyCreator(
-    schedule,
-    `I couldn’t post the question of the day in ${formatChannelTag(schedule.channelRef.channel)}. ${reason} I’ll retry every hour, and stop if ${MAX_LOST_POSTS} posts in a row are lost.`,
-    services,
-  );
-}
+  { store }: DailyPostingServices,
+): Promise<void> =>
+  store.transaction(async () => {
+    if ((await store.schedules.setLastError(id, reason)) && kind === 'channel' && nextDueAt !== undefined)
+      await store.outbox.enqueue({
+        kind: blockedNotice.name,
+        subject: id,
+        place: channelRef,
+        details: { reason },
+      });
+  });
 
 /** Stops a schedule that has just lost its third post in a row, if the platform still refuses its channel. */
 export async function stopIfChannelIsGone(
@@ -38,25 +40,27 @@ export async function stopIfChannelIsGone(
   const reason = await messenger(channelRef.platform)
     ?.checkCanPost(channelRef)
     .catch(() => undefined);
-  if (reason === undefined || !(await store.schedules.stopIfRunning(id, now()))) return;
-  await notifyCreator(
-    schedule,
-    `I’ve stopped the question of the day in ${formatChannelTag(channelRef.channel)}, because I couldn’t post the last ${MAX_LOST_POSTS}. ${reason} Once that is fixed, use \`/daily post\` there to continue.`,
-    services,
-  );
+  if (reason === undefined) return;
+  const details = { reason, hasStopped: true };
+  await store.transaction(async () => {
+    if (await store.schedules.stopIfRunning(id, now()))
+      await store.outbox.enqueue({ kind: blockedNotice.name, subject: id, place: channelRef, details });
+  });
 }
 
-async function notifyCreator(
-  schedule: DailySchedule,
-  message: string,
-  { store, messenger, log }: DailyPostingServices,
-): Promise<void> {
-  const advice = `If the channel is gone, use \`/setup\` in another one${schedule.content === 'season' ? ', and press **Move the season here**. It keeps its position and leaderboard' : ''}.`;
-  try {
-    const creator = await store.schedules.findCreator(schedule);
-    if (creator)
-      await messenger(creator.platform)?.sendDirect(creator, { blocks: [text(message), footnote(advice)] });
-  } catch (error) {
-    log?.warn({ err: error, schedule: schedule.id }, 'failed to notify the schedule’s creator');
-  }
-}
+/** A direct message to the creator of a schedule. */
+export const blockedNotice: MessageKind<DailyPostingServices, { reason: string; hasStopped?: true }> = {
+  name: 'blocked-channel',
+  async render({ subject, details: { reason, hasStopped } }, { store }) {
+    const schedule = await store.schedules.get(Number(subject));
+    const isTrue = hasStopped ? schedule?.nextDueAt === undefined : schedule?.lastError === reason;
+    const to = schedule && isTrue && (await store.schedules.findCreator(schedule));
+    if (!to) return undefined;
+    const channel = formatChannelTag(schedule.channelRef.channel);
+    const news = hasStopped
+      ? `I’ve stopped the question of the day in ${channel}, because I couldn’t post the last ${MAX_LOST_POSTS}. ${reason} Once that is fixed, use \`/daily post\` there to continue.`
+      : `I couldn’t post the question of the day in ${channel}. ${reason} I’ll retry every hour, and stop if ${MAX_LOST_POSTS} posts in a row are lost.`;
+    const advice = `If the channel is gone, use \`/setup\` in another one${schedule.content === 'season' ? ', and press **Move the season here**. It keeps its position and leaderboard' : ''}.`;
+    return { to, blocks: [text(news), footnote(advice)], isFinal: true };
+  },
+};

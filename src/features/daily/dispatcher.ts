@@ -1,16 +1,20 @@
 /** Sends everything that is due on one platform, within its rate limit. */
 
+import { deliverMessage } from '../../bot/outbox.ts';
 import type { AppLogger } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
-import { refreshAnnouncement } from './announce.ts';
-import { isScheduleIdle, sendDuePauseNotices } from './auto-pause.ts';
+import type { OutboxMessage } from '../../infra/db/index.ts';
+import { ANNOUNCEMENTS } from './announce.ts';
+import { isScheduleIdle, pauseIdleSchedule, pauseNotice } from './auto-pause.ts';
+import { blockedNotice } from './blocked-channel.ts';
 import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
-import { createPostWorkQueues, createRateLimitedMessenger, type PostWorkQueues } from './pacing.ts';
+import { createRateLimitedMessenger, createWorkQueues, type WorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
+import { moveNotice } from './season/move.ts';
 import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
-import { closeDailyPost, refreshDailyPost } from './update.ts';
+import { dailyPostMessage } from './update.ts';
 
 export interface DailyDispatcherServices extends DailyPostingServices {
   readonly log: AppLogger;
@@ -29,13 +33,10 @@ const BATCH_SIZE = 20;
 const MAX_HELD_REMINDERS = 200;
 /** This limit applies to each work queue. */
 const MAX_CONCURRENT_POSTS = 64;
-/** Closing a question may render images, which competes with interactive requests. */
-const MAX_CONCURRENT_CLOSINGS = 2;
+/** Editing a post may render images, which competes with interactive requests. */
+const MAX_CONCURRENT_MESSAGES = 2;
 
-interface FollowUp<Row> {
-  listDue(platform: Platform, now: number, limit: number): Promise<readonly Row[]>;
-  run(row: Row, services: DailyPostingServices): Promise<void>;
-}
+const MESSAGE_KINDS = [dailyPostMessage, ...ANNOUNCEMENTS, pauseNotice, blockedNotice, moveNotice];
 
 /** No work is still in progress when this settles. It rejects on database errors. */
 export async function dispatchDuePosts(baseServices: DailyDispatcherServices): Promise<void> {
@@ -43,24 +44,21 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
   const platformMessenger = baseServices.messenger(platform);
   const limitedMessenger = platformMessenger && createRateLimitedMessenger(platformMessenger);
   const services = { ...baseServices, messenger: () => limitedMessenger };
-  const getWorkspace =
-    platformMessenger?.postLimitScope &&
-    (async (post: Pick<DailyPost, 'schedule'>) =>
-      (await store.schedules.get(post.schedule))?.channelRef.workspaceId);
-  const [postQueues, followUpQueues] = [
-    createPostWorkQueues(MAX_CONCURRENT_POSTS, isStopped, getWorkspace),
-    createPostWorkQueues(MAX_CONCURRENT_CLOSINGS, isStopped, getWorkspace),
-  ];
+  const isLimitPerWorkspace = platformMessenger?.postLimitScope !== undefined;
+  const postQueues = createWorkQueues(MAX_CONCURRENT_POSTS, isStopped, isLimitPerWorkspace);
+  const messageQueues = createWorkQueues(MAX_CONCURRENT_MESSAGES, isStopped, isLimitPerWorkspace);
+  const findWorkspaceId = async ({ schedule }: DailyPost) =>
+    isLimitPerWorkspace ? (await store.schedules.get(schedule))?.channelRef.workspaceId : undefined;
   // Asking whether each named member has left takes more calls than the post itself. In a rush, that is left to the
   // announcement's first refresh.
   const rushedMessenger = limitedMessenger && { ...limitedMessenger, isWorkspaceMember: undefined };
   const rushedServices =
-    platformMessenger?.maxPostsPerSecond && !getWorkspace
+    platformMessenger?.maxPostsPerSecond && !isLimitPerWorkspace
       ? { ...services, messenger: () => rushedMessenger, isRushed: true }
       : services;
   let postCount = 0;
-  const enqueuePost = (post: DailyPost) =>
-    postQueues.add(post, () =>
+  const enqueuePost = async (post: DailyPost) =>
+    postQueues.add(await findWorkspaceId(post), () =>
       deliverDailyPost(post, ++postCount > BATCH_SIZE ? rushedServices : services).catch((err) =>
         log.error(
           { err, postId: post.id },
@@ -87,14 +85,14 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
       await postQueues.waitUntilIdle();
     return expired.length === EXPIRED_CLAIM_BATCH_SIZE;
   };
-  const closings = { listDue: store.dailyPosts.listDueToClose, run: closeDailyPost };
-  const refreshes = { listDue: store.dailyPosts.listDueToRefresh, run: refreshDailyPost };
-  const announcements = { listDue: store.announcements.listDueToRefresh, run: refreshAnnouncement };
+  const closeDue = () => store.dailyPosts.closeDue(platform, now(), BATCH_SIZE);
+  const kinds = MESSAGE_KINDS.map(({ name }) => name);
+  const listDue = () => store.outbox.listDue(kinds, now(), { platform, limit: BATCH_SIZE });
   try {
     let hasBacklog = await retryExpiredClaims();
     // Yesterday's post should close before today's appears, but only one batch goes first so that a large
     // backlog cannot delay the questions.
-    await runFollowUps(closings, followUpQueues, { ...services, hasNewTick: () => true });
+    await deliverBatches(closeDue, messageQueues, { ...services, hasNewTick: () => true });
     for await (const post of claimDuePosts(services)) {
       if (post.question ?? post.puzzle) await enqueuePost(post);
       else heldReminders.push(post);
@@ -107,12 +105,10 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
       await postQueues.waitUntilIdle()
     )
       hasBacklog = await retryExpiredClaims();
-    await runFollowUps(closings, followUpQueues, services);
-    if (!isStopped()) await sendDuePauseNotices(platform, services);
-    await runFollowUps(refreshes, followUpQueues, services);
-    await runFollowUps(announcements, followUpQueues, services);
+    await deliverBatches(closeDue, messageQueues, services);
+    await deliverBatches(listDue, messageQueues, services);
   } finally {
-    await Promise.all([postQueues.waitUntilIdle(), followUpQueues.waitUntilIdle()]);
+    await Promise.all([postQueues.waitUntilIdle(), messageQueues.waitUntilIdle()]);
   }
 }
 
@@ -128,7 +124,7 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
     for (const schedule of due) {
       try {
         if (await isScheduleIdle(schedule, services)) {
-          await store.schedules.pauseAutomatically(schedule.id, now());
+          await pauseIdleSchedule(schedule, services);
           continue;
         }
         const { post, nextDueAt } = await prepareDailyPost(schedule, services);
@@ -145,25 +141,26 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
   }
 }
 
-/** Closes or refreshes posts. It always processes at least one batch. */
-async function runFollowUps<Row extends Pick<DailyPost, 'id' | 'schedule'>>(
-  { listDue, run }: FollowUp<Row>,
-  queues: PostWorkQueues,
+/** Delivers batches from the outbox until they run out or the next minute begins. It always delivers at least one. */
+async function deliverBatches(
+  takeBatch: () => Promise<readonly OutboxMessage[]>,
+  queues: WorkQueues,
   services: DailyDispatcherServices,
 ): Promise<void> {
-  const { now, log, platform, isStopped, hasNewTick } = services;
+  const { log, isStopped, hasNewTick } = services;
   const tried = new Set<number>();
   while (!isStopped()) {
-    const due = (await listDue(platform, now(), BATCH_SIZE)).filter((s) => !tried.has(s.id));
-    for (const post of due) {
-      tried.add(post.id);
-      await queues.add(post, () =>
-        run(post, services).catch((err) =>
-          log.error({ err, id: post.id, stage: run.name }, 'failed to follow up on a daily question'),
+    const due = (await takeBatch()).filter(({ id }) => !tried.has(id));
+    for (const message of due) {
+      const { id, kind, subject, workspaceId } = message;
+      tried.add(id);
+      await queues.add(workspaceId, () =>
+        deliverMessage(MESSAGE_KINDS, message, services).catch((err) =>
+          log.warn({ err, kind, subject }, 'failed to send or update a message; will retry'),
         ),
       );
     }
     await queues.waitUntilIdle();
-    if (due.length < BATCH_SIZE || hasNewTick()) break;
+    if (due.length === 0 || hasNewTick()) break;
   }
 }

@@ -7,9 +7,11 @@ import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { buildWeekBoardBlocks, createWeekRankButton, loadRanking } from '../leaderboard/index.ts';
 import { getWeekSpan } from '../season/index.ts';
 import type { DailyPostingServices } from './services.ts';
-import type { Announcement } from './store/announcements.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
+
+/** What an announcement keeps of the post that it comes before. */
+export type Announcement = Pick<DailyPost, 'schedule' | 'day' | 'at' | 'season'>;
 
 /** A tie that would need more rows is cut short. */
 const TOP_THREE = { lastRank: 3, maxRows: 5 };

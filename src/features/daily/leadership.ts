@@ -60,12 +60,10 @@ export async function expireAbandonedPostClaims(
 ): Promise<void> {
   const horizon = now() + DAILY_POST_LEASE_MS;
   const unposted = await store.dailyPosts.listExpiredClaims(platform, horizon, EXPIRED_CLAIM_BATCH_SIZE);
-  const closing = await store.dailyPosts.listDueToClose(platform, horizon, EXPIRED_CLAIM_BATCH_SIZE);
   const manualLeases = [...(await cluster.listLeaseHolders(MANUAL_POST_LEASE_PREFIX)).keys()];
   const isAbandoned = ({ leaseExpiresAt, schedule }: DailyPost) =>
     leaseExpiresAt > now() &&
     !manualLeases.some((name) => name.startsWith(`${MANUAL_POST_LEASE_PREFIX}${schedule} `));
   if ((await getCurrentWorkClaim()?.lease.isHeld()) === false) return;
-  for (const post of [...unposted, ...closing].filter(isAbandoned))
-    await store.dailyPosts.renewLease(post, now());
+  for (const post of unposted.filter(isAbandoned)) await store.dailyPosts.renewLease(post, now());
 }

@@ -5,7 +5,6 @@ import { getOrThrow } from '@quorum/util';
 import { limitAsync } from 'es-toolkit/promise';
 import type { Messenger } from '../../chat/adapter.ts';
 import { createRateLimiter } from '../../chat/rate-limiter.ts';
-import type { DailyPost } from './store/daily-posts.ts';
 
 /** The fraction of a platform's rate limit that scheduled posts may use. */
 const RATE_LIMIT_FRACTION = 0.95;
@@ -56,9 +55,9 @@ export function createRateLimitedMessenger(messenger: Messenger): Messenger {
   };
 }
 
-export interface PostWorkQueues {
+export interface WorkQueues {
   /** Resolves when the caller may add more. `work` must never reject. */
-  add(post: Pick<DailyPost, 'schedule'>, work: () => Promise<unknown>): Promise<void>;
+  add(workspaceId: string | undefined, work: () => Promise<unknown>): Promise<void>;
   waitUntilIdle(): Promise<void>;
 }
 
@@ -68,13 +67,12 @@ export interface PostWorkQueues {
  * `maxConcurrency` workspaces are served at once, so a throttled one does not delay the others.
  *
  * @param isStopped When it returns true, waiting tasks are skipped.
- * @param getWorkspace Pass this if each workspace has its own rate limit.
  */
-export function createPostWorkQueues(
+export function createWorkQueues(
   maxConcurrency: number,
   isStopped: () => boolean,
-  getWorkspace?: (post: Pick<DailyPost, 'schedule'>) => Promise<string | undefined>,
-): PostWorkQueues {
+  isLimitPerWorkspace: boolean,
+): WorkQueues {
   const runUnlessStopped = async (work: () => Promise<unknown>) => (isStopped() ? undefined : work());
   const createQueue = () => ({ run: limitAsync(runUnlessStopped, maxConcurrency), pendingCount: 0 });
   const queues = new Map<string | undefined, ReturnType<typeof createQueue>>();
@@ -83,8 +81,8 @@ export function createPostWorkQueues(
     async waitUntilIdle() {
       while (queues.size > 0) await once(events, 'finished');
     },
-    async add(post, work) {
-      const key = await getWorkspace?.(post);
+    async add(workspaceId, work) {
+      const key = isLimitPerWorkspace ? workspaceId : undefined;
       const queue = queues.get(key) ?? createQueue();
       queues.set(key, queue);
       queue.pendingCount++;
@@ -92,7 +90,7 @@ export function createPostWorkQueues(
         if (--queue.pendingCount === 0) queues.delete(key);
         events.emit('finished');
       });
-      while (getWorkspace ? queues.size >= maxConcurrency : queue.pendingCount >= 3 * maxConcurrency)
+      while (isLimitPerWorkspace ? queues.size >= maxConcurrency : queue.pendingCount >= 3 * maxConcurrency)
         await once(events, 'finished');
     },
   };

@@ -3,7 +3,7 @@ import { getLocalDate } from '../../bot/learner-days.ts';
 import type { ChannelRef } from '../../chat/index.ts';
 import { withManualPostLease } from './leadership.ts';
 import { deliverDailyPost, prepareDailyPost } from './post.ts';
-import type { DailyPostingServices, DailyServices } from './services.ts';
+import type { DailyPostingServices } from './services.ts';
 import type { DailySchedule } from './store/schedules.ts';
 
 /** @throws UserError with the platform's reason if the bot can't post in the channel. */
@@ -27,7 +27,7 @@ export async function assertCanPost(
  */
 export async function postTodaysQuestionNow(
   schedule: DailySchedule,
-  services: DailyPostingServices & Pick<DailyServices, 'cluster'>,
+  services: DailyPostingServices,
 ): Promise<'posted' | 'pending' | 'dropped'> {
   const { store, now, cluster } = services;
   const { post, nextDueAt } = await prepareDailyPost(schedule, services, true);

@@ -5,8 +5,8 @@
  */
 
 import { MINUTE_MS } from '@quorum/util';
-import { computeRetryDelayMs, UNLEASED_CLAIM_MS } from '../../bot/durable-sender.ts';
 import { getLearnerStudyDate, getLocalDate, isRestDay } from '../../bot/learner-days.ts';
+import { computeRetryDelayMs } from '../../bot/outbox.ts';
 import { buttons, footnote, type MessageBlock } from '../../chat/index.ts';
 import { isGeneratedQuestionId, toReviewCardId } from '../../content/questions/index.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
@@ -32,8 +32,8 @@ import {
   type ScheduleTiming,
 } from './timing.ts';
 
-/** How long other processes leave a claim alone. A new leader expects the same length for posting and closing. */
-export const DAILY_POST_LEASE_MS = UNLEASED_CLAIM_MS;
+/** How long other processes leave a claim alone. It is longer than any successful post takes. */
+export const DAILY_POST_LEASE_MS = 3 * MINUTE_MS;
 /** The retry delay when the bot lacks permission to post, which a person has to fix. */
 const BLOCKED_RETRY_DELAY_MS = 60 * MINUTE_MS;
 
@@ -151,7 +151,7 @@ const isWithdrawn = async (post: DailyPost, learning: LearningService): Promise<
 
 /**
  * Sends a claimed post once. Platform errors schedule a retry, and only database errors reject.
- * It shares only the backoff of `sendDurably`, because posts are claimed in batches and are given up on by the clock.
+ * It shares only the outbox's backoff, because posts are claimed in batches and are given up on by the clock.
  */
 export async function deliverDailyPost(post: DailyPost, services: DailyPostingServices): Promise<void> {
   const { store, now, messenger, log } = services;
@@ -172,7 +172,12 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
       isRetry && schedule.user === undefined
         ? await platformMessenger.findByDedupeKey(channelRef, getPostDedupeKey(post))
         : undefined;
-    if (earlierPost !== undefined) return await store.dailyPosts.markPosted(post.id, earlierPost.messageId);
+    if (earlierPost !== undefined) {
+      await store.dailyPosts.markPosted(post.id, earlierPost.messageId);
+      // Members may have played it in the meantime.
+      if ((await store.dailyPosts.countAnswers(post.id)) > 0) await store.dailyPosts.markStale(post.id);
+      return;
+    }
     if (schedule.nextDueAt === undefined) return await drop('the schedule was stopped');
     if (post.season && !(await store.seasons.findBySchedule(schedule.id)))
       return await drop('the season has moved');
@@ -191,7 +196,7 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
         await store.schedules.setLastError(schedule.id, content);
       return await drop(content);
     }
-    await sendAnnouncements(post, schedule, platformMessenger, services);
+    await sendAnnouncements(post, schedule, services);
     const message = { blocks: content, dedupeKey: getPostDedupeKey(post) };
     const posted = schedule.user
       ? await platformMessenger.sendDirect(schedule.user, message, isRetry)

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AppLogger } from '../../chat/adapter.ts';
-import { type ClusterCoordination, createSingleProcessCluster } from '../../chat/cluster.ts';
+import { createSingleProcessCluster } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import { startMinuteTicker } from '../../infra/minute-ticker.ts';
 import { dispatchDuePosts } from './dispatcher.ts';
@@ -29,7 +29,6 @@ export interface DailyScheduler {
 export interface DailySchedulerServices extends DailyPostingServices {
   readonly log: AppLogger;
   getPlatforms(): readonly Platform[];
-  readonly cluster?: ClusterCoordination;
   /**
    * Other jobs to run every minute. Their `messenger` argument covers only the platforms that this process
    * leads.

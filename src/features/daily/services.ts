@@ -1,15 +1,11 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { OutboxStore } from '../../bot/outbox.ts';
 import type { AppLogger, Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
-import type {
-  DeliveryRepository,
-  Learner,
-  LearnerRepository,
-  TransactionalStore,
-} from '../../infra/db/index.ts';
+import type { DeliveryRepository, Learner, LearnerRepository } from '../../infra/db/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerPolicyStore, CourseServices } from '../course/index.ts';
@@ -23,16 +19,14 @@ import type {
 import type { PuzzlePlayRepository, PuzzleServices } from '../puzzles/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { ExposureStore } from '../season/index.ts';
-import type { AnnouncementRepository } from './store/announcements.ts';
 import type { DailyAnswerRepository } from './store/daily-answers.ts';
 import type { DailyPostRepository } from './store/daily-posts.ts';
 import type { DiscussionRepository } from './store/discussions.ts';
 import type { ScheduleRepository } from './store/schedules.ts';
 
 /** The repositories that this feature uses. */
-export interface DailyStore extends TransactionalStore, ExposureStore {
+export interface DailyStore extends OutboxStore, ExposureStore {
   readonly deliveries: DeliveryRepository;
-  readonly announcements: AnnouncementRepository;
   readonly schedules: ScheduleRepository;
   readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;
   readonly discussions: DiscussionRepository;
@@ -94,7 +88,7 @@ export type DailyContext = RequestContext & DailyServices;
 
 /** What the scheduler needs to send a post. */
 export interface DailyPostingServices
-  extends Pick<DailyServices, 'scenarios' | 'learning' | 'planAdvisor' | 'now' | 'messenger'> {
+  extends Pick<DailyServices, 'scenarios' | 'learning' | 'planAdvisor' | 'cluster' | 'now' | 'messenger'> {
   readonly store: DailyStore;
   readonly workers: JobRunner;
   readonly log?: AppLogger;

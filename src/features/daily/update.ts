@@ -1,84 +1,100 @@
 /**
- * Edits a channel's post: its counts while it is open, and its buttons when it closes. Only the scheduler
- * does this, so a burst of answers costs one edit a minute, and a late count can't overwrite the closed post.
+ * Keeps a channel's post up to date: its counts while it is open, and its buttons when it closes. An answer only enqueues
+ * the edit, and the scheduler delivers it, so a burst of answers costs one edit a minute.
  */
 
-import { MINUTE_MS } from '@quorum/util';
-import { sendDurably } from '../../bot/durable-sender.ts';
-import { getDatabaseUnwritableReason } from '../../chat/index.ts';
-import { openThreadOnce } from '../../chat/post-once.ts';
+import { deliverDueMessages, type MessageKind } from '../../bot/outbox.ts';
+import { buttons, type MessageBlock, text } from '../../chat/index.ts';
+import { ONLY_MESSAGE } from '../../infra/db/index.ts';
+import { dailyActions } from './actions.ts';
 import { planThread } from './discussion/thread.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
 import { buildChannelPost } from './post.ts';
 import { buildClosedPost } from './post-content.ts';
 import { getPostDedupeKey } from './present.ts';
 import type { DailyPostingServices } from './services.ts';
-import type { DailyPost } from './store/daily-posts.ts';
+import type { DailySchedule } from './store/schedules.ts';
+import { DAILY_POST } from './store/stale-messages.ts';
 
-/** The attempts are limited and spaced out because the message may have been deleted. */
-const MAX_CLOSE_ATTEMPTS = 9;
-/** Refreshes are not counted, so they can't back off. They end when the post closes. */
-const REFRESH_RETRY_DELAY_MS = 15 * MINUTE_MS;
+/** Its subject is a post. A closed one offers the solution, and opens its thread if it gets one. */
+export const dailyPostMessage: MessageKind<DailyPostingServices> = {
+  name: DAILY_POST,
+  async render({ subject, messageId }, services) {
+    const { store, now } = services;
+    const post = await store.dailyPosts.get(Number(subject));
+    const schedule = post && (await store.schedules.get(post.schedule));
+    if (!post || !schedule) return undefined;
+    await gradeLeftoverAnswers(post, services);
+    const { id, day, isDeleted } = post;
+    // Only an organizer's request enqueues a deleted post without its message.
+    const isRepost = isDeleted && messageId === null;
+    if (schedule.suspendedAt !== undefined || (isDeleted && !isRepost)) return undefined;
+    const isOpen = post.revealedAt === undefined;
+    const canOpenThread =
+      !isOpen && !isRepost && (post.threadOpenedAt ?? schedule.channelRef.thread) === undefined;
+    const thread = canOpenThread ? await planThread(post, services) : undefined;
+    return {
+      blocks: await (isOpen ? buildChannelPost(post, schedule, services) : buildClosedPost(post, services)),
+      isFinal: true,
+      edit: {
+        dedupeKey: getPostDedupeKey(post),
+        thread: thread && { ...thread, dedupeKey: `t${day}-${id}` },
+      },
+      async onSent(posted) {
+        if (isRepost) await store.dailyPosts.markReposted(id, posted.messageId);
+        // The decision is final, or an edit weeks later could open a thread for a late answer.
+        if (canOpenThread) await store.dailyPosts.markThreadOpened(id, now());
+      },
+    };
+  },
+  onDeleted: ({ subject }, { store }) => store.dailyPosts.markDeleted(Number(subject)),
+};
 
-/** Brings an open post up to date. If it changes again in the meantime, it stays due. */
-export async function refreshDailyPost(post: DailyPost, services: DailyPostingServices): Promise<void> {
-  const { store, now, log } = services;
-  await gradeLeftoverAnswers(post, services);
-  const schedule = await store.schedules.get(post.schedule);
-  const messenger = schedule && services.messenger(schedule.channelRef.platform);
-  if (!schedule || !messenger || post.messageId === undefined) return;
-  try {
-    if (schedule.suspendedAt === undefined)
-      await messenger.edit(
-        { channelRef: schedule.channelRef, messageId: post.messageId },
-        { blocks: await buildChannelPost(post, schedule, services), dedupeKey: getPostDedupeKey(post) },
-      );
-    await store.dailyPosts.finishRefresh(post);
-  } catch (error) {
-    // The long delay is for a message that can't be edited. After a database outage, the post stays due.
-    if (getDatabaseUnwritableReason(error) !== undefined) throw error;
-    log?.warn({ err: error, postId: post.id }, 'failed to update an open daily question');
-    await store.dailyPosts.finishRefresh(post, now() + REFRESH_RETRY_DELAY_MS);
-  }
+/** A failure is left to the scheduler. Returns the post as it is afterward. */
+async function deliverNow(id: number, services: DailyPostingServices) {
+  await deliverDueMessages([dailyPostMessage], services, id).catch(() => undefined);
+  return services.store.dailyPosts.get(id);
 }
 
-/** Offers the solution, and opens the post's thread if it gets one. Every step is safe to repeat after a crash. */
-export async function closeDailyPost(post: DailyPost, services: DailyPostingServices): Promise<void> {
-  const { store, now, log } = services;
-  await gradeLeftoverAnswers(post, services);
-  const schedule = await store.schedules.get(post.schedule);
-  if (schedule === undefined || post.messageId === undefined) return;
-  if (schedule.suspendedAt !== undefined) return store.dailyPosts.markRevealed(post.id, now());
-  const { channelRef } = schedule;
-  const messenger = services.messenger(channelRef.platform);
-  if (messenger === undefined) return;
-  const canOpenThread = (post.threadOpenedAt ?? channelRef.thread) === undefined;
-  const thread = canOpenThread ? await planThread(post, services) : undefined;
-  const posted = { channelRef, messageId: post.messageId };
-  const editClosedPost = async () => {
-    const closed = { blocks: await buildClosedPost(post, services), dedupeKey: getPostDedupeKey(post) };
-    if (thread) {
-      const keyedThread = { ...thread, dedupeKey: `t${post.day}-${post.id}` };
-      await openThreadOnce(messenger, keyedThread, post.attemptCount > 0, (emptyThread) =>
-        messenger.edit(posted, { ...closed, thread: emptyThread }),
-      );
-    } else await messenger.edit(posted, closed);
-    // The decision is final, or a redraw weeks later could open a thread for a late answer.
-    if (canOpenThread) await store.dailyPosts.markThreadOpened(post.id, now());
-  };
-  const markRevealed = () => store.dailyPosts.markRevealed(post.id, now());
-  await sendDurably<DailyPost>(services, {
-    attemptCount: post.attemptCount,
-    maxAttempts: MAX_CLOSE_ATTEMPTS,
-    async claim(leaseExpiresAt) {
-      // Without a thread nothing new is posted, so the attempt does not need to be recorded.
-      if (!thread) return post;
-      return (await store.dailyPosts.renewLease(post, leaseExpiresAt))
-        ? { ...post, leaseExpiresAt }
-        : undefined;
-    },
-    send: () => editClosedPost().then(markRevealed),
-    postpone: store.dailyPosts.renewLease,
-    giveUp: markRevealed,
-  }).catch((err) => log?.warn({ err, postId: post.id }, 'failed to update a closed daily question'));
+async function findOpenPost({ id }: DailySchedule, { store, now }: DailyPostingServices) {
+  const post = await store.dailyPosts.findPrevious(id, '9999-12-31');
+  return post && (post.closesAt ?? 0) > now() ? post : undefined;
+}
+
+/** Tells an organizer if the schedule's open post is gone. No platform reports that, so this tries an edit. */
+export async function buildDeletionWarning(
+  schedule: DailySchedule,
+  services: DailyPostingServices,
+): Promise<MessageBlock[]> {
+  const post = await findOpenPost(schedule, services);
+  if (post && !post.isDeleted) await services.store.dailyPosts.markStale(post.id);
+  if (!post || !(await deliverNow(post.id, services))?.isDeleted) return [];
+  return [
+    text(
+      '⚠ **Someone deleted the open post.** Its answers are kept, and members can still play it with `/daily`.',
+    ),
+    buttons({ action: dailyActions.repost.id({ scheduleId: schedule.id }), label: 'Post it again' }),
+  ];
+}
+
+/** Posts the schedule's open post again if it was deleted, and returns a sentence for the organizer. */
+export async function repostOpenPost(
+  schedule: DailySchedule,
+  services: DailyPostingServices,
+): Promise<string> {
+  const open = await findOpenPost(schedule, services);
+  if (!open) return 'That post has closed, so I didn’t post it again.';
+  // An edit that is still due would take the new post's place in the outbox.
+  if ((await deliverNow(open.id, services))?.isDeleted) {
+    const message = {
+      kind: DAILY_POST,
+      subject: open.id,
+      occasion: ONLY_MESSAGE,
+      place: schedule.channelRef,
+    };
+    await services.store.outbox.enqueue(message);
+    if ((await deliverNow(open.id, services))?.isDeleted)
+      return 'I couldn’t post it just now, but I’ll keep trying.';
+  }
+  return 'The post is back in its channel.';
 }

@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { OutboxStore } from '../../bot/outbox.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
@@ -8,7 +9,6 @@ import type {
   DraftRepository,
   LearnerRepository,
   RatingRepository,
-  TransactionalStore,
 } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { CourseServices } from '../course/index.ts';
@@ -21,7 +21,7 @@ import type { CertificateRepository } from './store/certificates.ts';
 import type { ExamRepository } from './store/exams.ts';
 
 /** The repositories that this feature uses. */
-export interface ExamStore extends TransactionalStore, ExposureStore {
+export interface ExamStore extends OutboxStore, ExposureStore {
   readonly deliveries: DeliveryRepository;
   readonly exams: ExamRepository;
   readonly certificates: CertificateRepository;

@@ -27,18 +27,6 @@ export async function loadFinishedInterview(id: number, context: InterviewContex
   return record;
 }
 
-/**
- * Returns the learner's unfinished interview.
- * @throws UserError if there is none.
- */
-export async function requireActiveInterview({ store, learner }: InterviewContext): Promise<InterviewRecord> {
-  const record = await store.interviews.findActive(learner.id);
-  if (record) return record;
-  throw new UserError(
-    'You don’t have an interview in progress. Use `/mock start` to start one or `/mock history` to see past interviews.',
-  );
-}
-
 export function requireInterviewProblem({ state }: InterviewRecord): Problem {
   const problem = findInterviewProblem(state);
   if (problem) return problem;

@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { OutboxStore } from '../../bot/outbox.ts';
 import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -29,6 +30,7 @@ import type { SketchRepository } from './store/sketches.ts';
 /** The repositories that this feature uses. */
 interface InterviewStore
   extends RunViewStore,
+    OutboxStore,
     Pick<ExposureStore, 'seasons' | 'cards'>,
     Omit<TimezoneStore, 'answers'>,
     Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'exams' | 'ownProblems'> {

@@ -11,6 +11,8 @@
 export type * from './repositories/deliveries.ts';
 export type * from './repositories/learners.ts';
 export type * from './repositories/model-usage.ts';
+export type * from './repositories/outbox.ts';
+export { ONLY_MESSAGE } from './repositories/outbox.ts';
 export type * from './repositories/ratings.ts';
 export type * from './repositories/saved-replies.ts';
 export type * from './repositories/threads.ts';

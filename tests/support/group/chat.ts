@@ -1,4 +1,4 @@
-import type { Messenger, PostedMessage } from '../../../src/chat/adapter.ts';
+import { MessageNotFoundError, type Messenger, type PostedMessage } from '../../../src/chat/adapter.ts';
 import {
   type AckMode,
   type ChannelRef,
@@ -191,7 +191,7 @@ export class FakePlatform implements Messenger {
 
   #get({ messageId }: PostedMessage): ChatMessage {
     const message = this.messages.findLast((one) => one.messageId === messageId);
-    if (!message) throw new Error('Unknown Message');
+    if (!message) throw new MessageNotFoundError('Unknown Message');
     return message;
   }
 }

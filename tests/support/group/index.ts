@@ -14,6 +14,7 @@ import { clearFormDrafts } from '../../../src/bot/form-drafts.ts';
 import type { ChannelRef, ChatUser, Platform } from '../../../src/chat/index.ts';
 import { loadQuestionBank } from '../../../src/content/questions/index.ts';
 import type { DailyScheduler } from '../../../src/features/daily/index.ts';
+import { FEEDBACK_FOLLOW_UP } from '../../../src/features/interview/credit/conclude.ts';
 import { getClosingTime } from '../../../src/features/interview/lobby/lifecycle.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toPlatformIdentity } from '../../../src/infra/db/index.ts';
@@ -194,11 +195,10 @@ export class TestGroup {
         lobby.startsAt,
         getClosingTime(lobby),
       ]),
+      ...(await store.outbox.listDue([FEEDBACK_FOLLOW_UP], limit)).map(({ dueAt }) =>
+        Math.max(dueAt!, now + 1),
+      ),
     ];
-    let due = Math.min(limit, ...dueTimes.map(Number).filter((time) => time > now));
-    // The store says only whether a follow-up is due by some time, so the clock closes in on it.
-    while (due - now > MINUTE_MS && (await store.interviews.listDueFollowUps(due)).length > 0)
-      due = Math.floor((now + due) / 2);
-    return due;
+    return Math.min(limit, ...dueTimes.map(Number).filter((time) => time > now));
   }
 }

@@ -14,8 +14,9 @@ import {
   type TableGroup,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { markLearnerPostsForRerender } from '../../daily/store/stale-messages.ts';
+import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
+import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
 import { mergeWithinLimits, reducePoints } from '../../leaderboard/store/merge.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { rebuildDailyActivity } from '../../practice/store/activity.ts';
@@ -61,7 +62,8 @@ export async function mergeLearners(
   for (const learner of [target, source]) {
     if (learner.timezone === null && timezone !== null)
       await recomputeAnswerDates(tx, learner.id, (at) => toLocalDate(timezone, at));
-    await markLearnerPostsForRerender(tx, learner.id);
+    await markLearnerPostsStale(tx, learner.id);
+    await markLearnerCardsStale(tx, learner.id);
   }
 
   // A session or token from before the merge must not open the other account's history.

@@ -12,8 +12,9 @@ import {
   lockRowsForDelete,
   type TableGroup,
 } from '../../../infra/db/sql/index.ts';
-import { markLearnerPostsForRerender } from '../../daily/store/stale-messages.ts';
+import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
+import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
 import { deleteRepliesThatMayName } from './saved-replies.ts';
 
@@ -33,7 +34,7 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
         if (!learner || learner.hidden === hidden) return;
         await updateLearner(tx, id, { hidden });
         if (hidden) await deleteRepliesThatMayName(tx, id, ['share']);
-        await markLearnerPostsForRerender(tx, id);
+        await markLearnerPostsStale(tx, id);
       }),
     /** Returns every row stored about the learner, grouped by table. */
     exportData: (id: number): Promise<Readonly<Record<string, readonly object[]>>> =>
@@ -50,7 +51,8 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
     erase: (id: number, requestEventKey?: string): Promise<void> =>
       database.transaction(async (tx) => {
         await lockRowsForDelete(tx, learners.id, [id]);
-        await markLearnerPostsForRerender(tx, id);
+        await markLearnerPostsStale(tx, id);
+        await markLearnerCardsStale(tx, id);
         for (const { key } of await selectLearnerUnansweredEvents(tx, id))
           if (key !== requestEventKey) await tx.delete(inbox).where(eq(inbox.key, key));
         await deleteRepliesThatMayName(tx, id, ['share', 'details']);

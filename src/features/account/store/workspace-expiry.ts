@@ -4,6 +4,7 @@ import type { PgColumn } from 'drizzle-orm/pg-core';
 import type { WebChatStore } from '../../../chat/web-store.ts';
 import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
+import { outboxTables } from '../../../infra/db/repositories/outbox.ts';
 import { threadTables } from '../../../infra/db/repositories/threads.ts';
 import { workspaceTables } from '../../../infra/db/repositories/workspaces.ts';
 import { type Database, hasRows, type TableGroup, type Transaction } from '../../../infra/db/sql/index.ts';
@@ -114,6 +115,7 @@ async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): P
   const { seasons } = seasonTables(tx);
   const { lobbies } = lobbyTables(tx);
   const { threads } = threadTables(tx);
+  const { outbox } = outboxTables(tx);
   const { nicknames } = learnerTables(tx);
 
   // A personal schedule on Discord sends direct messages, which do not depend on the server.
@@ -121,6 +123,7 @@ async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): P
   await tx
     .delete(schedules)
     .where(and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId), isChannelSchedule));
+  await tx.delete(outbox).where(and(eq(outbox.platform, platform), eq(outbox.workspaceId, workspaceId)));
   await tx.delete(seasons).where(eq(seasons.scope, scope));
   await tx.delete(nicknames).where(eq(nicknames.scope, scope));
   await tx.delete(threads).where(startsWith(threads.threadKey, `${platform} ${workspaceId} `));

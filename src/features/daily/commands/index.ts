@@ -69,6 +69,7 @@ import {
 import { startScheduleHandler } from '../setup/start.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../suspension.ts';
+import { repostOpenPost } from '../update.ts';
 import { dailyAnswerHandlers } from './answers.ts';
 import { discussionHandlers } from './discussion.ts';
 import { dailyEndpoints } from './endpoints.ts';
@@ -274,6 +275,14 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
       ackMode: 'private',
       run: async ({ args }, context) =>
         postEarly(await requireScheduleById(args.scheduleId, context), context),
+    },
+    repost: {
+      policy: scheduleManagerPolicy,
+      ackMode: 'private',
+      run: async ({ args }, context) =>
+        privateReply(
+          text(await repostOpenPost(await requireScheduleById(args.scheduleId, context), context)),
+        ),
     },
     quiet: {
       policy: allowAll,

@@ -125,7 +125,7 @@ const restart: ScheduleHandler = {
       await moveSeason(season, target, context);
       return saveChoice(scheduleId, {}, context);
     });
-    await announceMove(season, target, context);
+    await announceMove(target, context);
     return privateReply(...status);
   },
 };
@@ -139,7 +139,7 @@ const move: ScheduleHandler = {
     if (season.schedule !== scheduleId) {
       await assertCanPost(target.channelRef, context);
       const moved = await moveSeason(season, target, context);
-      await announceMove(season, moved, context);
+      await announceMove(moved, context);
       await postTodaysQuestionNow(moved, context);
     }
     return privateReply(

@@ -22,6 +22,7 @@ import type { DailyContext } from '../services.ts';
 import { resolveNamedOrCurrentChannel } from '../setup/resolve-schedule.ts';
 import { getPostNoun } from '../setup/settings.ts';
 import type { DailySchedule } from '../store/schedules.ts';
+import { buildDeletionWarning } from '../update.ts';
 import { showPostOrVerdict } from './answers.ts';
 
 const buildQuizButton = () => buttons({ action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz' });
@@ -46,7 +47,9 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
   // The season has no question here on a day when it posted before moving.
   const isElsewhere = !todays && (await store.seasons.findBySchedule(schedule.id))?.lastPostedOn === day;
   if (isElsewhere) return showQuestionWithoutSchedule(context);
-  if (todays?.messageId !== undefined) return privateReply(...(await showPostOrVerdict(todays, context)));
+  const warning = context.user.isManager ? await buildDeletionWarning(schedule, context) : [];
+  if (todays?.messageId !== undefined)
+    return privateReply(...warning, ...(await showPostOrVerdict(todays, context)));
   const previous = await store.dailyPosts.findPrevious(schedule.id, day);
   // Slack can be slow to report a role. It is worth waiting for only while there is no question to show.
   const user = (!todays && !previous && (await chatEvent.resolvePermissions?.())) || context.user;
@@ -56,7 +59,7 @@ export async function showOrPostTodaysQuestion(context: DailyContext): Promise<R
     ? [buttons({ action: dailyActions.early.id({ scheduleId: schedule.id }), label: 'Post a new one now' })]
     : [];
   if (previous && (previous.closesAt ?? 0) > now())
-    return privateReply(...(await showPostOrVerdict(previous, context)), ...offer);
+    return privateReply(...warning, ...(await showPostOrVerdict(previous, context)), ...offer);
   if (schedule.nextDueAt === undefined) return showQuestionWithoutSchedule(context);
   if (todays)
     throw new UserError(

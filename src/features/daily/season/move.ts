@@ -2,9 +2,10 @@ import { DAY_MS } from '@quorum/util';
 import { union } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
+import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
 import { formatChannelTag, text } from '../../../chat/index.ts';
 import type { Season } from '../../season/index.ts';
-import type { DailyContext } from '../services.ts';
+import type { DailyContext, DailyPostingServices } from '../services.ts';
 import { requireScheduleById } from '../setup/resolve-schedule.ts';
 import { parseScheduleSettings, saveSchedule } from '../setup/settings.ts';
 import type { DailySchedule } from '../store/schedules.ts';
@@ -33,6 +34,8 @@ export function moveSeason(
     const holidays = union(source.holidays, target.holidays).sort();
     const saved = await saveSchedule({ ...settings, holidays }, target, context);
     if (source.id === target.id) return saved;
+    if (!season.isStopped)
+      await store.outbox.enqueue({ kind: moveNotice.name, subject: target.id, place: season.channelRef });
     await store.schedules.setSeasonChoice(source.id, undefined);
     await store.schedules.setSeasonChoice(target.id, season.choice);
     // A channel that was already posting something else carries on.
@@ -45,19 +48,21 @@ export function moveSeason(
   });
 }
 
-/**
- * Tells the channel that a season has left why its posts stop. It tries once, because that channel may be gone.
- *
- * @param season The season as it was before the move.
- */
-export async function announceMove(
-  season: Season,
-  target: DailySchedule,
-  { messenger }: DailyContext,
-): Promise<void> {
-  if (season.schedule === target.id || season.isStopped) return;
-  const blocks = [text(`The season has moved to ${formatChannelTag(target.channelRef.channel)}.`)];
-  await messenger(season.channelRef.platform)
-    ?.post(season.channelRef, { blocks })
-    .catch(() => undefined);
-}
+/** Tells the channel that a season has left why its posts stop. Its subject is the schedule that took the season. */
+export const moveNotice: MessageKind<DailyPostingServices> = {
+  name: 'season-moved',
+  async render({ subject }, { store }) {
+    const season = await store.seasons.findBySchedule(Number(subject));
+    if (!season) return undefined;
+    return {
+      blocks: [text(`The season has moved to ${formatChannelTag(season.channelRef.channel)}.`)],
+      isFinal: true,
+    };
+  },
+  // A season often moves because its channel is gone.
+  onUndeliverable: async () => {},
+};
+
+/** Sends the notice of a move at once. A failure is left to the scheduler. */
+export const announceMove = ({ id }: DailySchedule, context: DailyContext): Promise<void> =>
+  deliverDueMessages([moveNotice], context, id).catch(() => undefined);

@@ -9,9 +9,8 @@ import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { findUnit, listUnits, type Unit } from '../../../content/syllabus.ts';
 import { buildRunImageBlock, runOverviewJob } from '../../run-view/index.ts';
 import { DESIGN_REVIEW_SLOT } from '../../season/index.ts';
-import { hasGroup, loadLastBoard, loadTopThree } from '../group.ts';
+import { type Announcement, hasGroup, loadLastBoard, loadTopThree } from '../group.ts';
 import type { DailyPostingServices } from '../services.ts';
-import type { Announcement } from '../store/announcements.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 

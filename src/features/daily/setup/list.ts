@@ -18,6 +18,7 @@ import { buildSeasonStatus, loadSeason } from '../season/status.ts';
 import type { DailyContext } from '../services.ts';
 import type { DailySchedule } from '../store/schedules.ts';
 import { TURNOUT_BUTTON } from '../turnout.ts';
+import { buildDeletionWarning } from '../update.ts';
 import { buildAdvancedScheduleActionId, buildScheduleFormActionId } from './forms.ts';
 import { describeNextPostTime, describeSchedule, isStopped } from './settings.ts';
 
@@ -99,6 +100,7 @@ export async function buildScheduleListReply(context: DailyContext): Promise<Rep
     blocks.push(
       text('You don’t have a daily question yet. Use `/settings daily=09:00` to get one here every day.'),
     );
+  if (currentSchedule && canManage) blocks.push(...(await buildDeletionWarning(currentSchedule, context)));
   const listed = others.slice(0, MAX_LISTED_SCHEDULES);
   if (others.length > 0)
     blocks.push(

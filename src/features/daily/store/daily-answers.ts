@@ -31,7 +31,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { type AnswerSplit, dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
-import { REFRESH_DUE } from './stale-messages.ts';
+import { markPostsStale } from './stale-messages.ts';
 
 export interface DailyAnswer {
   readonly postId: number;
@@ -63,9 +63,6 @@ export function createDailyAnswerRepository(database: Database) {
           isNull(dailyPosts.revealedAt),
         ),
       ),
-  );
-  const markRefreshDue = prepareQuery((db) =>
-    db.update(dailyPosts).set(REFRESH_DUE).where(equalsPlaceholder(dailyPosts.id, 'postId')),
   );
   const selectAnswer = prepareQuery((db) => db.select().from(dailyAnswers).where(isAnswer));
   const insertAnswer = prepareQuery((db) =>
@@ -141,7 +138,7 @@ export function createDailyAnswerRepository(database: Database) {
 
   return {
     /**
-     * Saves a learner's first answer and marks the post for a refresh. A later answer is not new, and changes nothing.
+     * Saves a learner's first answer and marks the post as stale. A later answer is not new, and changes nothing.
      * Returns `undefined` if the post has closed.
      */
     saveAnswer: (
@@ -156,7 +153,8 @@ export function createDailyAnswerRepository(database: Database) {
           fetchFirstRow(selectAnswer(tx, { postId, learner })),
         ]);
         if (!post) return undefined;
-        if (!previous) await pipelineQueries([insertAnswer(tx, answer), markRefreshDue(tx, { postId })]);
+        if (!previous)
+          await pipelineQueries([insertAnswer(tx, answer), markPostsStale(tx, eq(dailyPosts.id, postId))]);
         return { isNew: !previous };
       }),
     async findAnswer(postId: number, learner: number): Promise<DailyAnswer | undefined> {

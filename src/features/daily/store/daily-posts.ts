@@ -1,6 +1,20 @@
 /** The posts that schedules make. A `day` is a local date such as `2026-11-22`, and times are epoch milliseconds. */
 
-import { and, count, desc, eq, gt, gte, isNotNull, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
+import {
+  and,
+  count,
+  desc,
+  eq,
+  gt,
+  gte,
+  inArray,
+  isNotNull,
+  isNull,
+  lt,
+  lte,
+  type SQL,
+  sql,
+} from 'drizzle-orm';
 import type { PgColumn } from 'drizzle-orm/pg-core';
 import type { Platform } from '../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
@@ -12,6 +26,7 @@ import {
   fetchFirstRow,
   getUpsertIncomingValue,
   hasRows,
+  lockRows,
   omitNulls,
   pipelineQueries,
   placeholderFor,
@@ -24,6 +39,7 @@ import { type AnswerSplit, dailyPostTables } from '../../season/store/post-table
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { recordSeasonPost } from '../../season/store/seasons.ts';
 import { type QuestionUsage, setScheduleDueTimes } from './schedules.ts';
+import { markPostsStale } from './stale-messages.ts';
 
 export interface NewDailyPost {
   readonly schedule: number;
@@ -52,7 +68,7 @@ export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
   readonly attemptCount: number;
   readonly messageId?: string;
   readonly dropReason?: string;
-  readonly refreshAt?: number;
+  readonly isDeleted: boolean;
   readonly revealedAt?: number;
   readonly threadOpenedAt?: number;
   readonly split?: AnswerSplit;
@@ -199,6 +215,8 @@ export function createDailyPostRepository(database: Database) {
     return (platform, now, limit) => readPosts((db) => selectOverdue(db, { platform, now, limit }));
   }
 
+  const listDueToClose = createOverdueQuery(dailyPosts.closesAt, isNull(dailyPosts.revealedAt), isPosted);
+
   return {
     /** Returns the unsent claims whose lease has expired. */
     listExpiredClaims: createOverdueQuery(
@@ -206,15 +224,20 @@ export function createDailyPostRepository(database: Database) {
       isNull(dailyPosts.messageId),
       isNull(dailyPosts.dropReason),
     ),
-    /** Returns the open posts that are out of date. */
-    listDueToRefresh: createOverdueQuery(dailyPosts.refreshAt, isPosted, gt(dailyPosts.closesAt, nowParam)),
-    /** Returns the posts whose closing time has passed but whose solution has not been revealed. */
-    listDueToClose: createOverdueQuery(
-      dailyPosts.closesAt,
-      isNull(dailyPosts.revealedAt),
-      isPosted,
-      lte(dailyPosts.leaseExpiresAt, nowParam),
-    ),
+    /** Returns the posts whose closing time has passed but which have not been closed. */
+    listDueToClose,
+    /** Closes a platform's posts whose time has passed, most overdue first. Returns the edits that it has enqueued. */
+    async closeDue(platform: Platform, now: number, limit: number) {
+      const ids = (await listDueToClose(platform, now, limit)).map(({ id }) => id);
+      if (ids.length === 0) return [];
+      return database.transaction(async (tx) => {
+        await lockRows(tx, dailyPosts.id, ids);
+        await tx.update(dailyPosts).set({ revealedAt: now }).where(inArray(dailyPosts.id, ids));
+        return markPostsStale(tx, inArray(dailyPosts.id, ids));
+      });
+    },
+    /** Enqueues an edit of a delivered post. */
+    markStale: (id: number) => database.transaction((tx) => markPostsStale(tx, eq(dailyPosts.id, id))),
     /**
      * Claims posts and updates their schedules' due times in one transaction. Each schedule and local date can
      * be claimed only once, so the result contains only the new claims.
@@ -344,19 +367,11 @@ export function createDailyPostRepository(database: Database) {
       );
       return rows.flatMap(({ question }) => question ?? []);
     },
-    /** Marks a post as up to date, or as due again at `retryAt`, unless it has changed since it was read. */
-    async finishRefresh({ id, refreshAt = 0 }: DailyPost, retryAt?: number): Promise<void> {
-      await database.write((db) =>
-        db
-          .update(dailyPosts)
-          .set({ refreshAt: retryAt ?? null })
-          .where(and(eq(dailyPosts.id, id), eq(dailyPosts.refreshAt, refreshAt))),
-      );
-    },
     setClosingTime: (id: number, closesAt: number): Promise<void> => update(id, { closesAt }),
     markThreadOpened: (id: number, threadOpenedAt: number): Promise<void> => update(id, { threadOpenedAt }),
-    markRevealed: (id: number, revealedAt: number): Promise<void> =>
-      update(id, { revealedAt, refreshAt: null, leaseExpiresAt: 0, attemptCount: 0 }),
+    markDeleted: (id: number): Promise<void> => update(id, { isDeleted: true }),
+    markReposted: (id: number, messageId: string): Promise<void> =>
+      update(id, { isDeleted: false, messageId }),
   };
 }
 

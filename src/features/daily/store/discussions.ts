@@ -9,7 +9,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { dailyPostTables, discussionTables } from '../../season/store/post-tables.ts';
-import { REFRESH_DUE } from './stale-messages.ts';
+import { markPostsStale } from './stale-messages.ts';
 
 export type DiscussionRepository = ReturnType<typeof createDiscussionRepository>;
 
@@ -29,11 +29,8 @@ export function createDiscussionRepository(database: Database) {
   /** The channel's message counts the answers, so every change makes it due for an edit. */
   const changeAnswers = (postId: number, change: (tx: Transaction) => Promise<unknown>) =>
     database.transaction(async (tx) => {
-      await tx
-        .update(dailyPosts)
-        .set({ ...REFRESH_DUE, revealedAt: null })
-        .where(eq(dailyPosts.id, postId));
       await change(tx);
+      await markPostsStale(tx, eq(dailyPosts.id, postId));
     });
 
   return {

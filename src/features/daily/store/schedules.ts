@@ -4,7 +4,7 @@
  */
 
 import { HOUR_MS } from '@quorum/util';
-import { and, eq, isNotNull, isNull, lte, or, type SQL, sql } from 'drizzle-orm';
+import { and, eq, isNotNull, lte, or, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser, Platform } from '../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
@@ -80,7 +80,6 @@ export interface DailySchedule extends ScheduleSettings {
   readonly suspendedAt?: number;
   /** When the schedule was stopped because nobody played. */
   readonly autoPausedAt?: number;
-  readonly pauseNoticeAttemptCount?: number;
   readonly restartedAt?: number;
 }
 
@@ -116,8 +115,6 @@ export async function setScheduleDueTimes(
   await updateNextTimes(tx, [...changesById.values()]);
 }
 
-const NOT_AUTO_PAUSED = { autoPausedAt: null, pauseNoticeDueAt: null, pauseNoticeAttemptCount: null };
-
 const matchLatestPost = (id: number) =>
   sql`schedule = ${id} and day = (select max(day) from daily_posts where schedule = ${id})`;
 
@@ -149,20 +146,6 @@ export function createScheduleRepository(database: Database) {
       .orderBy(schedules.nextDueAt, schedules.id)
       .limit(sql.placeholder('limit')),
   );
-  const selectDuePauseNotices = prepareQuery((db) =>
-    db
-      .select()
-      .from(schedules)
-      .where(
-        and(
-          equalsPlaceholder(schedules.platform),
-          isNull(schedules.nextDueAt),
-          lte(schedules.pauseNoticeDueAt, placeholderFor(schedules.pauseNoticeDueAt, 'now')),
-        ),
-      )
-      .orderBy(schedules.pauseNoticeDueAt, schedules.id)
-      .limit(sql.placeholder('limit')),
-  );
   const selectUses = prepareQuery((db) =>
     db
       .select({
@@ -190,16 +173,6 @@ export function createScheduleRepository(database: Database) {
     (await database.read(query)).map(toSchedule);
   const findByTarget = (targetKey: string) =>
     fetchFirstRow(readSchedules((db) => selectByTarget(db, { targetKey })));
-
-  const updateOne = (id: number, condition: SQL, changes: Partial<ScheduleRow>) =>
-    database.write(async (db) => {
-      const [row] = await db
-        .update(schedules)
-        .set(changes)
-        .where(and(eq(schedules.id, id), condition))
-        .returning();
-      return row && toSchedule(row);
-    });
 
   /** Stops the matching schedules, and returns how many there were. */
   const stopWhere = (condition: SQL | undefined, daysOffEndAt: number, changes: Partial<ScheduleRow>) =>
@@ -253,7 +226,7 @@ export function createScheduleRepository(database: Database) {
         nextDueAt: next ?? null,
         lastError: null,
         suspendedAt: null,
-        ...(next !== undefined && NOT_AUTO_PAUSED),
+        ...(next !== undefined && { autoPausedAt: null }),
       };
       return database.transaction(async (tx) => {
         const before = await fetchFirstRow(selectByTarget(tx, { targetKey: values.targetKey }));
@@ -323,46 +296,27 @@ export function createScheduleRepository(database: Database) {
       stopWhere(and(isInWorkspace(workspace), isRunning), now, { suspendedAt: now }),
     /** Stops a schedule until it is saved with a due time again. From `daysOffEndAt`, its days off protect no streak. */
     async stop(id: number, daysOffEndAt: number): Promise<void> {
-      await stopWhere(eq(schedules.id, id), daysOffEndAt, { ...NOT_AUTO_PAUSED, suspendedAt: null });
+      await stopWhere(eq(schedules.id, id), daysOffEndAt, { autoPausedAt: null, suspendedAt: null });
     },
     /** Returns false if the schedule had already stopped. */
     stopIfRunning: async (id: number, now: number): Promise<boolean> =>
       (await stopWhere(and(eq(schedules.id, id), isRunning), now, {})) > 0,
-    /** Stops a due schedule until any member resumes it, and makes the notice about that due. */
-    async pauseAutomatically(id: number, now: number): Promise<void> {
-      await stopWhere(and(eq(schedules.id, id), lte(schedules.nextDueAt, now)), now, {
+    /** Stops a due schedule until any member resumes it. Returns false if it is no longer due. */
+    pauseAutomatically: async (id: number, now: number): Promise<boolean> =>
+      (await stopWhere(and(eq(schedules.id, id), lte(schedules.nextDueAt, now)), now, {
         autoPausedAt: now,
-        pauseNoticeDueAt: now,
-        pauseNoticeAttemptCount: 0,
-      });
-    },
+      })) > 0,
     /** Returns the resumed schedule, or `undefined` if it wasn't paused automatically. */
-    endAutomaticPause: (id: number, now: number, nextDueAt: number | undefined) =>
-      updateOne(id, isNotNull(schedules.autoPausedAt), {
-        ...NOT_AUTO_PAUSED,
-        nextDueAt,
-        updatedAt: now,
-        restartedAt: now,
-      }),
-    listDuePauseNotices: (
-      platform: Platform,
-      now: number,
-      limit: number,
-    ): Promise<readonly DailySchedule[]> =>
-      readSchedules((db) => selectDuePauseNotices(db, { platform, now, limit })),
-    /**
-     * Sets the time of the next attempt, or null for none. Returns `undefined` and changes nothing if another attempt or
-     * a resumption has come since the schedule was read.
-     */
-    updatePauseNotice: (
-      { id, pauseNoticeAttemptCount: seenCount = 0 }: DailySchedule,
-      pauseNoticeDueAt: number | null,
-      pauseNoticeAttemptCount = seenCount,
-    ) =>
-      updateOne(id, eq(schedules.pauseNoticeAttemptCount, seenCount), {
-        pauseNoticeDueAt,
-        pauseNoticeAttemptCount,
-      }),
+    async endAutomaticPause(id: number, now: number, nextDueAt: number | undefined) {
+      const [row] = await database.write((db) =>
+        db
+          .update(schedules)
+          .set({ autoPausedAt: null, nextDueAt, updatedAt: now, restartedAt: now })
+          .where(and(eq(schedules.id, id), isNotNull(schedules.autoPausedAt)))
+          .returning(),
+      );
+      return row && toSchedule(row);
+    },
     /**
      * Resumes and returns a workspace's suspended schedules. They become due now, and missed posts are not made
      * up.

@@ -1,40 +1,48 @@
-/** Marks a channel's messages as out of date, so that the scheduler edits them. */
+/** Tells the outbox which of a channel's messages a change has made out of date. */
 
-import { and, eq, inArray, isNotNull, isNull, sql } from 'drizzle-orm';
-import type { Transaction } from '../../../infra/db/sql/index.ts';
-import { dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
-import { SCHEDULE_SCOPE } from '../../season/store/schedule-tables.ts';
-import { NAMING_KINDS } from './announcements.ts';
+import { and, eq, isNotNull, type SQL, sql } from 'drizzle-orm';
+import {
+  enqueueMessage,
+  markMessagesStale,
+  matchSubjects,
+  ONLY_MESSAGE,
+} from '../../../infra/db/repositories/outbox.ts';
+import { pipelineQueries, type Transaction } from '../../../infra/db/sql/index.ts';
+import { dailyPostTables } from '../../season/store/post-tables.ts';
+import { SCHEDULE_SCOPE, scheduleTables } from '../../season/store/schedule-tables.ts';
 
-/** The value moves back by a millisecond with every change, so that an edit that is under way doesn't clear it. */
-export const REFRESH_DUE = { refreshAt: sql`coalesce("refreshAt", at) - 1` };
+export const DAILY_POST = 'daily-post';
+/** The announcements that name members, and are therefore edited when one hides. Their subject is a schedule. */
+export const NAMING_KINDS = { opening: 'unit-opening', board: 'weekly-board' };
+
+/** Enqueues an edit of each delivered post that matches, and returns those messages. */
+export async function markPostsStale(tx: Transaction, condition: SQL) {
+  const { dailyPosts } = dailyPostTables(tx);
+  const { schedules } = scheduleTables(tx);
+  const posts = await tx
+    .select({ subject: dailyPosts.id, messageId: dailyPosts.messageId, place: schedules.channelRef })
+    .from(dailyPosts)
+    .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
+    .where(and(condition, isNotNull(dailyPosts.messageId), eq(schedules.kind, 'channel')))
+    .orderBy(dailyPosts.id);
+  return pipelineQueries(
+    posts.map((post) => enqueueMessage(tx, { ...post, kind: DAILY_POST, occasion: ONLY_MESSAGE })),
+  );
+}
 
 /** Marks every post and announcement that may name or count the learner to be rendered again. */
-export async function markLearnerPostsForRerender(tx: Transaction, learner: number): Promise<void> {
-  const { dailyPosts, announcements } = dailyPostTables(tx);
-  const { dailyAnswers } = dailyAnswerTables(tx);
-  const answeredPosts = tx
-    .select({ id: dailyAnswers.postId })
-    .from(dailyAnswers)
-    .where(eq(dailyAnswers.learner, learner));
+export async function markLearnerPostsStale(tx: Transaction, learner: number): Promise<void> {
   // A board covers its whole workspace.
-  const isInLearnersGroup = sql`schedule in (
-    select id from schedules where kind = 'channel' and ${SCHEDULE_SCOPE} in (
-      select scope from reviews where learner = ${learner}
-      union select ${SCHEDULE_SCOPE} from daily_answers
-        join daily_posts played on played.id = daily_answers."postId"
-        join schedules on schedules.id = played.schedule
-        where daily_answers.learner = ${learner}))`;
-  await tx
-    .update(announcements)
-    .set(REFRESH_DUE)
-    .where(and(isInLearnersGroup, inArray(announcements.kind, NAMING_KINDS)));
-  await tx
-    .update(dailyPosts)
-    .set({ revealedAt: null })
-    .where(and(isNotNull(dailyPosts.revealedAt), inArray(dailyPosts.id, answeredPosts)));
-  await tx
-    .update(dailyPosts)
-    .set(REFRESH_DUE)
-    .where(and(isInLearnersGroup, isNull(dailyPosts.revealedAt), isNull(dailyPosts.dropReason)));
+  const groupSchedules = sql`select id from schedules where kind = 'channel' and ${SCHEDULE_SCOPE} in (
+    select scope from reviews where learner = ${learner}
+    union select ${SCHEDULE_SCOPE} from daily_answers
+      join daily_posts played on played.id = daily_answers."postId"
+      join schedules on schedules.id = played.schedule
+      where daily_answers.learner = ${learner})`;
+  await markMessagesStale(tx, matchSubjects(Object.values(NAMING_KINDS), groupSchedules));
+  await markPostsStale(
+    tx,
+    sql`daily_posts.id in (select "postId" from daily_answers where learner = ${learner}
+      union select "postId" from written_answers where learner = ${learner})`,
+  );
 }

@@ -1,18 +1,13 @@
-/**
- * What the exam does without being asked: it keeps the clocks of running attempts and sends the queued direct
- * messages. A notice is claimed, sent and then deleted. A retry first looks for the message by its deduplication
- * key, so that it appears once even if a process stopped between those steps.
- */
-import { sendDurably } from '../../../bot/durable-sender.ts';
-import type { Messenger } from '../../../chat/adapter.ts';
+/** What the exam does without being asked: it keeps the clocks of running attempts and sends its direct messages. */
+import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
 import { buttons, formatTimeTag, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
 import { refreshSavedStatusLists } from '../certificate/publication.ts';
 import { advanceExamClockOnTick } from '../clock.ts';
-import type { ExamAccount, ExamAttempt } from '../records.ts';
+import type { ExamAttempt } from '../records.ts';
 import { getExamDeadline } from '../result.ts';
 import type { ExamServices } from '../services.ts';
-import type { ExamNotice } from '../store/notices.ts';
+import { EXAM_NOTICE, type ExamNotice } from '../store/notices.ts';
 import {
   buildResultBlocks,
   describeRetake,
@@ -20,9 +15,6 @@ import {
   formatMinutes,
   formatTimeLeft,
 } from './result.ts';
-
-/** These attempts span about 17 hours, after which the next recipient is tried. */
-const MAX_SEND_ATTEMPTS = 41;
 
 /** @throws Error if an attempt or a notice failed. The others are still handled, and a later tick retries it. */
 export async function runExamTick(services: ExamServices): Promise<void> {
@@ -36,8 +28,7 @@ export async function runExamTick(services: ExamServices): Promise<void> {
         .updateAttempt(attempt.id, (current) => advanceExamClockOnTick(current, now()))
         .catch(collectError);
   }
-  for (const notice of await store.exams.listDueNotices(now()))
-    await deliverNotice(notice, services).catch(collectError);
+  await deliverDueMessages([examNotice], services).catch(collectError);
   await store.exams.deleteExpiredHolds(now());
   await refreshSavedStatusLists(services.issuer, store.certificates, now());
   if (errors.length > 0)
@@ -47,44 +38,27 @@ export async function runExamTick(services: ExamServices): Promise<void> {
 const getAttemptPlatform = ({ account, scope }: ExamAttempt): Platform =>
   account?.platform ?? (scope.split(':')[0] as Platform);
 
-async function deliverNotice(notice: ExamNotice, services: ExamServices): Promise<void> {
-  const [recipient] = notice.recipients;
-  const messenger = recipient && services.messenger(recipient.platform);
-  if (!recipient || !messenger) return;
-  const { exams } = services.store;
-  await sendDurably(services, {
-    leaseName: `exam notice ${notice.id}`,
-    attemptCount: notice.attemptCount,
-    maxAttempts: MAX_SEND_ATTEMPTS,
-    claim: async (dueAt) => ((await exams.claimNotice(notice, dueAt)) ? { ...notice, dueAt } : undefined),
-    send: () => sendNotice(notice, recipient, messenger, services),
-    postpone: exams.claimNotice,
-    giveUp: exams.skipNoticeRecipient,
-  });
-}
-
-async function sendNotice(
-  notice: ExamNotice,
-  recipient: ExamAccount,
-  messenger: Messenger,
-  services: ExamServices,
-): Promise<void> {
-  const { exams, learners } = services.store;
-  const learner = await learners.get(notice.learner);
-  const blocks = await buildNoticeBlocks(notice, services);
-  if (!learner || !blocks) return exams.deleteNotice(notice.id);
-  const message = { blocks, dedupeKey: `exam ${notice.id}` };
-  const posted = await messenger.sendDirect(
-    { ...recipient, name: learner.name },
-    message,
-    notice.attemptCount > 0,
-  );
-  await (posted ? exams.deleteNotice(notice.id) : exams.skipNoticeRecipient(notice));
-}
+const examNotice: MessageKind<ExamServices, ExamNotice> = {
+  name: EXAM_NOTICE,
+  async render({ learner: id, details: { news, recipients } }, services) {
+    const [account] = recipients;
+    const learner = id === null ? undefined : await services.store.learners.get(id);
+    if (!learner || !account) return undefined;
+    const blocks = await buildNoticeBlocks(news, learner.id, services);
+    return blocks && { blocks, to: { ...account, name: learner.name }, isFinal: true };
+  },
+  async onUndeliverable({ kind, subject, learner, details }, { store }) {
+    const recipients = details.recipients.slice(1);
+    const [place] = recipients;
+    if (place)
+      await store.outbox.enqueue({ kind, subject, learner, place, details: { ...details, recipients } });
+  },
+};
 
 /** Returns undefined if the notice is out of date, such as a warning about an exam that has since ended. */
 async function buildNoticeBlocks(
-  { subject, learner }: ExamNotice,
+  subject: ExamNotice['news'],
+  learner: number,
   services: ExamServices,
 ): Promise<MessageBlock[] | undefined> {
   if (subject.kind === 'revoked')

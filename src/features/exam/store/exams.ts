@@ -48,7 +48,7 @@ import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import type { DesignTask } from '../design/variants.ts';
 import { findCurrentDesignAttempt, getWaitingPeriodEnd } from '../eligibility.ts';
 import type { DesignAttempt, ExamAccount, ExamAttempt, PresentedExamItem } from '../records.ts';
-import { type AttemptNoticeKind, type ExamNotice, examNoticeTables, queueExamNotice } from './notices.ts';
+import { type AttemptNoticeKind, queueExamNotice } from './notices.ts';
 
 export type ExamAttemptChange = Partial<
   Omit<ExamAttempt, 'id' | 'learner' | 'scope' | 'at' | 'isUnmanaged'>
@@ -127,7 +127,6 @@ export type ExamRepository = ReturnType<typeof createExamRepository>;
 
 export function createExamRepository(database: Database) {
   const { examAttempts, examDesignSubmissions, examAccommodations, examHolds } = examTables(database);
-  const { examNotices } = examNoticeTables(database);
 
   const selectAttempt = prepareQuery((db) =>
     db.select().from(examAttempts).where(equalsPlaceholder(examAttempts.id)),
@@ -298,39 +297,6 @@ export function createExamRepository(database: Database) {
       // This runs every minute, and reading first keeps an idle bot from writing.
       if (await database.read((db) => hasRows(db.select().from(examHolds).where(isExpired).limit(1))))
         await database.write((db) => db.delete(examHolds).where(isExpired));
-    },
-    /** Returns the notices that are due, oldest first. */
-    listDueNotices: (now: number): Promise<readonly ExamNotice[]> =>
-      database.read((db) =>
-        db.select().from(examNotices).where(lte(examNotices.dueAt, now)).orderBy(examNotices.id),
-      ),
-    /**
-     * Counts the try that follows those in `attemptCount`, and postpones the next one until the given time.
-     * @returns False if another try has begun since the notice was read.
-     */
-    claimNotice: ({ id, attemptCount, dueAt }: ExamNotice, until: number): Promise<boolean> =>
-      database.write((db) =>
-        hasRows(
-          db
-            .update(examNotices)
-            .set({ attemptCount: attemptCount + 1, dueAt: until })
-            .where(and(eq(examNotices.id, id), eq(examNotices.dueAt, dueAt)))
-            .returning({ id: examNotices.id }),
-        ),
-      ),
-    /** Moves on to the notice's next recipient, or deletes the notice if there is none. */
-    async skipNoticeRecipient({ id, recipients }: ExamNotice): Promise<void> {
-      await database.write(async (db) => {
-        if (recipients.length > 1)
-          await db
-            .update(examNotices)
-            .set({ recipients: recipients.slice(1), attemptCount: 0, dueAt: 0 })
-            .where(eq(examNotices.id, id));
-        else await db.delete(examNotices).where(eq(examNotices.id, id));
-      });
-    },
-    async deleteNotice(id: number): Promise<void> {
-      await database.write((db) => db.delete(examNotices).where(eq(examNotices.id, id)));
     },
     /**
      * Returns the questions shown to the learner outside the exam since that time, answered or not, and those

@@ -1,45 +1,22 @@
 import { eq } from 'drizzle-orm';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
-import { defineTables, type Transaction } from '../../../infra/db/sql/index.ts';
+import { learnerTables } from '../../../infra/db/repositories/learners.ts';
+import { enqueueMessage } from '../../../infra/db/repositories/outbox.ts';
+import type { Transaction } from '../../../infra/db/sql/index.ts';
 import type { ExamAccount } from '../records.ts';
 
 export type AttemptNoticeKind = 'warning' | 'result' | 'paused' | 'extended' | 'reset';
 
-/** A direct message that is waiting to be sent. */
+export const EXAM_NOTICE = 'exam-notice';
+
+/** The details of a direct message in the outbox, whose `learner` it goes to. */
 export interface ExamNotice {
-  readonly id: number;
-  readonly learner: number;
-  readonly subject:
+  readonly news:
     | { readonly kind: AttemptNoticeKind; readonly attemptId: number }
     | { readonly kind: 'revoked'; readonly code: string };
-  /** The learner's accounts. The message goes to the first one that accepts it. */
+  /** The learner's accounts that have yet to be tried. The message goes to the first one that accepts it. */
   readonly recipients: readonly ExamAccount[];
-  readonly attemptCount: number;
-  /** When the next try may begin. */
-  readonly dueAt: number;
 }
-
-export const examNoticeTables = defineTables((schema) => {
-  const { table, permanentId, integer, json, index } = schema;
-
-  /** A transactional outbox. A notice is inserted with the change it announces, and deleted once it has been sent. */
-  const examNotices = table(
-    'exam_notices',
-    {
-      /** IDs are never reused, because they identify the messages that were sent. */
-      id: permanentId(),
-      learner: defineLearnerForeignKey(schema).notNull(),
-      subject: json<ExamNotice['subject']>().notNull(),
-      recipients: json<readonly ExamAccount[]>().notNull(),
-      attemptCount: integer().notNull().default(0),
-      dueAt: integer().notNull().default(0),
-    },
-    (t) => [index('exam_notices_learner').on(t.learner)],
-  );
-
-  return { examNotices };
-});
 
 /**
  * Queues a direct message to a learner, in the transaction that makes the change it announces.
@@ -49,7 +26,7 @@ export const examNoticeTables = defineTables((schema) => {
 export async function queueExamNotice(
   tx: Transaction,
   learner: number,
-  subject: ExamNotice['subject'],
+  news: ExamNotice['news'],
   origin: { readonly scope: string; readonly account?: ExamAccount | null },
 ): Promise<void> {
   const { identities } = learnerTables(tx);
@@ -69,6 +46,7 @@ export async function queueExamNotice(
     ].indexOf(true);
   };
   const recipients = accounts.sort((a, b) => getRank(a) - getRank(b));
-  if (recipients.length > 0)
-    await tx.insert(examNoticeTables(tx).examNotices).values({ learner, subject, recipients });
+  const [place] = recipients;
+  const details: ExamNotice = { news, recipients };
+  if (place) await enqueueMessage(tx, { kind: EXAM_NOTICE, subject: learner, learner, place, details });
 }

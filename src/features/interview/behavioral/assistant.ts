@@ -16,8 +16,9 @@ import { MODEL_FOLLOW_UPS } from './follow-ups.ts';
 import { FOLLOW_UP_INSTRUCTIONS, formatStoryBrief } from './model.ts';
 import { type BehavioralRoundState, getCurrentStory, isRoundOver, listExchanges } from './round.ts';
 import { formatCurrentPrompt, isStoryOutOfTime } from './state-machine.ts';
+import { describeStoryTime } from './timer.ts';
 import { saveMove } from './turn.ts';
-import { ASSISTANT_READERS_NOTICE, describeStoryTime, MAX_STORY_ANSWER_LENGTH } from './views.ts';
+import { ASSISTANT_READERS_NOTICE, MAX_STORY_ANSWER_LENGTH } from './views.ts';
 
 const INSTRUCTIONS = `The user is the candidate. Tell them once that you will ask for true stories from their work, and what scope is expected. Keep what you listen for to yourself.
 ${FOLLOW_UP_INSTRUCTIONS}

@@ -32,7 +32,7 @@ import {
   isSameConversation,
 } from '../card/thread.ts';
 import { recordPresence } from '../credit/actions.ts';
-import { concludeIfOver } from '../credit/conclude.ts';
+import { closeStories, concludeIfOver } from '../credit/conclude.ts';
 import { loadWholeRound } from '../credit/round.ts';
 import { announceFeedback, UNANNOUNCED_NOTE } from '../feedback/announce.ts';
 import { createGuideReply } from '../guide/guide.ts';
@@ -61,7 +61,7 @@ import {
   nameRound,
 } from './round.ts';
 import { describeEnd, formatCurrentPrompt } from './state-machine.ts';
-import { closeRound } from './timekeeper.ts';
+import { describeStoryTime } from './timer.ts';
 import { askToEndRound, leaveRound, playRoundMove } from './turn.ts';
 import {
   buildAnswerForm,
@@ -70,7 +70,6 @@ import {
   buildOpeningBlocks,
   buildPartnerGuide,
   buildRoundButtons,
-  describeStoryTime,
   listPartnerControls,
   MAX_STORY_ANSWER_LENGTH,
 } from './views.ts';
@@ -132,7 +131,7 @@ export async function saveNewRound(options: BehavioralStartOptions, context: Int
     if (partner !== undefined) await store.behavioralRounds.addPartner(created.id, partner, now);
     await recordPresence((await store.behavioralRounds.get(created.id)) ?? created, context);
     for (const { id } of await store.behavioralRounds.listActive(learner.id))
-      if (id !== created.id) await closeRound(id, context);
+      if (id !== created.id) await closeStories(id, context);
     return created;
   });
   const previous = past.find((other) => other.id !== round.id);
@@ -199,37 +198,13 @@ export function requirePrinciple(query: string): Principle {
 export const completePrinciple = (input: string): SelectOption[] =>
   searchPrinciples(input).map(({ name }) => ({ value: toPrincipleSlug(name), label: name }));
 
-/**
- * Returns the round that `/mock status` and `/mock end` refer to. If a system design interview is also running, they
- * refer to the one in this conversation, or else to the one that started last.
- */
-async function findCurrentRound(context: InterviewContext): Promise<BehavioralRound | undefined> {
-  const { store, learner, channelRef, eventKey, now } = context;
-  const [round] = await store.behavioralRounds.listByLearner(learner.id, 1);
-  // A redelivered `/mock end` must not go on to end the system design interview as well.
-  if (round?.state.handledEvents.some(({ key }) => key === eventKey)) return round;
-  if (!round || isRoundOver(round.state, now())) return undefined;
-  const interview = await store.interviews.findActive(learner.id);
-  if (!interview) return round;
-  const isRoundHere = isSameConversation(round.channelRef, channelRef);
-  if (isRoundHere !== isSameConversation(interview.channelRef, channelRef))
-    return isRoundHere ? round : undefined;
-  return round.at > interview.at ? round : undefined;
-}
-
-/** Returns undefined if `/mock status` does not refer to a behavioral round. */
-export async function showBehavioralStatus(context: InterviewContext): Promise<Reply | undefined> {
-  const round = await findCurrentRound(context);
-  return round && showRoundStatus(round, context);
-}
-
-const showRoundStatus = (round: BehavioralRound, context: InterviewContext): Reply =>
+export const showRoundStatus = (round: BehavioralRound, context: InterviewContext): Reply =>
   isRoundOver(round.state, context.now())
     ? privateReply(text(describeEnd(round.state)), ...buildEndBlocks(round, getRoundRole(round, context)))
     : privateReply(
         markChatOnly(
           text(
-            `Your ${nameRound(round.state).noun} is in progress. ${describeStoryTime(round.state, context.now())}`,
+            `${round.learner === context.learner.id ? 'Your' : 'The'} ${nameRound(round.state).noun} is in progress. ${describeStoryTime(round.state, context.now())}`,
           ),
         ),
         ...buildPromptBlocks(round, context, true),
@@ -237,12 +212,6 @@ const showRoundStatus = (round: BehavioralRound, context: InterviewContext): Rep
           ? []
           : [buttons({ action: behavioralActions['star-leave'].id({ roundId: round.id }), label: 'Leave' })]),
       );
-
-/** Returns undefined if `/mock end` does not refer to a behavioral round. */
-export async function endBehavioralRound(context: InterviewContext): Promise<Reply | undefined> {
-  const round = await findCurrentRound(context);
-  return round && playRoundMove(round, { type: 'end' }, context);
-}
 
 async function joinRound({ id, state, partner }: BehavioralRound, context: InterviewContext): Promise<Reply> {
   const { store, learner, now } = context;

@@ -8,6 +8,7 @@ import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts'
 import type { InterviewLevel, ProblemChoice } from '../../../content/problems/index.ts';
 import type { SavedStory } from '../api.ts';
 import type { CardPosts } from '../card/posts.ts';
+import type { FeedbackStage } from '../running/interview.ts';
 import type { StoryFeedback } from './feedback.ts';
 import { type FollowUpId, findFollowUpPrompt } from './follow-ups.ts';
 import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } from './question-bank.ts';
@@ -53,9 +54,15 @@ export interface BehavioralStory {
 
 /** What the stories of an Amazon round need to know in order to hand over to its design. */
 interface AmazonPart extends ProblemChoice {
-  /** When the time for the stories runs out. It moves by however long a language model takes. */
+  /** When the time for the stories runs out. It moves by however long a language model takes, or a pause lasts. */
   readonly storiesEndAt: number;
-  readonly isTimeAnnounced?: true;
+  readonly isTimeAnnounced?: true | undefined;
+  /** The timekeeper's latest tick, which a round from version 5.0 gets at its first. A gap means that the bot was offline. */
+  readonly lastSeenAt?: number;
+  /** How long the timer ran while the bot was offline, until that is refunded. */
+  readonly downtimeMs?: number;
+  /** When the bot paused the timer because it had lost the thread. Any move resumes it. */
+  readonly pausedAt?: number | undefined;
   /** Set by the move that leaves the last story. `interviewId` is set in the same transaction. */
   readonly hasReachedDesign?: true;
   readonly interviewId?: number;
@@ -93,6 +100,9 @@ export interface BehavioralRoundState {
   readonly isEnded?: true;
   /** When it ended, if no move ended it. */
   readonly closedAt?: number;
+  /** Set once the candidate has been told that the bot can't post in the thread. */
+  readonly hasLostThread?: true;
+  readonly feedbackStage?: FeedbackStage;
   /** Set once the candidate has been told that the bot can't read their messages. */
   readonly hasUnreadText?: true;
   /** The messages that show a round in a channel. The state machine never reads this. */
@@ -108,6 +118,10 @@ export const endRound = (state: BehavioralRoundState): BehavioralRoundState => (
   otherInterviewers: undefined,
   isEnded: true,
 });
+
+/** Ends a round that no move has ended. */
+export const abandonRound = (state: BehavioralRoundState, now: number): BehavioralRoundState =>
+  state.isEnded ? state : { ...endRound(state), closedAt: now };
 
 export const updateAmazonPart = (
   state: BehavioralRoundState,
@@ -301,7 +315,12 @@ export function createRound(
     modelNotice,
     savedStoryId: savedStory?.id,
     ...(problem && {
-      amazon: { problem, question, storiesEndAt: now + AMAZON_ROUND.storyMinutes * MINUTE_MS },
+      amazon: {
+        problem,
+        question,
+        lastSeenAt: now,
+        storiesEndAt: now + AMAZON_ROUND.storyMinutes * MINUTE_MS,
+      },
     }),
   };
 }

@@ -5,6 +5,7 @@ import { UserError } from '../../../chat/user-error.ts';
 import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { countWords } from '../reading/sentences.ts';
+import { REFUND_TEXT } from '../running/clock.ts';
 import { createFeedback, formatFeedback, type StoryFeedback } from './feedback.ts';
 import { findFollowUpPrompt, listOpenFollowUps, MODEL_FOLLOW_UPS } from './follow-ups.ts';
 import {
@@ -24,14 +25,25 @@ import {
   updateAmazonPart,
   updateStory,
 } from './round.ts';
+import { addStoryTime, refundStoryTime, resumeStories } from './timer.ts';
 
 /**
  * - `done`: The answer is finished, so ask a follow-up. A partner uses it to have the bot ask the one that they chose.
  * - `skip`: Skip the open follow-up, or else the question.
  * - `another`: Ask a different question about the same principle.
  * - `solo`: Continue without the partner.
+ * - `forgive`: Give back the time that an outage took.
  */
-export const ROUND_CONTROLS = ['done', 'rephrase', 'skip', 'another', 'next', 'solo', 'end'] as const;
+export const ROUND_CONTROLS = [
+  'done',
+  'rephrase',
+  'skip',
+  'another',
+  'next',
+  'solo',
+  'forgive',
+  'end',
+] as const;
 export type RoundControl = (typeof ROUND_CONTROLS)[number];
 
 export type BehavioralRoundInput =
@@ -111,16 +123,12 @@ export function applyRoundMove(
   if ('step' in move && move.step !== state.step && ['done', 'skip', 'another', 'next'].includes(move.type))
     throw new UserError('That button belongs to an earlier question. Use the buttons on the latest message.');
 
-  const timed = move.type === 'model-turn' ? creditModelTime(state, now) : state;
+  const timed =
+    move.type === 'model-turn' ? addStoryTime(state, now - state.activeAt) : resumeStories(state, now);
   const { state: next, replyText } = dispatchMove({ ...timed, pendingKey: undefined }, move, context);
   const handledEvents = [...state.handledEvents, { key: eventKey, replyText }].slice(-MAX_HANDLED_EVENTS);
   return { state: { ...next, handledEvents, activeAt: now }, replyText };
 }
-
-const creditModelTime = (state: BehavioralRoundState, now: number): BehavioralRoundState =>
-  state.amazon
-    ? updateAmazonPart(state, { storiesEndAt: state.amazon.storiesEndAt + now - state.activeAt })
-    : state;
 
 function dispatchMove(
   state: BehavioralRoundState,
@@ -191,6 +199,8 @@ function dispatchMove(
         replyText: `I’ll ask the questions from here on.\n\n${formatCurrentPrompt(state)}`,
       };
     }
+    case 'forgive':
+      return { state: refundStoryTime(state, context.now), replyText: REFUND_TEXT };
     case 'end':
       return concludeRound(state);
   }

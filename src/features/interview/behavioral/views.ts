@@ -1,6 +1,6 @@
 /** Builds the messages and forms of a round in progress, and the partner's guide. */
 
-import { formatCountWithNoun, MINUTE_MS, truncateAtWord } from '@quorum/util';
+import { truncateAtWord } from '@quorum/util';
 import { compact, difference } from 'es-toolkit';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { createContinueButton } from '../../../bot/links.ts';
@@ -115,18 +115,12 @@ function getNextLabel({ state }: BehavioralRound): string {
   return state.amazon ? 'Start the design' : 'Finish';
 }
 
-export function describeStoryTime(state: BehavioralRoundState, now: number): string {
-  const { amazon, plan } = state;
-  if (!amazon) return 'It has no time limit.';
-  const minutes = Math.ceil((amazon.storiesEndAt - now) / MINUTE_MS);
-  if (minutes > 0) return `The design is due to start in ${formatCountWithNoun(minutes, 'minute')}.`;
-  return getCurrentStory(state).number < plan.length
-    ? 'Time is up for the stories. Finish this one, and keep the next one short.'
-    : 'Time is up for the stories. Finish your thought, and move on to the design.';
-}
+/** Returns the button that gives back an outage's time, if there is any to give. */
+export const listRefundButtons = (round: BehavioralRound): Button[] =>
+  round.state.amazon?.downtimeMs ? [bindControls(round)('forgive', 'Restore lost time')] : [];
 
 export const buildDesignReminder = ({ amazon }: BehavioralRoundState): MessageBlock[] =>
-  amazon
+  amazon && !amazon.pausedAt
     ? [
         markChatOnly(
           footnote(
@@ -177,6 +171,7 @@ export function listPartnerControls(round: BehavioralRound, reader?: 'candidate'
       label: 'Partner guide',
       role: 'interviewer-only',
     },
+    ...listRefundButtons(round),
     reader !== 'partner' && createAnswerButton(round),
     control('end', 'End round'),
     control('rephrase', 'Rephrase'),
@@ -222,7 +217,9 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
     ...highlightFirst(...main),
     ...(isShared && story.phase === 'asked' ? [createPrivateButton(id)] : []),
     ...(isShared && !showsAll && canPartnerJoin(state) ? [createJoinButton(id)] : []),
-    ...(showsAll ? [...difference(rest, main), control('end', 'End round')] : [more]),
+    ...(showsAll
+      ? [...difference(rest, main), ...listRefundButtons(round), control('end', 'End round')]
+      : [more]),
   );
   return [...buildDesignReminder(state), { ...row, role: 'interview-controls' }];
 }

@@ -1,6 +1,6 @@
 /** Derives the card of a pair or panel interview from its state. */
 
-import { formatCountWithNoun, joinWithAnd, MINUTE_MS } from '@quorum/util';
+import { joinWithAnd, MINUTE_MS } from '@quorum/util';
 import { compact, partition } from 'es-toolkit';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
@@ -32,7 +32,7 @@ import {
   SECTIONS,
 } from '../preparation/agenda.ts';
 import { isLastTopic } from '../running/checklist.ts';
-import { getTimeLeft } from '../running/clock.ts';
+import { describeOutage, getTimeLeft } from '../running/clock.ts';
 import { getCardPosts, type InterviewState, isTeamInterview, setCardPosts } from '../running/interview.ts';
 import {
   FEEDBACK_PERIOD_MS,
@@ -253,8 +253,7 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
       !latest &&
       isBriefRevealed(state, problem) &&
       'Writing the design down is optional.',
-    downtimeMs > 0 &&
-      `I was offline for ${formatCountWithNoun(Math.round(downtimeMs / MINUTE_MS), 'minute')} while the timer ran.`,
+    downtimeMs > 0 && `${describeOutage(downtimeMs)} while the timer ran.`,
   ].flatMap((note) => note || []);
   const firstMove = isFirst
     ? '\nIf you’re an interviewer, press **Interviewer guide** to see what to ask.'

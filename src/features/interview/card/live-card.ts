@@ -3,8 +3,8 @@
  * card that should be shown with what was posted, so it can be called at any time, and again after a crash.
  */
 
-import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { hashBlocks } from '../../../bot/outbox.ts';
 import type { Messenger } from '../../../chat/adapter.ts';
 import { type Button, buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { createKeyedQueue } from '../../../chat/ordering.ts';
@@ -54,9 +54,6 @@ const listCueBlocks = (cues: readonly CardCue[], start: number): MessageBlock[] 
     const lastHeading = cues.slice(0, start + i).findLast((cue) => cue.heading)?.heading;
     return heading && heading !== lastHeading ? [text(`**${heading}**`), ...blocks] : blocks;
   });
-
-export const hashBlocks = (blocks: readonly MessageBlock[]): string =>
-  hash('sha256', JSON.stringify(blocks)).slice(0, 12);
 
 /**
  * Posts or edits the card, and retires the previous one.

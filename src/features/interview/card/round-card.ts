@@ -7,31 +7,45 @@ import { type MessageBlock, text } from '../../../chat/index.ts';
 import { behavioralActions } from '../behavioral/actions.ts';
 import { formatBehavioralRoomId, getCurrentStory, nameRound } from '../behavioral/round.ts';
 import { DESIGN_TRANSITION_TEXT, formatCurrentPrompt } from '../behavioral/state-machine.ts';
+import { describeStoryTime } from '../behavioral/timer.ts';
 import {
   buildDesignReminder,
   buildEndBlocks,
   buildRoundButtons,
-  describeStoryTime,
   listPartnerControls,
 } from '../behavioral/views.ts';
 import { explainMissingCredit } from '../credit/outcome.ts';
+import { isDesign, type RoundPart } from '../credit/round.ts';
+import { describeOutage } from '../running/clock.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadDisplayNames } from '../views/display-names.ts';
+import { createInterviewCardSource } from './interview-card.ts';
 import { buildMentionBlocks } from './invitation.ts';
-import { buildCardButtons, type CardSource } from './live-card.ts';
+import { buildCardButtons, type CardSource, syncCard } from './live-card.ts';
 import type { Card } from './posts.ts';
 
 /** The event that started the round is the first one that it handled. */
 const isUntouched = ({ state }: BehavioralRound): boolean =>
   state.handledEvents.length === 1 && !state.isEnded;
 
-/** A team is called to its first question, which a partner may join late, and its interviewers hear when time is up. */
-function findAlert({ state }: BehavioralRound): 'partner' | 'time' | undefined {
+/** A team is called to its first question, which a partner may join late, and its interviewers hear about the time. */
+function findAlert({ state }: BehavioralRound): 'partner' | 'time' | 'outage' | undefined {
   if (state.amazon?.isTimeAnnounced) return 'time';
+  if (state.amazon?.downtimeMs) return 'outage';
   const { number, phase } = getCurrentStory(state);
   return number === 1 && phase === 'asked' ? 'partner' : undefined;
 }
+
+export const createCardSource = (part: RoundPart, services: InterviewServices): CardSource =>
+  (isDesign(part) ? createInterviewCardSource : createRoundCardSource)(part.id, services);
+
+/** Brings the card of any kind of round up to date. See `syncCard`. */
+export const syncRoundCard = (part: RoundPart, services: InterviewServices): Promise<MessageBlock[]> =>
+  syncCard(createCardSource(part, services), services);
+
+const isReminderDue = ({ state, partner }: BehavioralRound): boolean =>
+  state.feedbackStage === 'reminded' && partner?.feedback === null;
 
 export const createRoundCardSource = (
   id: number,
@@ -53,7 +67,7 @@ export const createRoundCardSource = (
       `${joinWithAnd(interviewers)} ${interviewers.length > 1 ? 'are' : 'is'} interviewing ${candidate}.`,
     );
     const alert = findAlert(round);
-    const alerted = alert ? { partner: people, time: people.slice(1) }[alert] : [];
+    const alerted = alert ? { partner: people, time: people.slice(1), outage: [] }[alert] : [];
     const address = state.isEnded
       ? await buildClosingNotes(round, people.slice(1), context)
       : [...(await buildMentionBlocks(alerted, channelRef, context)), roles];
@@ -75,10 +89,10 @@ async function buildClosingNotes(
   // A partner who wasn't there at the end has to be called back for their feedback.
   const isFeedbackOwed = round.state.closedAt !== undefined && round.partner?.feedback === null;
   return [
-    ...(isFeedbackOwed
+    ...(isFeedbackOwed || isReminderDue(round)
       ? [
           ...(await buildMentionBlocks(partners, round.channelRef, services)),
-          text('Please leave feedback on the stories.'),
+          text(`${isReminderDue(round) ? 'A reminder: please' : 'Please'} leave feedback on the stories.`),
         ]
       : []),
     ...(await explainMissingCredit(round, services)),
@@ -98,6 +112,7 @@ function buildCard(
   if (state.isEnded)
     return {
       section: 'over',
+      alert: isReminderDue(round) ? 'reminder' : undefined,
       summary: [text(`That’s the end of the ${nameRound(state).noun}.`)],
       status: [...people, ...buildEndBlocks(round)],
     };
@@ -113,12 +128,14 @@ function buildCard(
       ],
     };
   const alert = findAlert(round);
+  const downtimeMs = state.amazon?.downtimeMs;
   return {
     section,
     alert,
     summary,
     status: [
       ...people,
+      ...(downtimeMs ? [text(`${describeOutage(downtimeMs)} while the timer ran.`)] : []),
       ...(alert === 'time' ? [text(describeStoryTime(state, context.now()))] : buildDesignReminder(state)),
       {
         ...buildCardButtons(listPartnerControls(round), behavioralActions['star-more'].id({ roundId: id })),

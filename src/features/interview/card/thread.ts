@@ -17,7 +17,8 @@ import {
 import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
-import { isHoldingThread, parseThreadSubject } from '../behavioral/round.ts';
+import { isHoldingThread } from '../behavioral/round.ts';
+import { isDesign, loadPart } from '../credit/round.ts';
 import { isSharedPlace } from '../lobby/places.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
@@ -49,20 +50,14 @@ export async function assertThreadIsFree(
 }
 
 /** Returns the learner id of the candidate whose interview or behavioral round is using the request's thread. */
-async function findCandidateInThread({
-  store,
-  channelRef,
-  now,
-}: InterviewContext): Promise<number | undefined> {
-  const binding = await store.threads.getOwner(channelRef);
-  if (binding?.command !== 'mock') return undefined;
-  const roundId = parseThreadSubject(binding.subject);
-  if (roundId !== undefined) {
-    const round = await store.behavioralRounds.get(roundId);
-    return round && isHoldingThread(round.state, now()) ? round.learner : undefined;
-  }
-  const record = await store.interviews.get(Number(binding.subject));
-  return record && !isInterviewOver(record.state) ? record.learner : undefined;
+async function findCandidateInThread(context: InterviewContext): Promise<number | undefined> {
+  const binding = await context.store.threads.getOwner(context.channelRef);
+  const part = binding?.command === 'mock' && (await loadPart(binding.subject, context));
+  if (!part) return undefined;
+  const isHolding = isDesign(part)
+    ? !isInterviewOver(part.state)
+    : isHoldingThread(part.state, context.now());
+  return isHolding ? part.learner : undefined;
 }
 
 /** Sends the messages of the request's thread to this interview. It does nothing if a thread has yet to be opened. */

@@ -22,20 +22,17 @@ import {
   leaveInterviewPolicy,
   loadInterview,
   referenceAnswerPolicy,
-  requireActiveInterview,
   swapRolesPolicy,
   transcriptAccessPolicy,
 } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { selfAssessmentPolicy } from '../behavioral/access.ts';
-import { behavioralHandlers, completePrinciple, showBehavioralStatus } from '../behavioral/commands.ts';
-import { tickBehavioralRounds } from '../behavioral/timekeeper.ts';
+import { behavioralHandlers, completePrinciple } from '../behavioral/commands.ts';
 import { showLatestVerdict } from '../card/details.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
 import { formatStoryRowId } from '../debrief/rows.ts';
-import { followUpOnFeedback } from '../feedback/follow-up.ts';
 import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../feedback/form.ts';
 import { lobbyInterviewerPolicy } from '../lobby/access.ts';
 import { interviewEachOther, openLobby, requestRound, swapRoles } from '../lobby/open.ts';
@@ -43,9 +40,9 @@ import { completeProblem, problemChoiceHandlers } from '../lobby/problem-choice.
 import { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_OPTIONS } from '../lobby/rounds.ts';
 import { advanceLobbies, closeLobbiesInRemovedChannels } from '../lobby/tick.ts';
 import { requireProblem } from '../preparation/start.ts';
-import { endRoundsInRemovedChannels } from '../running/bot-removed.ts';
+import { endRoundsInRemovedChannels } from '../running/lost-thread.ts';
 import type { InterviewControlAction } from '../running/state-machine.ts';
-import { tickActiveInterviews } from '../running/timekeeper.ts';
+import { tickRounds } from '../running/timekeeper.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../running/turn.ts';
 import type { InterviewServices } from '../services.ts';
 import { guardForms, recordPresses } from './activity.ts';
@@ -95,7 +92,7 @@ import {
 import {
   askBeforeEnding,
   askForFact,
-  endCurrentInterview,
+  endCurrentRound,
   leaveQuestion,
   playAnswer,
   playMove,
@@ -112,7 +109,7 @@ import {
   showSketchTask,
   tickSketchPoints,
 } from './sketch.ts';
-import { showInterviewHistory, showInterviewStatus } from './status.ts';
+import { requireCurrentPart, showInterviewHistory, showInterviewStatus, showStatus } from './status.ts';
 import { presentInventory, storyHandlers } from './stories.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
@@ -195,15 +192,13 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: async (_input, context) =>
-        (await showBehavioralStatus(context)) ??
-        showInterviewStatus(await requireActiveInterview(context), context),
+      run: async (_input, context) => showStatus(await requireCurrentPart(context), context),
     }),
     end: defineSubcommand({
       summary: 'End your interview and get your debrief',
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => endCurrentInterview(context),
+      run: (_input, context) => endCurrentRound(context),
     }),
     history: defineSubcommand({
       summary: 'Show your past interviews and debriefs',
@@ -233,12 +228,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     await closeLobbiesInRemovedChannels(isRemoved, services);
   },
   async onTick(services) {
-    await settleAll([
-      tickActiveInterviews(services),
-      tickBehavioralRounds(services),
-      followUpOnFeedback(services),
-      advanceLobbies(services),
-    ]);
+    await settleAll([tickRounds(services), advanceLobbies(services)]);
   },
   complete(option, input, _services, entered, subcommand) {
     // A problem belongs to a system design interview, and a principle to a behavioral round.

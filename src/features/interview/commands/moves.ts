@@ -16,14 +16,9 @@ import {
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import {
-  findOwnParticipant,
-  loadInterview,
-  requireActiveInterview,
-  requireInterviewProblem,
-} from '../access.ts';
+import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../access.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { endBehavioralRound } from '../behavioral/commands.ts';
+import { playRoundMove } from '../behavioral/turn.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
 import {
@@ -34,6 +29,7 @@ import {
 } from '../card/thread.ts';
 import { parseTypedControl, type TypedControl } from '../conversation/typed-controls.ts';
 import { recordAction } from '../credit/actions.ts';
+import { isDesign } from '../credit/round.ts';
 import { findRevealedTask } from '../design/task.ts';
 import { postRejectionTrace } from '../design/trace.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
@@ -70,6 +66,7 @@ import {
   createDesignButton,
 } from '../views/interview.ts';
 import { buildReminder, isReminderDue } from '../views/reminder.ts';
+import { requireCurrentPart, showStatus } from './status.ts';
 
 /** At most this many characters of a form answer are repeated in the thread. */
 const MAX_ECHO_LENGTH = 600;
@@ -231,12 +228,17 @@ const wasSavedBefore = async (
   { store, eventKey }: InterviewContext,
 ): Promise<boolean> => (await store.interviews.listLinesOfEvent(id, eventKey)).length > 0;
 
-/** Handles `/mock end`, which refers to either a system design interview or a behavioral round. */
-export async function endCurrentInterview(context: InterviewContext): Promise<Reply> {
-  const [latest] = await context.store.interviews.listByLearner(context.learner.id, 1);
-  // An earlier attempt has ended this interview, so the request must not go on to end a behavioral round as well.
-  if (latest && (await wasSavedBefore(latest, context))) return endByCommand(latest, context);
-  return (await endBehavioralRound(context)) ?? endByCommand(await requireActiveInterview(context), context);
+/** Handles `/mock end`. It ends only the requester's own round, and shows an interviewer the controls instead. */
+export async function endCurrentRound(context: InterviewContext): Promise<Reply> {
+  const { store, learner, eventKey } = context;
+  // If an earlier attempt has ended a round, the request must not go on to end another.
+  const [design] = await store.interviews.listByLearner(learner.id, 1);
+  if (design && (await wasSavedBefore(design, context))) return endByCommand(design, context);
+  const [stories] = await store.behavioralRounds.listByLearner(learner.id, 1);
+  const wasEnded = stories?.state.handledEvents.some(({ key }) => key === eventKey);
+  const part = stories && wasEnded ? stories : await requireCurrentPart(context);
+  if (part.learner !== learner.id) return showStatus(part, context);
+  return isDesign(part) ? endByCommand(part, context) : playRoundMove(part, { type: 'end' }, context);
 }
 
 async function endByCommand(record: InterviewRecord, context: InterviewContext): Promise<Reply> {

@@ -1,4 +1,7 @@
 import { truncateAtWord } from '@quorum/util';
+import { compact } from 'es-toolkit';
+import { canReadChannel } from '../../../bot/access.ts';
+import { UserError } from '../../../bot/command.ts';
 import { buildBrowserBlocks, createStartInterviewButton } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -13,10 +16,13 @@ import {
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { showRoundStatus } from '../behavioral/commands.ts';
 import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { buildTeamStatusBlocks } from '../card/details.ts';
+import { getCardAudience } from '../card/posts.ts';
+import { isSameConversation } from '../card/thread.ts';
 import { describeOutcome } from '../credit/outcome.ts';
-import { loadRoundByKey } from '../credit/round.ts';
+import { isDesign, isPartOver, listInterviewers, loadRoundByKey, type RoundPart } from '../credit/round.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
 import { buildOwedFeedbackBlocks } from '../feedback/owed.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
@@ -33,6 +39,32 @@ import {
 
 const MAX_SELECT_OPTIONS = 25;
 const MAX_HISTORY_LINES = 10;
+
+/**
+ * Returns the running round that `/mock status` and `/mock end` refer to, whatever the requester's role in it. Of several,
+ * that is the one in this conversation, or else the one that started last.
+ *
+ * @throws UserError if there is none.
+ */
+export async function requireCurrentPart(context: InterviewContext): Promise<RoundPart> {
+  const { store, learner, channelRef, now } = context;
+  const parts: RoundPart[] = compact([await store.interviews.findActive(learner.id)]);
+  parts.push(...(await store.interviews.listJoined(learner.id)));
+  for (const round of await store.behavioralRounds.listActive())
+    if ([round.learner, ...(await listInterviewers(round, context))].includes(learner.id)) parts.push(round);
+  const running = parts.filter((part) => !isPartOver(part, now()));
+  const isHere = (part: RoundPart) => Number(isSameConversation(part.channelRef, channelRef));
+  for (const part of running.sort((a, b) => isHere(b) - isHere(a) || b.at - a.at))
+    if (part.learner === learner.id || (await canReadChannel(getCardAudience(part.channelRef), context)))
+      return part;
+  throw new UserError(
+    'You don’t have an interview in progress. Use `/mock start` to start one or `/mock history` to see past interviews.',
+  );
+}
+
+/** Shows where any kind of round stands, with the controls of the requester's role. */
+export const showStatus = async (part: RoundPart, context: InterviewContext): Promise<Reply> =>
+  isDesign(part) ? showInterviewStatus(part, context) : showRoundStatus(part, context);
 
 export async function showInterviewStatus(
   record: InterviewRecord,

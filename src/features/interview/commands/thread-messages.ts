@@ -2,7 +2,7 @@ import type { ThreadMessage } from '../../../bot/command.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { formatThreadSubject, parseThreadSubject } from '../behavioral/round.ts';
 import { handleBehavioralThreadMessage } from '../behavioral/turn.ts';
-import { isDesign } from '../credit/round.ts';
+import { isDesign, loadPart } from '../credit/round.ts';
 import { findAskNotice, wasLedByModel } from '../debrief/model.ts';
 import { loadDebriefParts } from '../debrief/parts.ts';
 import { createAskButton } from '../debrief/view.ts';
@@ -35,22 +35,19 @@ export async function handleThreadMessage(
  * without a thread is left alone, because it may be about anything.
  */
 async function answerAfterEnd(message: ThreadMessage, context: InterviewContext): Promise<Reply | undefined> {
-  const { store, learner, channelRef, chatEvent, interviewerModel } = context;
+  const { learner, channelRef, chatEvent, interviewerModel } = context;
   // Nobody mentions the bot in the browser's room.
   const isAddressed =
     channelRef.thread !== undefined && (message.isMention || channelRef.platform === 'page');
   // A message that is redelivered after a crash may be the one that ended the round.
   if (!interviewerModel || !isAddressed || chatEvent.crashedAttemptCount) return undefined;
-  const roundId = parseThreadSubject(message.threadSubject);
-  const part = await (roundId
-    ? store.behavioralRounds.get(roundId)
-    : store.interviews.get(Number(message.threadSubject)));
+  const part = await loadPart(message.threadSubject, context);
   if (part?.learner !== learner.id) return undefined;
   const isOver = isDesign(part)
     ? isInterviewOver(part.state)
     : part.state.isEnded && !part.state.amazon?.hasReachedDesign;
   if (!isOver) return undefined;
-  const ref = roundId ? { roundId } : { interviewId: part.id };
+  const ref = isDesign(part) ? { interviewId: part.id } : { roundId: part.id };
   const parts = await loadDebriefParts(ref, context);
   const notice = findAskNotice(parts, context);
   if (!notice) return undefined;

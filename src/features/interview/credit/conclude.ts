@@ -1,18 +1,30 @@
 /** Every kind of round ends here, whether by a press, by the timer or by the bot's removal. */
 
-import type { Learner } from '../../../infra/db/index.ts';
+import { type Learner, ONLY_MESSAGE } from '../../../infra/db/index.ts';
 import { recordAchievement, recordPractice } from '../../practice/index.ts';
+import { abandonRound } from '../behavioral/round.ts';
 import { recordDeepDiveResults } from '../debrief/results.ts';
 import { beganAsTeam } from '../running/interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRepository } from '../store/interviews.ts';
-import { getRoundKey, loadWholeRound, type Round, type RoundPart } from './round.ts';
+import {
+  getRoundKey,
+  getSubject,
+  listActiveParts,
+  loadWholeRound,
+  type Round,
+  type RoundPart,
+} from './round.ts';
 import { hasWholeStory, isDesignCompleted, isTeamRoundCompleted } from './rules.ts';
+
+/** The kind of message in the outbox that keeps a team's closing card up to date. */
+export const FEEDBACK_FOLLOW_UP = 'feedback-follow-up';
 
 /**
  * Decides for whom a finished round counts, and stores that with its unit and its points. Call it in the transaction of
- * every change that may end a round, and of any later feedback or tick. It only ever adds credit.
+ * every change that may end a round, and of any later feedback or tick. It only ever adds credit, and
+ * starts a team's wait for feedback.
  */
 export async function concludeIfOver(part: RoundPart, services: InterviewServices): Promise<void> {
   const round = await loadWholeRound(part, services);
@@ -20,6 +32,13 @@ export async function concludeIfOver(part: RoundPart, services: InterviewService
   // Rehearsing a saved story takes minutes, so it fills neither a unit's mark nor one of the plan's rounds.
   if (round.stories?.state.savedStoryId !== undefined) return;
   await credit(round, services);
+  if (round.isTeam)
+    await services.store.outbox.enqueue({
+      kind: FEEDBACK_FOLLOW_UP,
+      subject: getSubject(round.last),
+      occasion: ONLY_MESSAGE,
+      place: round.last.channelRef,
+    });
   if (round.design) await recordDeepDiveResults(round.design, services);
 }
 
@@ -27,7 +46,7 @@ export async function concludeIfOver(part: RoundPart, services: InterviewService
 export async function creditPartners(learner: number, services: InterviewServices): Promise<void> {
   const { store } = services;
   const keys = (await store.attendance.listByLearner(learner)).map(({ round }) => round);
-  const running = [...(await store.interviews.listActive()), ...(await store.behavioralRounds.listActive())];
+  const running = await listActiveParts(services);
   for (const part of running.filter((one) => keys.includes(getRoundKey(one))))
     if (isTeamRoundCompleted(part.learner, await store.attendance.listByRound(getRoundKey(part))))
       await store.transaction(async () => credit(await loadWholeRound(part, services), services));
@@ -114,4 +133,13 @@ export const applyUpdateAndConclude = (
     const result = await services.store.interviews.applyUpdate(...update);
     if (result) await concludeIfOver(result.record, services);
     return result;
+  });
+
+/** Ends stories that no move has ended, and concludes them. It is safe to repeat. */
+export const closeStories = (id: number, services: InterviewServices): Promise<void> =>
+  services.store.transaction(async () => {
+    const closed = await services.store.behavioralRounds.update(id, ({ state }) => ({
+      state: abandonRound(state, services.now()),
+    }));
+    if (closed) await concludeIfOver(closed.round, services);
   });

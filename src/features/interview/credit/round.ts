@@ -1,6 +1,6 @@
 /** Presents a design interview, a behavioral round and the two halves of an Amazon round alike. */
 
-import { isRoundOver } from '../behavioral/round.ts';
+import { formatThreadSubject, isRoundOver, parseThreadSubject } from '../behavioral/round.ts';
 import { getElapsedMs, wasAbandoned } from '../running/clock.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
 import type { InterviewServices } from '../services.ts';
@@ -15,7 +15,6 @@ export interface Round {
   /** The half that came first, or the only one. */
   readonly first: RoundPart;
   readonly last: RoundPart;
-  /** It is false once the candidate continues alone. */
   readonly isTeam: boolean;
   readonly isOver: boolean;
   /** The unpaused time from Start until now, or until the end. */
@@ -32,6 +31,32 @@ export function getRoundKey(part: RoundPart): string {
   return storiesId === undefined ? String(part.id) : `behavioral:${storiesId}`;
 }
 
+export const isPartOver = (part: RoundPart, now: number): boolean =>
+  isDesign(part) ? isInterviewOver(part.state) : isRoundOver(part.state, now);
+
+/** It is false once the candidate continues alone. */
+export const isTeamPart = (part: RoundPart): boolean =>
+  isDesign(part) ? isTeamInterview(part.state) : part.partner !== undefined;
+
+/** A team has a live card, and stories in a channel open with one. */
+export const hasCard = (part: RoundPart): boolean =>
+  isTeamPart(part) || (!isDesign(part) && part.state.cardPosts !== undefined);
+
+/** Names a part, such as `12` or `behavioral 5`, as the subject of its thread and of its messages in the outbox. */
+export const getSubject = (part: RoundPart): string =>
+  isDesign(part) ? String(part.id) : formatThreadSubject(part.id);
+
+export function loadPart(subject: string, { store }: InterviewServices): Promise<RoundPart | undefined> {
+  const roundId = parseThreadSubject(subject);
+  return roundId === undefined ? store.interviews.get(Number(subject)) : store.behavioralRounds.get(roundId);
+}
+
+/** Lists the parts that nothing has ended yet, including stories that have just expired. */
+export const listActiveParts = async ({ store }: InterviewServices): Promise<RoundPart[]> => [
+  ...(await store.interviews.listActive()),
+  ...(await store.behavioralRounds.listActive()),
+];
+
 /** Describes the whole round that a part belongs to. */
 export async function loadWholeRound(part: RoundPart, services: InterviewServices): Promise<Round> {
   const { store, now } = services;
@@ -45,20 +70,20 @@ export async function loadWholeRound(part: RoundPart, services: InterviewService
       design: part,
       first,
       last: part,
-      isTeam: isTeamInterview(state),
+      isTeam: isTeamPart(part),
       isOver: isInterviewOver(state),
       elapsedMs: part.at - first.at + getElapsedMs(clock, now()),
       endedAt: wasAbandoned(clock) ? part.at + clock.sectionStartMs : clock.since,
     };
   }
-  const { state, at, partner } = part;
+  const { state, at } = part;
   const design = state.amazon?.interviewId && (await store.interviews.get(state.amazon.interviewId));
   if (design) return loadWholeRound(design, services);
   return {
     stories: part,
     first: part,
     last: part,
-    isTeam: partner !== undefined,
+    isTeam: isTeamPart(part),
     isOver: isRoundOver(state, now()),
     elapsedMs: (state.isEnded ? (state.closedAt ?? state.activeAt) : now()) - at,
     endedAt: state.activeAt,

@@ -1,52 +1,56 @@
-/** Reminds interviewers once of missing feedback, and closes a team interview after a day with what there is. */
+/** Reminds the interviewers of any kind of round once of missing feedback, and stops waiting for it after a day. */
 
 import { MINUTE_MS, WEEK_MS } from '@quorum/util';
-import { settleAll } from '../../../lib/settle.ts';
-import { createInterviewCardSource } from '../card/interview-card.ts';
-import { syncCard } from '../card/live-card.ts';
-import {
-  FEEDBACK_PERIOD_MS,
-  FEEDBACK_REMINDER_MS,
-  isFeedbackClosed,
-  owesFeedback,
-} from '../running/participants.ts';
+import type { MessageKind } from '../../../bot/outbox.ts';
+import { syncRoundCard } from '../card/round-card.ts';
+import { FEEDBACK_FOLLOW_UP } from '../credit/conclude.ts';
+import { isDesign, loadPart, type RoundPart } from '../credit/round.ts';
+import type { FeedbackStage } from '../running/interview.ts';
+import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../running/participants.ts';
 import type { InterviewServices } from '../services.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
 import { prepareFeedbackForms } from './form.ts';
 
-export async function followUpOnFeedback(services: InterviewServices): Promise<void> {
-  const due = await services.store.interviews.listDueFollowUps(services.now());
-  await settleAll(due.map((record) => followUp(record, services)));
+/** The reminder is part of the closing card, which moves down its thread and so posts itself. The outbox times and retries it. */
+export const feedbackFollowUp: MessageKind<InterviewServices> = {
+  name: FEEDBACK_FOLLOW_UP,
+  async render({ subject }, services) {
+    const part = await loadPart(subject, services);
+    if (!part) return undefined;
+    const { channelRef, state } = part;
+    const { endedAt, isOwed, wasRemoved } = await loadWait(part, services);
+    const now = services.now();
+    const ageMs = now - endedAt;
+    const isClosed = state.feedbackStage === 'closed' || ageMs >= FEEDBACK_PERIOD_MS || !isOwed;
+    const isOverdue = ageMs >= FEEDBACK_REMINDER_MS;
+    if (isClosed || (isOverdue && !wasRemoved))
+      await saveStage(part, isClosed ? 'closed' : 'reminded', services);
+    if (isDesign(part)) await prepareFeedbackForms(part, services);
+    const isBlocked =
+      (await services.messenger(channelRef.platform)?.checkCanPost(channelRef)) ||
+      (await syncRoundCard(part, services)).length > 0;
+    // That is no failure, and the bot may be let back in days later.
+    if (isBlocked) return ageMs < WEEK_MS ? { nextAt: now + Math.max(MINUTE_MS, ageMs / 4) } : undefined;
+    return isClosed
+      ? undefined
+      : { nextAt: endedAt + (isOverdue ? FEEDBACK_PERIOD_MS : FEEDBACK_REMINDER_MS) };
+  },
+};
+
+async function loadWait(part: RoundPart, { store }: InterviewServices) {
+  if (!isDesign(part))
+    return { endedAt: part.state.closedAt ?? part.state.activeAt, isOwed: part.partner?.feedback === null };
+  const { clock } = part.state;
+  return {
+    endedAt: clock.since,
+    isOwed: (await store.interviews.listParticipants(part.id, { includesFormer: true })).some(owesFeedback),
+    wasRemoved: clock.status === 'over' && clock.endReason === 'removed',
+  };
 }
 
-async function followUp(record: InterviewRecord, services: InterviewServices): Promise<void> {
-  const { id, state, channelRef } = record;
-  const { interviews } = services.store;
-  const { clock } = state;
-  const messenger = services.messenger(channelRef.platform);
-  if (!messenger || clock.status !== 'over') return;
-  const now = services.now();
-  const ageMs = now - clock.since;
-  const isClosed =
-    isFeedbackClosed(state, now) ||
-    !(await interviews.listParticipants(id, { includesFormer: true })).some(owesFeedback);
-  const isOverdue = ageMs >= FEEDBACK_REMINDER_MS;
-  if (isClosed || (isOverdue && clock.endReason !== 'removed'))
-    await interviews.applyUpdate(id, 'follow-up', (stored) => ({
-      state: {
-        ...stored.state,
-        feedbackStage: isClosed ? 'closed' : (stored.state.feedbackStage ?? 'reminded'),
-      },
-      lines: [],
-    }));
-  // Unless the card is brought up to date, it is tried again less and less often, in case the bot is let back in.
-  let nextAt = ageMs < WEEK_MS ? now + Math.max(MINUTE_MS, Math.round(ageMs / 4)) : null;
-  try {
-    await prepareFeedbackForms(record, services);
-    if (await messenger.checkCanPost(channelRef)) return;
-    if ((await syncCard(createInterviewCardSource(id, services), services)).length > 0) return;
-    nextAt = isClosed ? null : clock.since + (isOverdue ? FEEDBACK_PERIOD_MS : FEEDBACK_REMINDER_MS);
-  } finally {
-    await interviews.setFollowUp(id, nextAt);
-  }
-}
+const saveStage = (part: RoundPart, feedbackStage: FeedbackStage, { store }: InterviewServices) =>
+  isDesign(part)
+    ? store.interviews.applyUpdate(part.id, 'follow-up', ({ state }) => ({
+        state: { ...state, feedbackStage },
+        lines: [],
+      }))
+    : store.behavioralRounds.update(part.id, ({ state }) => ({ state: { ...state, feedbackStage } }));

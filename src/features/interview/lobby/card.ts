@@ -49,18 +49,19 @@ const formatTitle = (setup: RoundSetup): string => `*${escapeDisplayName(formatL
 const formatTurn = (setup: RoundSetup): string =>
   `${formatTitle(setup)}, at the ${LEVEL_NAMES[setup.level]} level`;
 
+export const buildClosedCard = (setup?: RoundSetup): MessageBlock[] => [
+  footnote(
+    `This card has closed${setup?.turnCount ? ' without another turn' : ''}. Use \`/mock start\` to open a new one.`,
+  ),
+];
+
 /** @param reader The learner who gets a private copy, which has only the controls that they may use. */
 export async function buildLobbyCard(
   lobby: Lobby,
   services: InterviewServices,
   reader?: number,
 ): Promise<MessageBlock[]> {
-  if (lobby.stage === 'closed') {
-    const what = lobby.setup.turnCount
-      ? 'This card has closed without another turn.'
-      : 'This card has closed.';
-    return [footnote(`${what} Use \`/mock start\` to open a new one.`)];
-  }
+  if (lobby.stage === 'closed') return buildClosedCard(lobby.setup);
   if (!isOpenStage(lobby)) return buildStartedCard(lobby, services);
   const { channelRef, setup, startsAt, proposedAt } = lobby;
   const names = (await loadPeople(lobby, services)).map(formatBoldName);

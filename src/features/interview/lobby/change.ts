@@ -1,6 +1,7 @@
 /** Every change to a lobby is decided, saved and shown under its lock, so that replies can't overtake each other. */
 
 import { UserError } from '../../../bot/command.ts';
+import { deliverDueMessages } from '../../../bot/outbox.ts';
 import { EMPTY_REPLY, type Reply, reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem, isGeneralProblem } from '../../../content/problems/index.ts';
 import { runExclusively } from '../card/live-card.ts';
@@ -9,11 +10,11 @@ import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange, RoundSetup } from '../store/lobbies.ts';
 import { loadLobby, NOT_CANDIDATE_TEXT } from './access.ts';
 import { buildLobbyCard, buildLobbySettings, countSeats, hasFreeSeat } from './card.ts';
-import { deliverNotices } from './deliver.ts';
 import { announce, listPeople, seatInterviewer, unseatInterviewers } from './lifecycle.ts';
-import { retireOldPrompt } from './news.ts';
+import { lobbyNews, oldPrompt, retireOldPrompt } from './news.ts';
+import { directNotice, publicNotice } from './notices.ts';
 import { canBookIn } from './places.ts';
-import { syncLobbyCard } from './post.ts';
+import { lobbyCard } from './post.ts';
 import { drawNextTurn, findPartner, putFirst } from './turns.ts';
 
 export const lockLobby = <T>(id: number, services: InterviewServices, work: () => Promise<T>): Promise<T> =>
@@ -54,7 +55,7 @@ async function adoptPressedCard({ id, channelRef, card }: Lobby, context: Interv
   if (card || !messageId || !messenger || !canBookIn(channelRef)) return;
   if (!isSameConversation(channelRef, context.channelRef) || (await messenger.checkCanPost(channelRef)))
     return;
-  await context.store.lobbies.update(id, { card: { message: { channelRef, messageId } } });
+  await context.store.lobbies.update(id, { card: { message: { channelRef, messageId }, wasReply: true } });
 }
 
 /** Draws the second problem of a pair that has just formed, or whose problem has left the catalog. */
@@ -83,15 +84,17 @@ export async function takeCandidateSeat(lobby: Lobby, { store, learner }: Interv
 /**
  * Brings a lobby's messages up to date, and sends its notices. Call it under the lock.
  *
- * @throws Error if a step failed, which doesn't hold up the others.
+ * @throws Error if something failed, which doesn't hold up the other messages.
  */
 export async function syncLobby(id: number, services: InterviewServices): Promise<void> {
-  const failures: unknown[] = [];
-  for (const step of [drawPartnersTurn, syncLobbyCard, retireOldPrompt, deliverNotices]) {
-    const lobby = await services.store.lobbies.get(id);
-    if (lobby) await step(lobby, services).catch((error) => failures.push(error));
+  try {
+    for (const step of [drawPartnersTurn, retireOldPrompt]) {
+      const lobby = await services.store.lobbies.get(id);
+      if (lobby) await step(lobby, services);
+    }
+  } finally {
+    await deliverDueMessages([lobbyCard, oldPrompt, lobbyNews, directNotice, publicNotice], services, id);
   }
-  if (failures.length > 0) throw failures[0];
 }
 
 /** Like `syncLobby`, for a request whose change is already saved. The next tick repeats whatever fails, and logs it. */

@@ -1,16 +1,15 @@
 /** Erasure deletes a member's bookings and interviews, so the others have to be told first. Nothing here names the member. */
 
 import { pick } from 'es-toolkit';
-import { reply, text } from '../../../chat/index.ts';
-import { createInterviewCardSource } from '../card/interview-card.ts';
+import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
+import { text } from '../../../chat/index.ts';
 import { buildMentionBlocks } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
-import { createRoundCardSource } from '../card/round-card.ts';
+import { createCardSource } from '../card/round-card.ts';
 import { creditPartners } from '../credit/conclude.ts';
 import type { RoundPart } from '../credit/round.ts';
-import { isDesign, listInterviewers } from '../credit/round.ts';
+import { getSubject, isPartOver, listActiveParts, listInterviewers, loadPart } from '../credit/round.ts';
 import { forgetFormAuthor } from '../running/form-authors.ts';
-import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange } from '../store/lobbies.ts';
 import { loadDisplayNames } from '../views/display-names.ts';
@@ -31,9 +30,8 @@ export async function withdrawFromInterviews(learner: number, services: Intervie
     ...(await interviews.listByLearner(learner, MAX_RECENT_ROUNDS)),
     ...(await behavioralRounds.listByLearner(learner, MAX_RECENT_ROUNDS)),
   ];
-  const running = [...(await interviews.listActive()), ...(await behavioralRounds.listActive())];
   await Promise.allSettled(own.map((round) => closeCard(round, services)));
-  for (const round of running)
+  for (const round of await listActiveParts(services))
     if ((await listInterviewers(round, services)).includes(learner))
       await tellCandidate(round, services).catch(() => undefined);
 
@@ -85,9 +83,8 @@ async function mentionLearners(
 
 /** Takes the controls off a round's card, and tells its interviewers if they are still at work. */
 async function closeCard(round: RoundPart, services: InterviewServices): Promise<void> {
-  const source = (isDesign(round) ? createInterviewCardSource : createRoundCardSource)(round.id, services);
-  const isOver = isDesign(round) ? isInterviewOver(round.state) : round.state.isEnded;
-  const status = isOver
+  const source = createCardSource(round, services);
+  const status = isPartOver(round, services.now())
     ? []
     : await mentionLearners(await listInterviewers(round, services), round, services);
   const card = status.length > 0 ? { section: 'gone', summary: [text(GONE_TEXT)], status } : undefined;
@@ -96,8 +93,22 @@ async function closeCard(round: RoundPart, services: InterviewServices): Promise
 }
 
 async function tellCandidate(round: RoundPart, services: InterviewServices): Promise<void> {
-  const { learner, channelRef } = round;
-  const mentions = await mentionLearners([learner], round, services);
-  const notice = text('An interviewer has left. Press *More* for the ways to go on.');
-  await services.messenger(channelRef.platform)?.post(channelRef, reply(...mentions, notice));
+  const { learner, channelRef: place } = round;
+  await services.store.outbox.enqueue({
+    kind: departureNotice.name,
+    subject: getSubject(round),
+    learner,
+    place,
+  });
+  await deliverDueMessages([departureNotice], services, getSubject(round));
 }
+
+export const departureNotice: MessageKind<InterviewServices> = {
+  name: 'interviewer-left',
+  async render({ subject }, services) {
+    const round = await loadPart(subject, services);
+    if (!round || isPartOver(round, services.now())) return undefined;
+    const notice = text('An interviewer has left. Press *More* for the ways to go on.');
+    return { blocks: [...(await mentionLearners([round.learner], round, services)), notice], isFinal: true };
+  },
+};

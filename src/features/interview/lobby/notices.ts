@@ -1,8 +1,10 @@
-/** Words the notices that go to one person. */
+/** The notices that go to one person. */
 
 import { joinWithAnd } from '@quorum/util';
 import { compact } from 'es-toolkit/array';
+import { listUserIds } from '../../../bot/access.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
+import type { MessageKind } from '../../../bot/outbox.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
@@ -11,20 +13,88 @@ import {
   formatChannelTag,
   formatTimeTag,
   type MessageBlock,
+  markChatOnly,
+  mention,
   text,
 } from '../../../chat/index.ts';
 import { isGeneralProblem } from '../../../content/problems/index.ts';
+import type { OutboxMessage } from '../../../infra/db/index.ts';
 import { createSheetButton } from '../preparation/sheet.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyNotice } from '../store/lobbies.ts';
+import { LOBBY_MESSAGES, type Lobby, type LobbyNotice } from '../store/lobbies.ts';
 import { createLobbyButton } from './actions.ts';
 import { createCalendarFile } from './calendar.ts';
 import { loadPeople } from './card.ts';
-import { isOpenStage } from './lifecycle.ts';
+import { isOpenStage, lacksChannel } from './lifecycle.ts';
+import { openLobbyThread } from './post.ts';
 import { findPartner, putFirst } from './turns.ts';
 
+/** Returns a learner's account in the lobby's workspace. */
+export async function findAccount(
+  learner: number,
+  lobby: Lobby,
+  services: InterviewServices,
+): Promise<ChatUser | undefined> {
+  const { platform, workspaceId } = lobby.channelRef;
+  const [id] = await listUserIds(learner, lobby.channelRef, services.store);
+  const [person] = await loadPeople(lobby, services, [learner]);
+  return id === undefined ? undefined : person && { platform, workspaceId, id, name: person.name };
+}
+
+type NoticeMessageKind = MessageKind<InterviewServices, LobbyNotice['kind']>;
+
+async function loadNotice(
+  { subject, learner, details: kind }: OutboxMessage<LobbyNotice['kind']>,
+  services: InterviewServices,
+) {
+  const lobby = await services.store.lobbies.get(Number(subject));
+  const user = lobby && (await findAccount(learner ?? lobby.learner, lobby, services));
+  const blocks = user ? await buildNotice({ kind, learner }, lobby, user, services) : [];
+  return user && blocks.length > 0 ? { lobby, user, blocks } : undefined;
+}
+
+export const directNotice: NoticeMessageKind = {
+  name: LOBBY_MESSAGES.notice,
+  async render(message, services) {
+    const notice = await loadNotice(message, services);
+    if (!notice) return undefined;
+    const { lobby, user, blocks } = notice;
+    return {
+      to: user,
+      blocks,
+      isFinal: true,
+      async onSent({ channelRef }) {
+        if (lacksChannel(lobby))
+          await services.store.lobbies.update(lobby.id, {
+            channelRef: { ...channelRef, isDirect: true },
+            card: {},
+          });
+      },
+    };
+  },
+  onUndeliverable: ({ subject, learner, details, platform, workspaceId }, { store }) =>
+    store.outbox.enqueue({
+      kind: publicNotice.name,
+      subject,
+      learner,
+      details,
+      place: { platform, workspaceId },
+    }),
+};
+
+/** Someone who blocks direct messages is mentioned in the card's thread instead. */
+export const publicNotice: NoticeMessageKind = {
+  name: LOBBY_MESSAGES.publicNotice,
+  async render(message, services) {
+    const notice = await loadNotice(message, services);
+    if (!notice?.lobby.card || notice.lobby.channelRef.isDirect) return undefined;
+    const blocks = [mention(notice.user), ...notice.blocks].map(markChatOnly);
+    return { to: await openLobbyThread(notice.lobby, services), blocks, isFinal: true };
+  },
+};
+
 /** Returns no blocks if the notice is no longer true. */
-export async function buildNotice(
+async function buildNotice(
   { kind, learner }: LobbyNotice,
   lobby: Lobby,
   recipient: ChatUser,

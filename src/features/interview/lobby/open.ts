@@ -34,7 +34,6 @@ import { drawProblem } from './choose-problem.ts';
 import { isLobbyOpen, listPeople, needsProblem } from './lifecycle.ts';
 import { parseStartOptions, type StartOptions } from './options.ts';
 import { canBookIn, isSharedPlace } from './places.ts';
-import { syncLobbyCard } from './post.ts';
 import { finishTurnIfOver } from './tick.ts';
 import { drawNextTurn, findPartner, reopenLobby } from './turns.ts';
 
@@ -105,21 +104,24 @@ export async function openLobby(
   )
     return buildAlreadyRunningReply(context);
   const setup = await completeSetup(choices, candidate, context, preferredId);
-  const lobby = await store.lobbies.open({
-    learner: candidate.id,
-    channelRef,
-    setup,
-    interviewers,
-    dedupeKey,
-    openEvent: eventKey,
-    card: canBookIn(channelRef) && context.messenger(channelRef.platform) ? {} : null,
-    at: now(),
-  });
+  const invited = [candidate.id, ...interviewers].filter((id) => id !== learner.id);
+  const lobby = await store.lobbies.open(
+    {
+      learner: candidate.id,
+      channelRef,
+      setup,
+      interviewers,
+      dedupeKey,
+      openEvent: eventKey,
+      card: canBookIn(channelRef) && context.messenger(channelRef.platform) ? {} : null,
+      at: now(),
+    },
+    invited,
+  );
   if (lobby.openEvent !== eventKey) throw new UserError(TURN_TAKEN_TEXT);
-  const invited = listPeople(lobby).filter((id) => id !== learner.id);
   const { card } = await lockLobby(lobby.id, context, async () => {
     // The next tick repeats a post that failed, so asking the member to try again would give them two cards.
-    await syncLobbyCard(await loadLobby(lobby.id, context), context, invited).catch(() => undefined);
+    await showLobbyChanges(lobby.id, context);
     return loadLobby(lobby.id, context);
   });
   const people = await loadPeople(lobby, context, invited);

@@ -1,104 +1,70 @@
-/** Posts and edits a lobby's card, and opens its thread. Call these under the lobby's lock. They are safe to repeat after a crash. */
+/** A lobby's card, and the thread under it. Deliver the card and open the thread only under the lobby's lock. */
 
 import { joinWithAnd } from '@quorum/util';
-import type { Messenger } from '../../../chat/adapter.ts';
+import type { MessageKind } from '../../../bot/outbox.ts';
+import { MessageNotFoundError } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { buildMentionBlocks } from '../card/invitation.ts';
-import { hashBlocks } from '../card/live-card.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyCard } from '../store/lobbies.ts';
-import { buildLobbyCard, formatLobbyTitle, loadPeople } from './card.ts';
+import { LOBBY_MESSAGES, type Lobby, type LobbyCard } from '../store/lobbies.ts';
+import { buildClosedCard, buildLobbyCard, formatLobbyTitle, loadPeople } from './card.ts';
 import { isOpenStage } from './lifecycle.ts';
 
-/** A card that can't be edited this many times in a row may have been deleted. */
-const MAX_FAILED_EDITS = 3;
+/** On Slack, clearing a reply's key would also erase the nonce that a retry looks for. */
+const getKeyForEdit = ({ wasReply }: LobbyCard) => (wasReply ? undefined : '');
 
-/** A confirmed post needs its key no more. On Slack, clearing a reply's would also erase the nonce that a retry looks for. */
-const getKeyForEdit = ({ postCount }: LobbyCard) => (postCount ? '' : undefined);
-
-/**
- * Brings the card up to date. If the bot may not post it, the lobby's `card` becomes null, and replies must carry it.
- *
- * @param invited The learners whom the card notifies when it is posted. By default, they are the interviewers.
- * @throws Error if a post fails for another reason. The next call finishes the work.
- */
-export async function syncLobbyCard(
-  lobby: Lobby,
-  services: InterviewServices,
-  invited = lobby.interviewers,
-): Promise<void> {
-  const { id, channelRef } = lobby;
-  const messenger = services.messenger(channelRef.platform);
-  if (!messenger || !lobby.card) return;
-  let { card } = lobby;
-  const save = (next: LobbyCard) => {
-    card = next;
-    return services.store.lobbies.update(id, { card });
-  };
-  const postCount = (card.postCount ?? 0) + 1;
-  const dedupeKey = `lobby-${id}-${postCount}`;
-  const found = card.isPosting && (await messenger.findByDedupeKey(channelRef, dedupeKey));
-  if (found) await save({ prompt: card.prompt, postCount, message: found });
-
-  const blocks = await buildLobbyCard(lobby, services);
-  const contentHash = hashBlocks(blocks);
-  const { message: shown } = card;
-  if (shown) {
-    if (card.contentHash === contentHash) return;
-    const isEdited = await messenger.edit(shown, { blocks, dedupeKey: getKeyForEdit(card) }).then(
-      () => true,
-      () => false,
-    );
-    const failedEditCount = isEdited ? 0 : (card.failedEditCount ?? 0) + 1;
-    await save({ ...card, failedEditCount, ...(isEdited && { contentHash }) });
-    if (failedEditCount < MAX_FAILED_EDITS) return;
-  }
-  // Only a card with controls is worth replacing, and only if they are really gone.
-  if (!isOpenStage(lobby)) return;
-  if (shown && (await messenger.listActions?.(shown).catch(() => []))?.length) return;
-
-  const mentions = await buildMentionBlocks(
-    await loadPeople(lobby, services, [...invited]),
-    channelRef,
-    services,
-  );
-  await save({ ...card, isPosting: true });
-  try {
-    const message = await messenger.post(channelRef, { blocks: [...mentions, ...blocks], dedupeKey });
-    await save({ prompt: card.prompt, postCount, message, contentHash });
-  } catch (error) {
-    if (!(await messenger.checkCanPost(channelRef))) throw error;
-    await services.store.lobbies.update(id, { card: shown ? { ...card, isPosting: undefined } : null });
-  }
-}
+/** Its details are the learners whom the post notifies, or null for the interviewers. */
+export const lobbyCard: MessageKind<InterviewServices, readonly number[] | null> = {
+  name: LOBBY_MESSAGES.card,
+  async render({ subject, messageId, details: invited }, services) {
+    const { lobbies } = services.store;
+    const lobby = await lobbies.get(Number(subject));
+    // A lobby is erased with its candidate, whom the card may still name.
+    if (!lobby) return { blocks: buildClosedCard(), isEditOnly: true, isFinal: true };
+    const { id, card, channelRef, interviewers } = lobby;
+    if (!card) return undefined;
+    const blocks = await buildLobbyCard(lobby, services);
+    if (messageId !== null) return { blocks, edit: { dedupeKey: getKeyForEdit(card) } };
+    const people = await loadPeople(lobby, services, [...(invited ?? interviewers)]);
+    return {
+      blocks: [...(await buildMentionBlocks(people, channelRef, services)), ...blocks],
+      // Only a card with controls is worth posting.
+      isEditOnly: !isOpenStage(lobby),
+      onSent: (message) => lobbies.update(id, { card: { prompt: card.prompt, message } }),
+    };
+  },
+  async onDeleted({ subject }, { store }) {
+    const { id, card } = (await store.lobbies.get(Number(subject))) ?? {};
+    if (id && card) await store.lobbies.update(id, { card: { prompt: card.prompt } });
+  },
+  // From here on, replies carry the card.
+  onUndeliverable: ({ subject }, { store }) => store.lobbies.update(Number(subject), { card: null }),
+};
 
 /** Returns the card's thread, which is opened on first use. If the bot can't have one or write in it, this is the card's channel. */
-export async function openLobbyThread(
-  lobby: Lobby,
-  messenger: Messenger,
-  services: InterviewServices,
-): Promise<ChannelRef> {
+export async function openLobbyThread(lobby: Lobby, services: InterviewServices): Promise<ChannelRef> {
   const { id, card, channelRef, setup } = lobby;
-  if (!card?.message) return channelRef;
+  const messenger = services.messenger(channelRef.platform);
+  if (!card?.message || !messenger) return channelRef;
   let { thread } = card;
   if (!thread) {
     const names = (await loadPeople(lobby, services)).slice(0, 2).map(({ name }) => name);
+    const title = names.length > 1 ? `Mock interview: ${joinWithAnd(names)}` : formatLobbyTitle(setup);
+    const onOpened = async (opened: ChannelRef) => {
+      // Whoever can read a message can read the thread under it.
+      thread = opened.thread === channelRef.thread ? opened : { isPrivateThread: false, ...opened };
+      await services.store.lobbies.update(id, { card: { ...card, thread } });
+    };
     const blocks = await buildLobbyCard(lobby, services);
-    await messenger.edit(card.message, {
-      blocks,
-      dedupeKey: getKeyForEdit(card),
-      thread: {
-        title: names.length > 1 ? `Mock interview: ${joinWithAnd(names)}` : formatLobbyTitle(setup),
-        firstMessage: [],
-        async onOpened(opened) {
-          // Whoever can read a message can read the thread under it.
-          thread = opened.thread === channelRef.thread ? opened : { isPrivateThread: false, ...opened };
-          await services.store.lobbies.update(id, {
-            card: { ...card, thread, contentHash: hashBlocks(blocks) },
-          });
-        },
-      },
-    });
+    await messenger
+      .edit(card.message, {
+        blocks,
+        dedupeKey: getKeyForEdit(card),
+        thread: { title, firstMessage: [], onOpened },
+      })
+      .catch((error: unknown) => {
+        if (!(error instanceof MessageNotFoundError)) throw error;
+      });
   }
   if (!thread) return channelRef;
   // The channel is no better if it lacks a permission too.

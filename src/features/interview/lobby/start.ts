@@ -4,16 +4,14 @@ import { requireDefined } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { isRequestFromChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
+import { deliverDueMessages } from '../../../bot/outbox.ts';
 import type { Messenger } from '../../../chat/adapter.ts';
 import type { MessageBlock, Reply, ReplyThread } from '../../../chat/index.ts';
 import { buttons, EMPTY_REPLY, formatTimeTag, privateReply, reply, text } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
-import { createInterviewCardSource } from '../card/interview-card.ts';
-import { syncCard } from '../card/live-card.ts';
-import { createRoundCardSource } from '../card/round-card.ts';
+import { syncRoundCard } from '../card/round-card.ts';
 import type { RoundPart } from '../credit/round.ts';
-import { getRoundKey, isDesign } from '../credit/round.ts';
-import { isTeamInterview } from '../running/interview.ts';
+import { getRoundKey, hasCard } from '../credit/round.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Lobby, RoundSetup } from '../store/lobbies.ts';
 import { loadLobby } from './access.ts';
@@ -23,7 +21,7 @@ import { countSeats } from './card.ts';
 import { isPressOnCard, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';
 import { isLongBeforeBooking, markStarted, needsProblem } from './lifecycle.ts';
 import { isSharedPlace } from './places.ts';
-import { openLobbyThread, syncLobbyCard } from './post.ts';
+import { lobbyCard, openLobbyThread } from './post.ts';
 
 interface StartRequest extends Pick<RoundSetup, 'usesWaitingRoom'> {
   readonly lobbyId: number;
@@ -51,7 +49,7 @@ export const startFromLobby = (
       return askBeforeStarting(lobbyId, startsAt, isAlone);
 
     const messenger = lobby.card ? context.messenger(channelRef.platform) : undefined;
-    const place = messenger ? await openLobbyThread(lobby, messenger, context) : context.channelRef;
+    const place = messenger ? await openLobbyThread(lobby, context) : context.channelRef;
     // The turn is the idempotency key, so that if a later step fails, the next press gets the same round.
     const turnKey = compact(['lobby', lobbyId, setup.turnCount]).join(' ');
     const interviewers = isAlone ? [] : lobby.interviewers.slice(0, countSeats(setup.round));
@@ -80,7 +78,8 @@ export const startFromLobby = (
 /** The thread goes under the card, whose message is unknown if posting it was interrupted. */
 async function finishPostingCard(lobby: Lobby, context: InterviewContext): Promise<Lobby> {
   if (!lobby.card || lobby.card.message) return lobby;
-  await syncLobbyCard(lobby, context);
+  await context.store.lobbies.markCardStale(lobby.id);
+  await deliverDueMessages([lobbyCard], context, lobby.id);
   return loadLobby(lobby.id, context);
 }
 
@@ -110,16 +109,11 @@ async function postOpening(
 ): Promise<readonly MessageBlock[]> {
   const { channelRef, eventKey, chatEvent } = context;
   const hasThread = channelRef.thread !== undefined || channelRef.isDirect;
-  const hasCard = isDesign(round) ? isTeamInterview(round.state) : round.state.cardPosts !== undefined;
-  const blocks = hasThread && !hasCard ? firstMessage : firstMessageWithoutThread;
+  const blocks = hasThread && !hasCard(round) ? firstMessage : firstMessageWithoutThread;
   try {
     // A thread is claimed together with its round, so a failure to record it again must not hold up the opening.
     if (hasThread) await onOpened?.(channelRef).catch(() => undefined);
-    if (hasCard)
-      return await syncCard(
-        (isDesign(round) ? createInterviewCardSource : createRoundCardSource)(round.id, context),
-        context,
-      );
+    if (hasCard(round)) return await syncRoundCard(round, context);
     await postOnce(
       messenger,
       channelRef,

@@ -1,29 +1,37 @@
-import { DAY_MS, HOUR_MS } from '@quorum/util';
+import { DAY_MS } from '@quorum/util';
+import { union } from 'es-toolkit';
 import type { RemovedChannelPredicate } from '../../../bot/command.ts';
+import { deliverDueMessages } from '../../../bot/outbox.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import type { RoundPart } from '../credit/round.ts';
 import { getRoundKey, loadRoundByKey } from '../credit/round.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyChange } from '../store/lobbies.ts';
+import { LOBBY_MESSAGES, type Lobby, type LobbyChange } from '../store/lobbies.ts';
 import { lockLobby, syncLobby } from './change.ts';
 import { drawProblem } from './choose-problem.ts';
-import { findAccount } from './deliver.ts';
 import { cancelLobby, getDueChange, isOpenStage, listPeople, unseatInterviewers } from './lifecycle.ts';
-import { syncLobbyCard } from './post.ts';
+import { findAccount } from './notices.ts';
+import { lobbyCard } from './post.ts';
 import { findPartner, reopenLobby } from './turns.ts';
 
-/** For this long after a lobby ends, a failed edit of its card is tried again. */
-const REPAIR_MS = HOUR_MS;
 const RETENTION_MS = 7 * DAY_MS;
 
 /** Runs once a minute to remind people, follow each round to its end, close unused cards, and finish what a crash interrupted. */
 export async function advanceLobbies(services: InterviewServices): Promise<void> {
   const { store, now, messenger } = services;
   const failures: unknown[] = [];
-  for (const { id, channelRef } of await store.lobbies.listUnsettled(now() - REPAIR_MS))
-    if (messenger(channelRef.platform))
-      await lockLobby(id, services, () => advanceLobby(id, services)).catch((error) => failures.push(error));
+  const unfinished = (await store.lobbies.listUnfinished()).filter(({ channelRef }) =>
+    messenger(channelRef.platform),
+  );
+  const due = (await store.outbox.listDue(Object.values(LOBBY_MESSAGES), now())).filter(({ platform }) =>
+    messenger(platform),
+  );
+  for (const id of union(
+    unfinished.map((lobby) => lobby.id),
+    due.map(({ subject }) => Number(subject)),
+  ))
+    await lockLobby(id, services, () => advanceLobby(id, services)).catch((error) => failures.push(error));
   await store.lobbies.deleteEndedBefore(now() - RETENTION_MS);
   if (failures.length > 0)
     throw new Error(`Failed to update ${failures.length} lobbies`, { cause: failures[0] });
@@ -43,6 +51,8 @@ async function advanceLobby(id: number, services: InterviewServices): Promise<vo
   const due = await apply((lobby) => getDueChange(lobby, services.now()));
   if (due?.stage === 'reminded') await apply((lobby) => removeAbsentPeople(lobby, services));
   await finishTurnIfOver(id, services);
+  // The card of a running round names its interviewers, who come and go without changing the lobby.
+  if ((await lobbies.get(id))?.stage === 'started') await lobbies.markCardStale(id);
   await syncLobby(id, services);
 }
 
@@ -70,8 +80,7 @@ export async function showEndOnCard(round: RoundPart, services: InterviewService
   if (id === undefined || stage !== 'started') return;
   await lockLobby(id, services, async () => {
     await finishTurnIfOver(id, services);
-    const lobby = await lobbies.get(id);
-    if (lobby) await syncLobbyCard(lobby, services);
+    await deliverDueMessages([lobbyCard], services, id);
   }).catch(() => undefined);
 }
 

@@ -32,6 +32,12 @@ export type Clock = (
   readonly announcedLimit: 'none' | 'section' | 'interview';
 };
 
+/** What the timekeeper has to say, in any kind of round. It is stored in the outbox. */
+export interface TimeCall {
+  readonly kind: 'limit' | 'outage' | 'end';
+  readonly text: string;
+}
+
 /** Each extension adds this much time to both the section and the interview. */
 const EXTENSION_MS = 5 * MINUTE_MS;
 /** A longer gap between ticks means that the bot was offline. */
@@ -41,6 +47,9 @@ const MAX_SILENCE_MS = 30 * MINUTE_MS;
 const MAX_PAUSE_MS = 7 * 24 * 60 * MINUTE_MS;
 
 export const CLOSING_TEXT = 'That’s the end of the interview. Thank you for your time.';
+
+export const REFUND_TEXT = 'I restored the time you lost while I was offline.';
+export const NO_OUTAGE_TEXT = 'There is no lost time to restore.';
 
 export const createClock = (now: number, minutes: InterviewMinutes = 45): Clock => ({
   status: 'running',
@@ -115,7 +124,7 @@ export const addTime = (clock: Clock, ms: number): Clock => ({ ...clock, elapsed
 /** @throws InvalidInputError if no time was lost. */
 export function refundDowntime(clock: Clock, now: number): Clock {
   const { downtimeMs, sectionStartMs, sectionEndMs, elapsedMs } = clock;
-  if (downtimeMs === 0) throw new InvalidInputError('There is no lost time to restore.');
+  if (downtimeMs === 0) throw new InvalidInputError(NO_OUTAGE_TEXT);
   // A section that began after the downtime shifts by the same amount, so that the refund does not lengthen it.
   const shiftMs = getElapsedMs(clock, now) - downtimeMs < sectionStartMs ? downtimeMs : 0;
   return {
@@ -128,46 +137,55 @@ export function refundDowntime(clock: Clock, now: number): Clock {
   };
 }
 
-const wasOffline = ({ status, lastSeenAt }: Clock, now: number): boolean =>
-  status === 'running' && now - lastSeenAt > DOWNTIME_THRESHOLD_MS;
+/** Returns how long the bot has been offline since it last saw a timer run, or 0 if it hasn't. */
+export const measureOutageMs = (lastSeenAt: number, now: number): number =>
+  now - lastSeenAt > DOWNTIME_THRESHOLD_MS ? now - lastSeenAt : 0;
+
+export const describeOutage = (ms: number): string =>
+  `I was offline for ${formatCountWithNoun(Math.round(ms / MINUTE_MS), 'minute')}`;
+
+export const callOutage = (ms: number): TimeCall => ({
+  kind: 'outage',
+  text: `${describeOutage(ms)} while your timer kept running. You can get that time back.`,
+});
 
 /** The first move after downtime must not hide the gap from the next tick, which offers to refund the time. */
-export const recordActivity = (clock: Clock, now: number): Clock =>
-  clock.status === 'over'
-    ? clock
-    : { ...clock, lastActiveAt: now, lastSeenAt: wasOffline(clock, now) ? clock.lastSeenAt : now };
+export function recordActivity(clock: Clock, now: number): Clock {
+  if (clock.status === 'over') return clock;
+  const wasOffline = clock.status === 'running' && measureOutageMs(clock.lastSeenAt, now) > 0;
+  return { ...clock, lastActiveAt: now, lastSeenAt: wasOffline ? clock.lastSeenAt : now };
+}
 
-/** Advances a clock to `now`, about once a minute. It announces downtime and time limits, and stops if abandoned. */
-export function tickClock(
-  before: Clock,
-  section: SectionId,
-  now: number,
-): { clock: Clock; announcement?: string } {
+/** Words the limit that has been announced, or returns an empty string if there is none. */
+export const describeLimit = ({ announcedLimit }: Clock, section: SectionId): string =>
+  ({
+    none: '',
+    section: `Time is up for **${SECTIONS[section].title}**. Finish your thought, or add five more minutes.`,
+    interview: 'Time is up. Finish your thought and end the interview, or add five more minutes.',
+  })[announcedLimit];
+
+/** Advances a clock to `now`, about once a minute. It calls outages and time limits, and stops if abandoned. */
+export function tickClock(before: Clock, section: SectionId, now: number): { clock: Clock; call?: TimeCall } {
   if (before.status === 'over') return { clock: before };
   const clock = { ...before, lastSeenAt: now };
-  const abandoned = { clock: stopClock(clock, 'left', now), announcement: CLOSING_TEXT };
+  const abandoned = {
+    clock: stopClock(clock, 'left', now),
+    call: { kind: 'end', text: CLOSING_TEXT },
+  } as const;
   const silenceMs = now - Math.max(clock.since, clock.lastActiveAt ?? 0);
   if (clock.status !== 'running') return silenceMs > MAX_PAUSE_MS ? abandoned : { clock };
-  if (wasOffline(before, now)) {
-    const gapMs = now - before.lastSeenAt;
+  const outageMs = measureOutageMs(before.lastSeenAt, now);
+  if (outageMs > 0)
+    // Nobody could be heard meanwhile, so the silence starts over.
     return {
-      // Nobody could be heard meanwhile, so the silence starts over.
-      clock: { ...clock, lastActiveAt: now, downtimeMs: clock.downtimeMs + gapMs },
-      announcement: `I was offline for ${formatCountWithNoun(Math.round(gapMs / MINUTE_MS), 'minute')} while your timer kept running. You can get that time back.`,
+      clock: { ...clock, lastActiveAt: now, downtimeMs: clock.downtimeMs + outageMs },
+      call: callOutage(outageMs),
     };
-  }
   const { sectionMs, totalMs } = getTimeLeft(clock, now);
   // The bot's downtime is excluded, so the candidate still gets the full time to come back.
   if (Math.min(silenceMs, -totalMs - clock.downtimeMs) > MAX_SILENCE_MS) return abandoned;
-  if (totalMs <= 0 && clock.announcedLimit !== 'interview')
-    return {
-      clock: { ...clock, announcedLimit: 'interview' },
-      announcement: 'Time is up. Finish your thought and end the interview, or add five more minutes.',
-    };
-  if (sectionMs <= 0 && clock.announcedLimit === 'none')
-    return {
-      clock: { ...clock, announcedLimit: 'section' },
-      announcement: `Time is up for **${SECTIONS[section].title}**. Finish your thought, or add five more minutes.`,
-    };
-  return { clock };
+  const isTimeUp = totalMs <= 0 && clock.announcedLimit !== 'interview';
+  if (!isTimeUp && (sectionMs > 0 || clock.announcedLimit !== 'none')) return { clock };
+  const announced: Clock = { ...clock, announcedLimit: isTimeUp ? 'interview' : 'section' };
+  return { clock: announced, call: { kind: 'limit', text: describeLimit(announced, section) } };
 }

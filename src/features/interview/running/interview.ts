@@ -48,9 +48,11 @@ export interface InterviewState {
   readonly pending?: PendingMessages;
   /** Present if this is the design of an Amazon round, whose stories are in that behavioral round. */
   readonly stories?: { readonly roundId: number; readonly areAllTold: boolean };
-  /** How far the wait for a team's feedback has come. See `feedback/follow-up.ts`. */
-  readonly feedbackStage?: 'reminded' | 'closed';
+  readonly feedbackStage?: FeedbackStage;
 }
+
+/** How far the wait for a team's feedback has come. See `feedback/follow-up.ts`. */
+export type FeedbackStage = 'reminded' | 'closed';
 
 export type Interviewer =
   /** Quorum reads from the agenda, and the candidate assesses their own answers. */

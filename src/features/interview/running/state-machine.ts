@@ -20,7 +20,7 @@ import { sayCue } from '../guide/cues.ts';
 import { addTestOffer } from '../interviewer/test-offer.ts';
 import type { MessageReading } from '../jobs.ts';
 import { getTopic } from '../preparation/agenda.ts';
-import { extendClock, recordActivity, refundDowntime, setClockStatus } from './clock.ts';
+import { extendClock, REFUND_TEXT, recordActivity, refundDowntime, setClockStatus } from './clock.ts';
 import { type InterviewEffect, prependEffects, say, type Transition } from './effects.ts';
 import {
   getCardPosts,
@@ -254,7 +254,7 @@ function dispatchMove(
     case 'forgive':
       return {
         interview: { ...before, clock: refundDowntime(clock, now) },
-        effects: say('I restored the time you lost while I was offline.'),
+        effects: say(REFUND_TEXT),
       };
     case 'end':
       return endInterview(before, 'ended', now);

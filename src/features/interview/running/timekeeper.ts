@@ -1,129 +1,173 @@
-/** Runs once a minute to announce time limits in each interview's thread and to end abandoned interviews. */
+/** Runs once a minute for every kind of round. It calls time and outages, notices lost threads, and ends what was abandoned. */
 
-import { requireDefined } from '@quorum/util';
-import { listUserIds } from '../../../bot/access.ts';
-import type { Messenger } from '../../../chat/adapter.ts';
-import { reply, text } from '../../../chat/index.ts';
-import { findInterviewProblem } from '../../../content/problems/index.ts';
+import { MINUTE_MS } from '@quorum/util';
+import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
+import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { DEFAULT_TURN_TIMEOUT_MS } from '../../../infra/llm/interviewer-model.ts';
-import { createInterviewCardSource } from '../card/interview-card.ts';
-import { syncCard } from '../card/live-card.ts';
-import { applyUpdateAndConclude } from '../credit/conclude.ts';
+import { settleAll } from '../../../lib/settle.ts';
+import { isHoldingThread } from '../behavioral/round.ts';
+import { tickStories } from '../behavioral/timer.ts';
+import { buildEndBlocks, listRefundButtons } from '../behavioral/views.ts';
+import { syncRoundCard } from '../card/round-card.ts';
+import { concludeIfOver } from '../credit/conclude.ts';
+import {
+  getSubject,
+  hasCard,
+  isDesign,
+  isPartOver,
+  isTeamPart,
+  listActiveParts,
+  loadPart,
+  type RoundPart,
+} from '../credit/round.ts';
+import { feedbackFollowUp } from '../feedback/follow-up.ts';
+import { departureNotice } from '../lobby/erasure.ts';
 import { getSectionId } from '../preparation/agenda.ts';
 import type { InterviewServices } from '../services.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { type InterviewRecord, toReplyLines } from '../store/interviews.ts';
-import {
-  buildInterviewControls,
-  buildInterviewEndBlocks,
-  buildTimeAlertButtons,
-} from '../views/interview.ts';
-import { addTime, tickClock } from './clock.ts';
+import { highlightFirst } from '../views/highlight.ts';
+import { buildInterviewEndBlocks, buildTimeAlertButtons } from '../views/interview.ts';
+import { addTime, describeLimit, type TimeCall, tickClock } from './clock.ts';
 import { say } from './effects.ts';
-import { isInterviewOver, isTeamInterview } from './interview.ts';
-import { applyInterviewMove } from './state-machine.ts';
+import { lostThreadNotice, pauseForLostThread } from './lost-thread.ts';
+
+/** Stories can go without a time call, whose failure would reveal a lost thread, so theirs is checked this often. */
+const THREAD_CHECK_MINUTES = 5;
+
+interface TickResult {
+  readonly part: RoundPart;
+  readonly call?: TimeCall | undefined;
+}
 
 /** A candidate can go on asking questions in the thread of an interview that a model led. */
 export const keepsThreadAfterEnd = ({ channelRef, state }: InterviewRecord): boolean =>
   channelRef.thread !== undefined && state.interviewer.kind === 'model';
 
-export async function tickActiveInterviews(services: InterviewServices): Promise<void> {
-  const active = (await services.store.interviews.listActive()).filter(({ channelRef }) =>
+/** @throws The first failure, which doesn't hold up the other rounds. */
+export async function tickRounds(services: InterviewServices): Promise<void> {
+  const parts = (await listActiveParts(services)).filter(({ channelRef }) =>
     services.messenger(channelRef.platform),
   );
-  // One missing thread must not hold up the other interviews.
-  const failures = (await Promise.allSettled(active.map((record) => tickInterview(record, services)))).filter(
-    (result) => result.status === 'rejected',
+  await settleAll(parts.map((part) => tickRound(part, services))).finally(() =>
+    deliverDueMessages([timeCall, lostThreadNotice, departureNotice, feedbackFollowUp], services),
   );
-  if (failures[0])
-    throw new Error(`Failed to update the timers of ${failures.length} interviews`, {
-      cause: failures[0].reason,
-    });
 }
 
-async function tickInterview(
-  { id, channelRef }: InterviewRecord,
-  services: InterviewServices,
-): Promise<void> {
-  const { store, messenger, now } = services;
+async function tickRound(before: RoundPart, services: InterviewServices): Promise<void> {
+  const { store, now, messenger } = services;
+  const result = await store.transaction(async () => {
+    const ticked = await (isDesign(before)
+      ? saveDesignTick(before, services)
+      : saveStoriesTick(before, services));
+    if (!ticked?.call) return ticked;
+    const { part, call: details } = ticked;
+    await concludeIfOver(part, services);
+    // A team's card says it.
+    if (!isTeamPart(part)) {
+      const { learner, channelRef: place } = part;
+      await store.outbox.enqueue({ kind: timeCall.name, subject: getSubject(part), learner, place, details });
+    }
+    return ticked;
+  });
+  if (!result) return;
+  const { part, call } = result;
+  const isTeam = isTeamPart(part);
+  // This also repairs a team's card after a failed post.
+  const needsSync = hasCard(part) && (call || (isTeam && isRunning(part, now())));
+  const unposted = needsSync ? await syncRoundCard(part, services) : [];
+  if (!isRunning(part, now()) || !((isTeam && call && unposted.length > 0) || isThreadCheckDue(part, now())))
+    return;
+  const reason = await messenger(part.channelRef.platform)?.checkCanPost(part.channelRef);
+  if (reason) await pauseForLostThread(part, reason, services);
+}
+
+const isRunning = (part: RoundPart, now: number): boolean =>
+  isDesign(part) ? part.state.clock.status === 'running' : isHoldingThread(part.state, now);
+
+/** A round in which the bot could never post runs on its replies, and has no thread to lose. */
+const isThreadCheckDue = (part: RoundPart, now: number): boolean =>
+  !isDesign(part) &&
+  Boolean(part.state.cardPosts?.count) &&
+  !part.state.hasLostThread &&
+  Math.floor((now - part.at) / MINUTE_MS) % THREAD_CHECK_MINUTES === 0;
+
+async function saveDesignTick(
+  { id }: InterviewRecord,
+  { store, now }: InterviewServices,
+): Promise<TickResult | undefined> {
   const at = now();
-  const updated = await applyUpdateAndConclude(services, id, `minute ${at}`, ({ state }) => {
+  let call: TimeCall | undefined;
+  const saved = await store.interviews.applyUpdate(id, `minute ${at}`, ({ state }) => {
     // A model's time is given back when its turn ends, so it must not set off a time limit before then.
     const waitedMs = Math.min(at - (state.pending?.at ?? at), DEFAULT_TURN_TIMEOUT_MS);
-    const { clock, announcement = '' } = tickClock(addTime(state.clock, waitedMs), getSectionId(state), at);
+    const ticked = tickClock(addTime(state.clock, waitedMs), getSectionId(state), at);
+    call = ticked.call;
     return {
-      state: { ...state, clock: addTime(clock, -waitedMs) },
-      lines: toReplyLines(say(announcement), at),
+      state: { ...state, clock: addTime(ticked.clock, -waitedMs) },
+      lines: toReplyLines(say(call?.text ?? ''), at),
     };
   });
-  const replyText = updated?.lines[0]?.text;
-  if (!updated) return;
-  const { record } = updated;
-  if (isInterviewOver(record.state) && !keepsThreadAfterEnd(record)) await store.threads.release(channelRef);
-  const platformMessenger = messenger(channelRef.platform);
-  if (isTeamInterview(record.state)) {
-    if (replyText === undefined && record.state.clock.status !== 'running') return;
-    // This also repairs a card after a failed post.
-    const unposted = await syncCard(createInterviewCardSource(id, services), services);
-    if (unposted.length === 0 || replyText === undefined || isInterviewOver(record.state)) return;
-    const reason = await platformMessenger?.checkCanPost(channelRef);
-    if (platformMessenger && reason)
-      await pauseUnreachableInterview(record, reason, platformMessenger, services);
-    return;
-  }
-  if (replyText === undefined) return;
-  const announcement = isInterviewOver(record.state)
-    ? reply(text(replyText), ...buildInterviewEndBlocks(id))
-    : reply(text(replyText), buildTimeAlertButtons(record));
-  await platformMessenger?.post(channelRef, announcement).catch(async (error: unknown) => {
-    const blockedReason = await platformMessenger.checkCanPost(channelRef);
-    if (blockedReason === undefined) throw error;
-    if (!isInterviewOver(record.state))
-      await pauseUnreachableInterview(record, blockedReason, platformMessenger, { store, now });
-  });
+  if (!saved) return undefined;
+  if (call?.kind === 'end' && !keepsThreadAfterEnd(saved.record))
+    await store.threads.release(saved.record.channelRef);
+  return { part: saved.record, call };
 }
 
-/**
- * Pauses the interview and offers to continue it in a direct message. `reason` explains why the bot cannot
- * post.
- *
- * A candidate who blocks direct messages can find the interview with `/mock history`. If abandoned, it ends
- * automatically and its transcript is kept.
- */
-async function pauseUnreachableInterview(
-  { id, learner, channelRef, state }: InterviewRecord,
-  reason: string,
-  messenger: Messenger,
-  { store, now }: Pick<InterviewServices, 'store' | 'now'>,
-): Promise<void> {
-  const problem = findInterviewProblem(state);
-  if (!problem) return;
-  const at = now();
-  const paused = await store.interviews.applyUpdate(id, `gone ${at}`, ({ state: before }) => ({
-    state:
-      before.clock.status === 'running'
-        ? applyInterviewMove(before, problem, { type: 'pause' }, at).interview
-        : before,
-    lines: [{ speaker: 'interviewer', text: `The interview is paused. ${reason}`, at }],
-  }));
-  const [userId] = await listUserIds(learner, channelRef, store);
-  if (!paused || userId === undefined) return;
-  const { name } = requireDefined(await store.learners.get(learner), 'the learner');
-  const user = {
-    platform: channelRef.platform,
-    workspaceId: channelRef.workspaceId,
-    id: userId,
-    name,
-  };
-  const posted = await messenger.sendDirect(
-    user,
-    reply(
-      text(
-        `I can no longer use the thread for your *${problem.title}* interview. ${reason} The interview is paused.${isTeamInterview(state) ? '' : ' Reply here or press Resume to pick up where you left off.'}`,
-      ),
-      buildInterviewControls(paused.record, problem),
-    ),
-  );
-  if (!posted || isTeamInterview(state)) return;
-  await store.threads.assign(posted.channelRef, { command: 'mock', subject: String(id), learner, at });
-  await store.interviews.setChannel(id, posted.channelRef);
+async function saveStoriesTick(
+  round: BehavioralRound,
+  { store, now }: InterviewServices,
+): Promise<TickResult | undefined> {
+  // A round can stay open for a day, during which its ticks shouldn't write.
+  if (tickStories(round.state, now()).state === round.state) return { part: round };
+  const saved = await store.behavioralRounds.update(round.id, ({ state }) => tickStories(state, now()));
+  return saved && { part: saved.round, call: saved.result.call };
+}
+
+/** What the timekeeper says to a candidate who is alone. */
+const timeCall: MessageKind<InterviewServices, TimeCall> = {
+  name: 'time-call',
+  async render({ subject, details: call }, services) {
+    const part = await loadPart(subject, services);
+    if (!part || (call.kind !== 'end' && isPartOver(part, services.now()))) return undefined;
+    const controls = isDesign(part)
+      ? buildDesignControls(part, call)
+      : await buildStoryControls(part, call, services);
+    return controls && { to: part.channelRef, blocks: [text(call.text), ...controls], isFinal: true };
+  },
+  async onUndeliverable({ subject }, services, reason) {
+    const part = await loadPart(subject, services);
+    if (part && reason && isRunning(part, services.now())) await pauseForLostThread(part, reason, services);
+  },
+};
+
+/** Returns what goes under a call, or `undefined` if the call is no longer true. */
+function buildDesignControls(record: InterviewRecord, call: TimeCall): MessageBlock[] | undefined {
+  if (call.kind === 'end') return buildInterviewEndBlocks(record.id);
+  const { clock } = record.state;
+  const isTrue =
+    call.kind === 'outage'
+      ? clock.downtimeMs > 0
+      : describeLimit(clock, getSectionId(record.state)) === call.text;
+  return isTrue && clock.status === 'running' ? [buildTimeAlertButtons(record)] : undefined;
+}
+
+/** Like `buildDesignControls`, for stories. */
+async function buildStoryControls(
+  round: BehavioralRound,
+  { kind }: TimeCall,
+  { store }: InterviewServices,
+): Promise<MessageBlock[] | undefined> {
+  const { channelRef, state } = round;
+  // An assistant finds out in the result of its next call.
+  if (PLATFORM_TRAITS[channelRef.platform].isReadByModel) return undefined;
+  // Another interview may have taken the thread.
+  if (kind === 'end')
+    return (await store.threads.getOwner(channelRef))?.subject === getSubject(round)
+      ? buildEndBlocks(round)
+      : undefined;
+  const refund = listRefundButtons(round);
+  if (kind === 'outage' ? refund.length === 0 : !state.amazon?.isTimeAnnounced) return undefined;
+  return refund.length > 0 ? [buttons(...highlightFirst(...refund))] : [];
 }

@@ -1,6 +1,6 @@
 /** Storage for mock interviews, including their state and transcript. */
 
-import { and, desc, eq, getTableColumns, inArray, isNull, lte, max, ne, type SQL, sql } from 'drizzle-orm';
+import { and, desc, eq, getTableColumns, inArray, isNull, max, ne, type SQL, sql } from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { selectDraftVersions } from '../../../infra/db/repositories/drafts.ts';
@@ -21,7 +21,6 @@ import {
   lockRows,
   omitNulls,
   pipelineQueries,
-  placeholderFor,
   placeholdersFor,
   prepareQuery,
   type RowOf,
@@ -107,15 +106,9 @@ export const interviewTables = defineTables((schema) => {
       state: json<InterviewState>().notNull(),
       /** This is derived from `state` and indexed, because a job looks for running interviews every minute. */
       isOver: flag(),
-      /** When a finished team interview next needs a reminder or closing. */
-      followUpAt: integer(),
       at: integer().notNull(),
     },
-    (t) => [
-      index('interviews_learner').on(t.learner, t.at),
-      index('interviews_open').on(t.isOver),
-      index('interviews_follow_up').on(t.followUpAt),
-    ],
+    (t) => [index('interviews_learner').on(t.learner, t.at), index('interviews_open').on(t.isOver)],
   );
 
   const interviewReference = () =>
@@ -330,12 +323,6 @@ export function createInterviewRepository(database: Database) {
   const selectActive = prepareQuery((db) =>
     db.select().from(interviews).where(isRunning).orderBy(interviews.at, interviews.id),
   );
-  const selectDueFollowUps = prepareQuery((db) =>
-    db
-      .select()
-      .from(interviews)
-      .where(lte(interviews.followUpAt, placeholderFor(interviews.followUpAt, 'now'))),
-  );
 
   return {
     /**
@@ -383,8 +370,7 @@ export function createInterviewRepository(database: Database) {
         if (existingLines.length > 0) return { record: interview, lines: existingLines.map(omitNulls) };
         const { state, lines } = decide(interview);
         const isOver = isInterviewOver(state);
-        const needsFollowUp = isOver && !row.isOver && isTeamInterview(state);
-        await update(tx, id, { state, isOver, ...(needsFollowUp && { followUpAt: state.clock.since }) });
+        await update(tx, id, { state, isOver });
         // Every ending passes through here, including those that no request causes.
         if (isOver && !row.isOver) {
           const [draft] = await selectDraftVersions(tx, interview.learner, getInterviewDraftName(id));
@@ -455,11 +441,6 @@ export function createInterviewRepository(database: Database) {
           .from(learners)
           .where(inArray(learners.id, [...ids])),
       ),
-    /** Returns the finished team interviews whose cards need attention by this time, in epoch milliseconds. */
-    listDueFollowUps: (now: number): Promise<readonly InterviewRecord[]> =>
-      readInterviews((db) => selectDueFollowUps(db, { now })),
-    setFollowUp: (id: number, followUpAt: number | null): Promise<void> =>
-      database.write((db) => update(db, id, { followUpAt })),
     /**
      * Returns `full` if the role is at capacity, or `already-joined` if the learner has a seat, in which case
      * they keep their role.
@@ -485,14 +466,14 @@ export function createInterviewRepository(database: Database) {
     /** Frees any seat that the learner has, and lets them give feedback without one. */
     saveFormerInterviewer: (id: number, learner: number, at: number): Promise<void> =>
       database.write((db) => saveSeat(db, id, learner, 'former-interviewer', at)),
-    /** Keeps only a participant's first feedback. A follow-up becomes due, which announces it if the request fails to. */
-    saveFeedback: (id: number, learner: number, feedback: InterviewFeedback): Promise<void> =>
-      database.transaction(async (tx) => {
-        await update(tx, id, { followUpAt: feedback.at });
-        await tx
+    /** Keeps only a participant's first feedback. */
+    async saveFeedback(id: number, learner: number, feedback: InterviewFeedback): Promise<void> {
+      await database.write((db) =>
+        db
           .update(seats)
           .set({ feedback })
-          .where(and(isParticipant(id, learner), isNull(seats.feedback)));
-      }),
+          .where(and(isParticipant(id, learner), isNull(seats.feedback))),
+      );
+    },
   };
 }

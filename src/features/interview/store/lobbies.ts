@@ -1,10 +1,17 @@
 /** Storage for lobbies. They are kept apart from interviews, so that one that never starts blocks nobody and is in no history. */
 
-import { and, eq, gte, inArray, lt, ne, not, or, type SQL, sql } from 'drizzle-orm';
+import { and, eq, inArray, lt, ne, or, type SQL, sql } from 'drizzle-orm';
 import type { PostedMessage } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
+import {
+  enqueueMessage,
+  markMessagesStale,
+  matchSubjects,
+  ONLY_MESSAGE,
+  outboxTables,
+} from '../../../infra/db/repositories/outbox.ts';
 import {
   acquireNamedLock,
   type Database,
@@ -17,6 +24,7 @@ import {
   lockRows,
   prepareQuery,
   type RowOf,
+  type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { RoundKind } from '../lobby/rounds.ts';
 
@@ -55,13 +63,8 @@ export interface RoundSetup extends Turn {
 /** What a lobby has posted. It is stored as JSON, and names nobody. */
 export interface LobbyCard {
   readonly message?: PostedMessage;
-  /** A hash of the blocks that the message has. */
-  readonly contentHash?: string;
-  readonly failedEditCount?: number;
-  /** The number of confirmed posts. It exceeds one only if a card was deleted. */
-  readonly postCount?: number;
-  /** A post has begun and isn't confirmed, so it must be looked for before it is sent again. */
-  readonly isPosting?: true;
+  /** The message began as a reply, and became known when someone pressed it. */
+  readonly wasReply?: true;
   readonly thread?: ChannelRef;
   /** The one piece of news that still has buttons. */
   readonly prompt?: { readonly message: PostedMessage; readonly words: string; readonly kind: NewsKind };
@@ -72,17 +75,25 @@ export const OPEN_STAGES = ['waiting', 'reminded', 'called'] as const;
 
 export type LobbySide = 'candidate' | 'interviewer';
 /** These notices go to the card's thread. `opened` calls everyone at the booked time. */
-export const NEWS_KINDS = [
-  'joined',
-  'left',
-  'changed',
-  'proposed',
-  'opened',
-  'started-alone',
-  'next-turn',
-] as const;
+const NEWS_KINDS = ['joined', 'left', 'changed', 'proposed', 'opened', 'started-alone', 'next-turn'] as const;
 export type NewsKind = (typeof NEWS_KINDS)[number];
-type NoticeKind = NewsKind | 'agreed' | 'reminder' | 'canceled' | 'missed' | 'matching-ended';
+
+export interface LobbyNotice {
+  readonly kind: NewsKind | 'agreed' | 'reminder' | 'canceled' | 'missed' | 'matching-ended';
+  /** The recipient or, for news, whoever made it. */
+  readonly learner: number | null;
+}
+
+export const isNews = (kind: LobbyNotice['kind']): kind is NewsKind => NEWS_KINDS.some((one) => one === kind);
+
+/** The kinds of message in the outbox whose subject is a lobby. */
+export const LOBBY_MESSAGES = {
+  card: 'lobby-card',
+  news: 'lobby-news',
+  oldPrompt: 'lobby-old-prompt',
+  notice: 'lobby-notice',
+  publicNotice: 'lobby-public-notice',
+};
 
 export const lobbyTables = defineTables((schema) => {
   const { table, permanentId, integer, text, json, flag, primaryKey, index } = schema;
@@ -143,34 +154,13 @@ export const lobbyTables = defineTables((schema) => {
     (t) => [primaryKey(t.lobby, t.learner), index('lobby_interviewers_learner').on(t.learner)],
   );
 
-  /** A transactional outbox. A notice is inserted with the change it announces, and deleted once it has been sent. */
-  const lobbyNotices = table(
-    'lobby_notices',
-    {
-      /** IDs are never reused, because they identify the messages that were sent. */
-      id: permanentId(),
-      lobby: integer()
-        .notNull()
-        .references(() => lobbies.id, { onDelete: 'cascade' }),
-      /** The recipient or, for news, whoever made it. */
-      learner: defineLearnerForeignKey(schema),
-      kind: text().$type<NoticeKind>().notNull(),
-      attemptCount: integer().notNull().default(0),
-      /** When the lease of the process that is sending this notice expires. */
-      leaseExpiresAt: integer().notNull(),
-    },
-    (t) => [index('lobby_notices_lease').on(t.leaseExpiresAt), index('lobby_notices_lobby').on(t.lobby)],
-  );
-
-  return { lobbies, lobbyInterviewers, lobbyNotices };
+  return { lobbies, lobbyInterviewers };
 });
 
 type LobbyRow = RowOf<typeof lobbyTables, 'lobbies'>;
 
 /** `interviewers` are learner ids, in the order in which they joined. */
 export type Lobby = LobbyRow & { readonly interviewers: readonly number[] };
-
-export type LobbyNotice = RowOf<typeof lobbyTables, 'lobbyNotices'>;
 
 type NewLobby = Pick<
   Lobby,
@@ -182,13 +172,31 @@ type NewLobby = Pick<
 export interface LobbyChange extends Partial<Omit<Lobby, 'id'>> {
   readonly joining?: { readonly learner: number; readonly at: number };
   readonly leaving?: readonly number[];
-  readonly notices?: readonly Pick<LobbyNotice, 'kind' | 'learner'>[];
+  readonly notices?: readonly LobbyNotice[];
 }
+
+/** @param invited Whom the card notifies if it has yet to be posted. By default, those are the interviewers. */
+async function enqueueCard(tx: Transaction, { id, channelRef, card }: LobbyRow, invited?: readonly number[]) {
+  if (!card) return;
+  const { channelRef: place = channelRef, messageId = null } = card.message ?? {};
+  const message = { kind: LOBBY_MESSAGES.card, subject: id, occasion: ONLY_MESSAGE };
+  await enqueueMessage(tx, { ...message, place, messageId, details: invited });
+}
+
+/** Marks the cards that may name a learner to be rendered again. */
+export const markLearnerCardsStale = (tx: Transaction, learner: number): Promise<void> =>
+  markMessagesStale(
+    tx,
+    matchSubjects(
+      [LOBBY_MESSAGES.card],
+      sql`select id from lobbies where learner = ${learner} union select lobby from lobby_interviewers where learner = ${learner}`,
+    ),
+  );
 
 export type LobbyRepository = ReturnType<typeof createLobbyRepository>;
 
 export function createLobbyRepository(database: Database) {
-  const { lobbies, lobbyInterviewers: seats, lobbyNotices } = lobbyTables(database);
+  const { lobbies, lobbyInterviewers: seats } = lobbyTables(database);
 
   const selectLobby = prepareQuery((db) => db.select().from(lobbies).where(equalsPlaceholder(lobbies.id)));
   const selectSeats = prepareQuery((db) =>
@@ -205,12 +213,13 @@ export function createLobbyRepository(database: Database) {
 
   const isOpen = inArray(lobbies.stage, OPEN_STAGES);
   const isUnfinished = or(isOpen, eq(lobbies.stage, 'started'));
-  const hasNotices = sql`${lobbies.id} in (select lobby from ${lobbyNotices})`;
-  const isOnCard = (learner: number) =>
-    or(
-      eq(lobbies.learner, learner),
-      sql`${lobbies.id} in (select lobby from ${seats} where learner = ${learner})`,
-    );
+  const isOnCard = (learner?: number) =>
+    learner === undefined
+      ? undefined
+      : or(
+          eq(lobbies.learner, learner),
+          sql`${lobbies.id} in (select lobby from ${seats} where learner = ${learner})`,
+        );
 
   const listLobbies = (condition: SQL | undefined): Promise<Lobby[]> =>
     database.read(async (db) => {
@@ -232,7 +241,7 @@ export function createLobbyRepository(database: Database) {
         ),
       ),
     /** Creates a lobby, or returns the one that already has its `dedupeKey`. A closed one gives way to a new event. */
-    open: ({ interviewers, ...lobby }: NewLobby): Promise<Lobby> =>
+    open: ({ interviewers, ...lobby }: NewLobby, invited?: readonly number[]): Promise<Lobby> =>
       database.transaction(async (tx) => {
         const { dedupeKey, openEvent, at } = lobby;
         const holdsKey = or(ne(lobbies.stage, 'closed'), eq(lobbies.openEvent, openEvent));
@@ -251,6 +260,7 @@ export function createLobbyRepository(database: Database) {
             .returning(),
         );
         for (const learner of interviewers) await tx.insert(seats).values({ lobby: row.id, learner, at });
+        await enqueueCard(tx, row, invited);
         return toLobby(tx, row);
       }),
     get: (id: number): Promise<Lobby | undefined> =>
@@ -259,15 +269,12 @@ export function createLobbyRepository(database: Database) {
         return row && toLobby(db, row);
       }),
     /** Lists the lobbies that have neither started nor closed, oldest first. With a learner, it lists those that they are on. */
-    listOpen: (learner?: number) =>
-      listLobbies(and(isOpen, learner === undefined ? undefined : isOnCard(learner))),
-    /** Lists the open or running lobbies that a learner is on. */
-    listUnfinished: (learner: number) => listLobbies(and(isUnfinished, isOnCard(learner))),
-    /** Lists the lobbies that are open or running, have unsent notices, or have changed since a time in epoch milliseconds. */
-    listUnsettled: (since: number) => listLobbies(or(isUnfinished, hasNotices, gte(lobbies.activeAt, since))),
+    listOpen: (learner?: number) => listLobbies(and(isOpen, isOnCard(learner))),
+    /** Lists the open or running lobbies. With a learner, it lists those that they are on. */
+    listUnfinished: (learner?: number) => listLobbies(and(isUnfinished, isOnCard(learner))),
     findByRound: (roundKey: string): Promise<Lobby | undefined> =>
       fetchFirstRow(listLobbies(eq(lobbies.roundKey, roundKey))),
-    /** `interviewers` replaces every seat, before anyone joins or leaves. */
+    /** Enqueues the card and any notices with the change. `interviewers` replaces every seat, before anyone joins or leaves. */
     update: (
       id: number,
       { interviewers, joining, leaving = [], notices = [], ...columns }: LobbyChange,
@@ -282,36 +289,33 @@ export function createLobbyRepository(database: Database) {
         for (const learner of joining ? [...leaving, joining.learner] : leaving)
           await tx.delete(seats).where(and(eq(seats.lobby, id), eq(seats.learner, learner)));
         if (joining) await tx.insert(seats).values({ lobby: id, ...joining, hasJoined: true });
-        for (const notice of notices)
-          await tx.insert(lobbyNotices).values({ ...notice, lobby: id, leaseExpiresAt: 0 });
+        const row = await fetchFirstRow(selectLobby(tx, { id }));
+        if (!row) return;
+        await enqueueCard(tx, row);
+        for (const { kind: details, learner } of notices) {
+          const kind = LOBBY_MESSAGES[isNews(details) ? 'news' : 'notice'];
+          await enqueueMessage(tx, { kind, subject: id, place: row.channelRef, learner, details });
+        }
       }),
-    /** Deletes the lobbies that ended or closed before this time, once their notices are out. */
-    async deleteEndedBefore(before: number): Promise<void> {
-      await database.write((db) =>
-        db
-          .delete(lobbies)
-          .where(
-            and(inArray(lobbies.stage, ['ended', 'closed']), not(hasNotices), lt(lobbies.activeAt, before)),
-          ),
-      );
-    },
-    listNotices: (id: number): Promise<LobbyNotice[]> =>
-      database.read((db) =>
-        db.select().from(lobbyNotices).where(eq(lobbyNotices.lobby, id)).orderBy(lobbyNotices.id),
-      ),
-    /** Leases or postpones a notice until the given time. Returns false if another process leased it first. */
-    leaseNotice: ({ id, leaseExpiresAt, attemptCount }: LobbyNotice, until: number): Promise<boolean> =>
+    /** Makes a card due now, even if it is waiting for a retry. */
+    markCardStale: (id: number): Promise<void> =>
       database.write((db) =>
-        hasRows(
-          db
-            .update(lobbyNotices)
-            .set({ leaseExpiresAt: until, attemptCount: attemptCount + 1 })
-            .where(and(eq(lobbyNotices.id, id), eq(lobbyNotices.leaseExpiresAt, leaseExpiresAt)))
-            .returning({ id: lobbyNotices.id }),
+        markMessagesStale(
+          db,
+          matchSubjects([LOBBY_MESSAGES.card], sql`select id from lobbies where id = ${id}`),
         ),
       ),
-    async deleteNotice({ id }: LobbyNotice): Promise<void> {
-      await database.write((db) => db.delete(lobbyNotices).where(eq(lobbyNotices.id, id)));
+    /** Deletes the lobbies that ended or closed before this time, and the outbox's record of their cards. */
+    async deleteEndedBefore(before: number): Promise<void> {
+      const isExpired = and(inArray(lobbies.stage, ['ended', 'closed']), lt(lobbies.activeAt, before));
+      const isOwnMessage = matchSubjects(
+        [LOBBY_MESSAGES.card],
+        sql`select id from ${lobbies} where ${isExpired}`,
+      );
+      await database.transaction(async (tx) => {
+        await tx.delete(outboxTables(tx).outbox).where(isOwnMessage);
+        await tx.delete(lobbies).where(isExpired);
+      });
     },
   };
 }

@@ -15,7 +15,7 @@ export interface AnswerSplit {
 }
 
 export const dailyPostTables = defineTables((schema) => {
-  const { table, id, integer, text, json, index, uniqueIndex } = schema;
+  const { table, id, integer, text, json, flag, index, uniqueIndex } = schema;
   const { schedules } = scheduleTables(schema);
 
   /**
@@ -33,8 +33,6 @@ export const dailyPostTables = defineTables((schema) => {
       day: text().notNull(),
       at: integer().notNull(),
       closesAt: integer(),
-      /** When the open post is due to be edited, or null if it is up to date. Every change alters the value. */
-      refreshAt: integer(),
       /** The ID of a written or generated question, or null for a puzzle or a daily reminder. */
       question: text(),
       puzzle: text(),
@@ -49,7 +47,9 @@ export const dailyPostTables = defineTables((schema) => {
       messageId: text(),
       /** The reason why this post will never be sent. */
       dropReason: text(),
-      /** When the explanation was shown. */
+      /** Whether someone has deleted its message. */
+      isDeleted: flag(),
+      /** When it closed, and began to offer the explanation. */
       revealedAt: integer(),
       /** When the discussion thread was opened, or the post closed without needing one. */
       threadOpenedAt: integer(),
@@ -62,41 +62,12 @@ export const dailyPostTables = defineTables((schema) => {
       index('daily_posts_claimed')
         .on(t.leaseExpiresAt)
         .where(sql`"messageId" is null and "dropReason" is null`),
-      index('daily_posts_refresh')
-        .on(t.refreshAt)
-        .where(sql`"refreshAt" is not null and "messageId" is not null`),
       index('daily_posts_puzzle').on(t.puzzle).where(sql`puzzle is not null`),
       index('daily_posts_open').on(t.closesAt).where(sql`"revealedAt" is null and "messageId" is not null`),
     ],
   );
 
-  /** A message that comes before a day's question. The row is inserted before anything is sent, and outlives a lost question. */
-  const announcements = table(
-    'announcements',
-    {
-      id: id(),
-      schedule: integer()
-        .notNull()
-        .references(() => schedules.id, { onDelete: 'cascade' }),
-      kind: text().$type<'opening' | 'simulation' | 'board'>().notNull(),
-      /** Identifies what is announced, such as a week, so that it is announced once. */
-      occasion: text().notNull(),
-      /** This and the next two are copied from the post that it was claimed for. */
-      day: text().notNull(),
-      at: integer().notNull(),
-      season: json<SeasonPost>(),
-      messageId: text(),
-      /** When the message is due to be edited, or null if it is up to date. Every change alters the value. */
-      refreshAt: integer(),
-      attemptCount: integer().notNull().default(0),
-    },
-    (t) => [
-      uniqueIndex('announcements_occasion').on(t.schedule, t.kind, t.occasion),
-      index('announcements_refresh').on(t.refreshAt),
-    ],
-  );
-
-  return { dailyPosts, announcements };
+  return { dailyPosts };
 });
 
 export const dailyAnswerTables = defineTables((schema) => {

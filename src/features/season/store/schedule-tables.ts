@@ -72,9 +72,6 @@ export const scheduleTables = defineTables((schema) => {
       suspendedAt: integer(),
       /** When the schedule was stopped because nobody played. Any member may resume it. */
       autoPausedAt: integer(),
-      /** When to try to announce the automatic pause, or null if there is nothing to announce. */
-      pauseNoticeDueAt: integer(),
-      pauseNoticeAttemptCount: integer(),
       /** When the schedule last started again after a stop. Earlier posts don't count toward an automatic pause. */
       restartedAt: integer(),
     },

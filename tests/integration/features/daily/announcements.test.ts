@@ -107,6 +107,15 @@ describe('the second unit’s opening', () => {
         : post(channelRef, reply);
   }
 
+  /** Loses the confirmation of the next post. */
+  function dieAfterPosting(): void {
+    const post = group.chat.post.bind(group.chat);
+    vi.spyOn(group.chat, 'post').mockImplementationOnce(async (...args) => {
+      await post(...args);
+      throw new Error('died');
+    });
+  }
+
   it('drops a member who hides or is erased, even if the first edit fails', async () => {
     await group.advance({ days: 2 });
     await ana.run('/settings public=off');
@@ -133,7 +142,7 @@ describe('the second unit’s opening', () => {
   });
 
   it.each([0, 1])('is found, and redrawn, if it was not recorded before %i days of outage', async (days) => {
-    vi.spyOn(group.store.announcements, 'markPosted').mockRejectedValueOnce(new Error('died'));
+    dieAfterPosting();
     await group.advance({ days: 1 });
     expect(readKinds()).toBe('opening');
     group.errors.length = 0;
@@ -160,7 +169,7 @@ describe('the second unit’s opening', () => {
   });
 
   it('is redrawn even if it was never recorded and no question followed', async () => {
-    vi.spyOn(group.store.announcements, 'markPosted').mockRejectedValueOnce(new Error('died'));
+    dieAfterPosting();
     await group.advance({ days: 1 });
     group.errors.length = 0;
     await play(mia, '/daily stop', 'Stop daily questions');

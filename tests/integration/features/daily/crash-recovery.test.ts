@@ -70,7 +70,7 @@ async function runWithCrashes(
     const messenger = incarnation.wrap(platform);
     const parts = {
       ...SAMPLE_CONTENT,
-      store: incarnation.store(store, ['schedules', 'dailyPosts', 'practiceSessions', 'answers']),
+      store: incarnation.store(store, ['schedules', 'dailyPosts', 'outbox', 'practiceSessions', 'answers']),
       messenger: () => messenger,
       commands: [],
       workers: createFakeWorkers(sims),

@@ -68,34 +68,34 @@ describe('the end of an exam', () => {
     await ben.takeExam(0, EXAM_RULES.doubleTapWindowMs);
     await ana.beginExam();
     await passMinutes(58);
-    const { deleteNotice } = store.exams;
-    store.exams.deleteNotice = () => Promise.reject(new Error('killed'));
+    const { finish } = store.outbox;
+    store.outbox.finish = () => Promise.reject(new Error('killed'));
     await expect(passMinutes(2)).rejects.toThrow('Failed to process');
-    store.exams.deleteNotice = deleteNotice;
+    store.outbox.finish = finish;
     await passMinutes(5);
     expect(readDms().filter((one) => one.includes('Time ran out'))).toHaveLength(1);
     expect(readDms('page')).toEqual([]);
-    expect(await store.exams.listDueNotices(Number.MAX_SAFE_INTEGER)).toEqual([]);
+    expect(await store.outbox.listDue(['exam-notice'], Number.MAX_SAFE_INTEGER)).toEqual([]);
   });
 });
 
 describe('an outage', () => {
-  it('makes a notice back off for 17 hours before it is given up on', async () => {
+  it('makes a notice back off for a day before it is given up on', async () => {
     const { ana, store, clock, passMinutes, tick, platforms } = await createHall();
     await ana.beginExam();
     await passMinutes(58);
     platforms.discord.sendDirect = () => Promise.reject(new Error('502'));
     await expect(passMinutes(2)).rejects.toThrow('Failed to process');
     const failedAt = clock.now;
-    const findNotice = async () => (await store.exams.listDueNotices(Number.MAX_SAFE_INTEGER))[0];
+    const findNotice = async () => (await store.outbox.listDue(['exam-notice'], Number.MAX_SAFE_INTEGER))[0];
     const delaysMinutes: number[] = [];
     for (let notice = await findNotice(); notice; notice = await findNotice()) {
-      delaysMinutes.push((notice.dueAt - clock.now) / MINUTE_MS);
-      clock.now = notice.dueAt;
+      delaysMinutes.push((notice.dueAt! - clock.now) / MINUTE_MS);
+      clock.now = notice.dueAt!;
       await expect(tick()).rejects.toThrow('Failed to process');
-      expect(clock.now - failedAt).toBeLessThan(18 * 60 * MINUTE_MS);
+      expect(clock.now - failedAt).toBeLessThan(25 * 60 * MINUTE_MS);
     }
-    expect(delaysMinutes).toEqual([0.5, 1, 2, 4, 8, 16, ...Array(34).fill(30)]);
+    expect(delaysMinutes).toEqual([0.5, 1, 2, 4, 8, 16, ...Array(47).fill(30)]);
   });
 
   it('stops the timer, whether a tick or an answer comes first afterward', async () => {

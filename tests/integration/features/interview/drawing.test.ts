@@ -8,7 +8,7 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import design from '../../../../src/features/design/commands/index.ts';
 import type { InterviewRoom } from '../../../../src/features/interview/api.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { tickActiveInterviews } from '../../../../src/features/interview/running/timekeeper.ts';
+import { tickRounds } from '../../../../src/features/interview/running/timekeeper.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/running/turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
@@ -116,7 +116,7 @@ it('keeps the drawing of an abandoned interview for both people, and later saves
   expect(await attach(ben, 'mine.mmd', MERMAID)).toContain('Only the candidate’s');
   expect(await loadDrawing(ben)).toEqual(DRAWING);
   const deadline = now + 2 * HOUR_MS;
-  for (; now < deadline; now += 60_000) await tickActiveInterviews(site.services);
+  for (; now < deadline; now += 60_000) await tickRounds(site.services);
   await draw({ ...DRAWING, notes: [] });
   expect(await loadDrawing(ben)).toEqual(DRAWING);
   expect(await ben.press('Whiteboard')).toContain(NOTE);

@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getTopic, listTopicIds } from '../../../../src/features/interview/preparation/agenda.ts';
-import { tickActiveInterviews } from '../../../../src/features/interview/running/timekeeper.ts';
+import { tickRounds } from '../../../../src/features/interview/running/timekeeper.ts';
 import {
   createInterviewerModel,
   type InterviewerModel,
@@ -258,14 +258,14 @@ describe('an interview that a language model conducts', () => {
     const { model } = await startModel([turn]);
     const takeTurn: InterviewerModel['takeTurn'] = async (request) => {
       now += 2 * MINUTE_MS;
-      await tickActiveInterviews(site.services);
+      await tickRounds(site.services);
       return model.takeTurn(request);
     };
     const site = await openApp({ ...model, takeTurn }, undefined, () => now);
     const ana = new TestUser(() => site, 'Ana');
     await startMockInterview(ana, problem.id);
     now += 2 * MINUTE_MS;
-    await tickActiveInterviews(site.services);
+    await tickRounds(site.services);
     now += 2 * MINUTE_MS;
     expect(await writeInThread(ana, CLAIM)).toContain('1 minute left in this section, 41 min');
     expect((await loadState(ana)).clock.announcedLimit).toBe('none');

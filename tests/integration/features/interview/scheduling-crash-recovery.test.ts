@@ -55,8 +55,9 @@ async function runWithCrash(crash?: { readonly at: number; readonly after: boole
   for (const [from, minutes] of ACTIVE_WINDOWS)
     for (now = from; now < from + minutes * MINUTE_MS; now += MINUTE_MS) {
       const messenger = incarnation.wrap(platform);
-      const lobbies = incarnation.wrap(store.lobbies, ['update', 'leaseNotice', 'deleteNotice']);
-      const tools = { store: { ...store, lobbies }, now: () => now, messenger: () => messenger };
+      const lobbies = incarnation.wrap(store.lobbies, ['update']);
+      const outbox = incarnation.wrap(store.outbox, ['enqueue', 'claim', 'finish', 'remove']);
+      const tools = { store: { ...store, lobbies, outbox }, now: () => now, messenger: () => messenger };
       await mock.onTick?.(tools as unknown as AppServices).catch(() => undefined);
       if (incarnation.dead) incarnation = createCrashInjector(undefined);
     }

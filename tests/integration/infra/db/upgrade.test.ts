@@ -89,7 +89,7 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
       for (const table of ['cards', 'reviews', 'activity'])
         expect(after[table]).toMatchObject(before[table]!);
       for (const [table, rows] of Object.entries(before))
-        if (!['group_questions', 'written_answers'].includes(table))
+        if (!/group_questions|written_answers|announcements|_notices/.test(table))
           expect(after[table]!.length, table).toBeGreaterThanOrEqual(rows.length);
 
       const credential = (await store.certificates.get(String(before.certificates![0]!.code)))!.credential!;
@@ -163,7 +163,7 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     const [attempts, announcements] = await query(
       url,
       'select seed from exam_design_submissions where learner = 2 order by seed',
-      'select * from announcements',
+      `select * from outbox where kind like '%upgrade'`,
     );
     expect(attempts!.map(({ seed }) => Number(seed))).toEqual([3, 4, 5]);
     expect(announcements).toEqual([]);

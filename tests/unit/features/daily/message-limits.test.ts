@@ -34,6 +34,7 @@ const dailyPost: DailyPost = {
   question: 'x',
   leaseExpiresAt: 0,
   attemptCount: 0,
+  isDeleted: false,
   messageId: 'm',
 };
 

@@ -7,7 +7,7 @@ import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } fr
 import { getRoundRole } from '../../behavioral/access.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, nameRound } from '../../behavioral/round.ts';
-import { describeStoryTime } from '../../behavioral/views.ts';
+import { describeStoryTime } from '../../behavioral/timer.ts';
 import { getRoundKey } from '../../credit/round.ts';
 import { loadDesignDraft } from '../../design/draft.ts';
 import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../design/task.ts';
