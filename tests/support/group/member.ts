@@ -41,6 +41,8 @@ export class Member {
   readonly channelRef: ChannelRef;
   /** The bot's reply to their latest action. */
   reply: Reply | undefined;
+  /** The event that their latest action sent, which a test can deliver again. */
+  lastEvent: ChatEvent | undefined;
   readonly group: TestGroup;
   readonly #chat: FakePlatform;
   #openForm: { form: Form; source?: ChatMessage } | undefined;
@@ -102,6 +104,14 @@ export class Member {
   /** Returns the text of each message that they can see, oldest first. */
   read(): string[] {
     return this.messages.map(({ blocks }) => toPlainText(blocks));
+  }
+
+  /** Returns the text of the latest reply's file whose name ends like this. */
+  readFile(extension: string): string {
+    const file = this.reply?.blocks
+      .filter((block) => block.kind === 'file')
+      .find(({ name }) => name.endsWith(extension));
+    return new TextDecoder().decode(requireDefined(file, `a ${extension} file in ${this.replyText}`).bytes);
   }
 
   /** @param within Text that the control's message must contain. */
@@ -241,6 +251,7 @@ export class Member {
   }
 
   async #send(event: ChatEvent, source?: ChatMessage): Promise<Reply | undefined> {
+    this.lastEvent = event;
     const ackMode = this.group.bot.getAckMode(event);
     const reply = await this.group.bot.handle(event);
     if (reply) await this.#chat.showReply(event, ackMode, reply, source);
