@@ -1,123 +1,72 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Messenger } from '../../../../src/chat/adapter.ts';
-import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
+import { MINUTE_MS } from '@quorum/util';
+import { expect, it } from 'vitest';
+import { toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
-import privacy from '../../../../src/features/account/commands/privacy/index.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
 import { listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
-import {
-  getProblem,
-  getRequirement,
-  startMockInterview,
-  writeInThread,
-} from '../../../support/app/interviews.ts';
-import { expectRejection } from '../../../support/app/replies.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
+import { type GroupOptions, openSampleGroup } from '../../../support/group/index.ts';
+import { play, startInterview } from '../../../support/group/steps.ts';
 
 const problem = getProblem('ticket-sales');
 const requirement = getRequirement(problem.id);
-const MINUTE_MS = 60_000;
-const START = Date.parse('2026-12-17T18:00:00Z');
 
-let folder: string;
-let site: TestApp;
-let now: number;
-let posts: Reply[];
-/** Returns a messenger that records the messages the bot posts on its own. */
-const getMessenger = () =>
-  ({ post: async (_place: unknown, reply: Reply) => posts.push(reply) }) as unknown as Messenger;
-
-beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'mock-'));
-  now = START;
-  posts = [];
-  await openTestSite();
-});
-afterEach(async () => {
-  await site.store.close();
-  rmSync(folder, { recursive: true });
-  expect(site.errors).toEqual([]);
-});
-const openTestSite = async () => {
-  site = await createTestApp(`file:${join(folder, 'q.db')}`, [mock, privacy], () => now, getMessenger);
-};
-
-const createUser = (name: string) => new TestUser(() => site, name);
+async function startAlone(options?: GroupOptions) {
+  const group = await openSampleGroup(options);
+  const ana = group.join('Ana');
+  return { group, ana, opening: await startInterview(ana, problem.id) };
+}
 
 it('runs an interview from the first question to a debrief and a transcript', async () => {
-  const ana = createUser('Ana');
-  await startMockInterview(ana, problem.id);
-  expect(ana.replyText).toContain(problem.prompt);
-  expect(ana.replyText).toContain('5 minutes left in this section, 45 min overall');
+  const { group, ana, opening } = await startAlone();
+  expect(opening).toContain(problem.prompt);
+  expect(opening).toContain('5 minutes left in this section, 45 min overall');
 
-  expect(await writeInThread(ana, requirement.question)).toContain(requirement.answer);
-  expect(await writeInThread(ana, 'continue')).toMatch(/Estimation.*figures/s);
+  expect(await ana.say(requirement.question)).toContain(requirement.answer);
+  expect(await ana.say('continue')).toMatch(/Estimation.*figures/s);
 
-  now += 3 * MINUTE_MS;
-  expect(await writeInThread(ana, 'Hint?')).toMatch(/Hint:.*1 minute left in this section, 42 min overall/s);
+  await group.advance({ minutes: 3 });
+  expect(await ana.say('Hint?')).toMatch(/Hint:.*1 minute left in this section, 42 min overall/s);
   const { calculation, name, formula } = listEstimates(problem)[0]!;
   await ana.press('More');
-  await ana.fill('Answer', { words: 'I would like to go one number at a time.' });
-  expect(ana.replyText).toMatch(/^> I would like to go one number at a time/);
+  expect(await ana.fill('Answer', { words: 'I would like to go one number at a time.' })).toMatch(
+    /^> I would like to go one number at a time/,
+  );
   const figure0 = evaluateFormula(formula, problem.factSheet.figures).toFixed(0);
   expect(await ana.fill('Enter my figures', { figure0 })).toContain(`${calculation} ✓`);
 
-  await ana.press('More');
-  await ana.press('End interview');
-  await ana.press('End now');
-  const card = await ana.press('My debrief');
-  expect(card).toContain(`✓ Estimated correctly: ${name}`);
-
+  const debrief = await play(ana, 'More', 'End interview', 'End now', 'My debrief');
+  expect(debrief).toContain(`✓ Estimated correctly: ${name}`);
   expect(ana.reply?.private).toBe(true);
 
-  await ana.press('Details');
-  await ana.press('Download transcript');
-  expect(ana.file('.txt')).toContain(`Ana, message 1\n${requirement.question}`);
-  expect(await ana.runCommand('/mock history')).toContain('didn’t count');
+  await play(ana, 'Details', 'Download transcript');
+  expect(ana.readFile('.txt')).toContain(`Ana, message 1\n${requirement.question}`);
+  expect(await ana.run('/mock history')).toContain('didn’t count');
   // The thread is now an ordinary thread again.
-  expect(await writeInThread(ana, 'Who wants a coffee?')).toBe('');
+  expect(await ana.say('Who wants a coffee?')).toBe('');
 });
 
 it('resumes after a restart with the remaining time and offers to deduct the downtime', async () => {
-  const ana = createUser('Ana');
-  await startMockInterview(ana, problem.id);
-  await writeInThread(ana, requirement.question);
-  now += 2 * MINUTE_MS;
-  await mock.onTick?.(getServices());
-  expect(posts).toEqual([]);
+  const { group, ana } = await startAlone({ isOnDisk: true });
+  await ana.say(requirement.question);
+  const before = ana.read();
+  await group.advance({ minutes: 2 });
+  expect(ana.read()).toEqual(before);
 
-  // Simulate a crash: nothing is closed, and another process opens the file.
-  const oldSite = site;
-  await openTestSite();
-  now += 10 * MINUTE_MS;
-  await mock.onTick?.(getServices());
-  expect(toPlainText(posts[0]?.blocks ?? [])).toMatch(
-    /I was offline for 10 minutes[\s\S]*\[Restore lost time\]/,
-  );
-  ana.reply = posts[0];
+  group.now += 10 * MINUTE_MS;
+  await group.restart();
+  await group.tick();
+  expect(ana.read().at(-1)).toContain('I was offline for 10 minutes');
   expect(await ana.press('Restore lost time')).toContain('3 minutes left in this section, 43 min overall');
-  await oldSite.store.close();
 });
 
-const getServices = () => ({ store: site.store, messenger: getMessenger, now: () => now }) as never;
-
 it('survives a long outage and refunds the time even if the candidate speaks first', async () => {
-  const ana = createUser('Ana');
-  await startMockInterview(ana, problem.id);
-  now += MINUTE_MS;
-  await mock.onTick?.(getServices());
-  now += 100 * MINUTE_MS;
-  await writeInThread(ana, requirement.question);
-  await ana.press('More');
-  await ana.press('Next topic');
-  for (let i = 0; i < 3; i++) {
-    await mock.onTick?.(getServices());
-    now += MINUTE_MS;
-  }
-  ana.reply = posts[0];
+  const { group, ana } = await startAlone();
+  await group.advance({ minutes: 1 });
+  group.now += 100 * MINUTE_MS;
+  await ana.say(requirement.question);
+  await play(ana, 'More', 'Next topic');
+  await group.tick();
+  await group.advance({ minutes: 3 });
   // One minute passed before the outage and three after it, all three in the new section.
   expect(await ana.press('Restore lost time')).toMatch(
     /Estimation · 1 minute left in this section, 41 min overall/,
@@ -125,89 +74,64 @@ it('survives a long outage and refunds the time even if the candidate speaks fir
 });
 
 it('reads and stores a 4,000-character answer in full', async () => {
-  const ana = createUser('Ana');
-  await startMockInterview(ana, problem.id);
+  const { group, ana } = await startAlone();
   const longAnswer = `${'Let me think about that. '.repeat(158)}${requirement.question}`;
-  expect(await writeInThread(ana, longAnswer)).toContain(requirement.answer);
-  const { id } = (await site.store.interviews.findActive((await ana.learner()).id))!;
-  expect((await site.store.interviews.getTranscript(id))[1]?.text).toBe(longAnswer);
+  expect(await ana.say(longAnswer)).toContain(requirement.answer);
+  expect((await group.store.interviews.getTranscript(1))[1]?.text).toBe(longAnswer);
 });
 
 it('repeats its reply to a redelivered message without changing state', async () => {
-  const ana = createUser('Ana');
-  await startMockInterview(ana, problem.id);
-  await writeInThread(ana, requirement.question);
-  const { id } = (await site.store.interviews.findActive((await ana.learner()).id))!;
-  const event = { ...ana.lastEvent!, crashedAttemptCount: 1 };
-  const replayed = await site.bot.handle(event);
-  expect(toPlainText(replayed?.blocks ?? [])).toContain(requirement.answer);
-  expect(
-    (await site.store.interviews.getTranscript(id)).filter(({ speaker }) => speaker === 'candidate'),
-  ).toHaveLength(1);
+  const { group, ana } = await startAlone();
+  await ana.say(requirement.question);
+  const replayed = await ana.forge({ ...ana.lastEvent, crashedAttemptCount: 1 });
+  expect(toPlainText(replayed!.blocks)).toContain(requirement.answer);
+  const transcript = await group.store.interviews.getTranscript(1);
+  expect(transcript.filter(({ speaker }) => speaker === 'candidate')).toHaveLength(1);
 });
 
 it('announces when time is up and ends an abandoned interview', async () => {
-  const ana = createUser('Ana');
-  await startMockInterview(ana, problem.id);
-  const advanceMinutes = async (minutes: number) => {
-    for (let i = 0; i < minutes; i++) {
-      now += MINUTE_MS;
-      await mock.onTick?.(getServices());
-    }
+  const { group, ana } = await startAlone();
+  const readAfter = async (minutes: number) => {
+    const { length } = ana.messages;
+    await group.advance({ minutes });
+    return ana.read().slice(length);
   };
-  await advanceMinutes(6);
-  expect(posts.map(({ blocks }) => toPlainText(blocks))).toEqual([
-    expect.stringMatching(/Time is up for \*\*Requirements\*\*[\s\S]*\[Add 5 minutes\]/),
-  ]);
-  ana.reply = posts[0];
-  expect(await ana.press('Add 5 minutes')).toContain('5 minutes left in this section, 44 min overall');
-  await ana.press('More');
-  await ana.press('Pause');
-  await advanceMinutes(60);
-  expect(posts).toHaveLength(1);
+  expect(await readAfter(6)).toEqual([expect.stringContaining('Time is up for **Requirements**')]);
+  expect(await ana.press('Add 5 minutes', 'Time is up')).toContain(
+    '5 minutes left in this section, 44 min overall',
+  );
+  await play(ana, 'More', 'Pause');
+  expect(await readAfter(60)).toEqual([]);
   await ana.press('Resume');
-  await advanceMinutes(70);
+  await group.advance({ minutes: 70 });
   await ana.press('More');
-  await advanceMinutes(30);
-  expect(toPlainText(posts.at(-1)!.blocks)).not.toContain('[My debrief]');
-  await advanceMinutes(1);
-  expect(toPlainText(posts.at(-1)!.blocks)).toContain('[My debrief]');
+  expect((await readAfter(30)).join()).not.toContain('[My debrief]');
+  expect((await readAfter(1)).join()).toContain('[My debrief]');
 });
 
 it('responds to invalid requests with helpful messages', async () => {
-  const ana = createUser('Ana');
-  expect(await ana.runCommand('/mock problems tiket-sales')).toContain('Did you mean `ticket-sales`?');
-  await ana.runCommand('/mock end');
-  expectRejection(ana.reply, 'in progress');
-  await startMockInterview(ana, problem.id);
+  const { group, ana } = await startAlone();
+  const ben = group.join('Ben');
+  await expect(ben.run('/mock problems tiket-sales')).rejects.toThrow('Did you mean `ticket-sales`?');
+  await expect(ben.run('/mock end')).rejects.toThrow('in progress');
   await ana.press('More');
-  const hint = ana.button('Hint');
-  ana.thread = undefined;
-  expect(await ana.runCommand('/mock start payments')).toContain(`interview in progress: *${problem.title}*`);
-  expect(await ana.runCommand('/mock status')).toContain('45 min overall');
+  const hint = ana.findControl('Hint');
+  expect(await ana.run('/mock start payments')).toContain(`interview in progress: *${problem.title}*`);
+  expect(await ana.run('/mock status')).toContain('45 min overall');
 
-  const ben = createUser('Ben');
-  expect(await ben.sendEvent({ kind: 'press', action: hint.action })).toContain('someone else’s interview');
-  expect(await ben.sendEvent({ kind: 'press', action: hint.action.replace('hint', 'card') })).toContain(
-    'someone else’s',
-  );
+  await expect(ben.press(hint)).rejects.toThrow('someone else’s interview');
+  expect(await ben.forgePress('mock:card:1')).toContain('someone else’s');
 
-  await ana.runCommand('/mock end');
-  await ana.sendEvent({ kind: 'press', action: hint.action });
-  expectRejection(ana.reply, 'over');
+  await ana.run('/mock end');
+  await expect(ana.press(hint)).rejects.toThrow('over');
 });
 
 it('includes the interview in `/privacy` exports and erases it with the learner', async () => {
-  const ana = createUser('Ana');
-  await startMockInterview(ana, problem.id);
-  await writeInThread(ana, requirement.question);
-  ana.thread = undefined;
-  await ana.runCommand('/privacy export');
-  expect(ana.file('.json')).toContain(requirement.question);
-  const { id } = (await site.store.interviews.findActive((await ana.learner()).id))!;
-  await site.store.learners.erase((await ana.learner()).id, 'x');
-  expect([await site.store.interviews.get(id), await site.store.interviews.getTranscript(id)]).toEqual([
-    undefined,
-    [],
-  ]);
+  const { group, ana } = await startAlone();
+  await ana.say(requirement.question);
+  await ana.run('/privacy export');
+  expect(ana.readFile('.json')).toContain(requirement.question);
+  await play(ana, '/privacy erase', 'Erase everything');
+  expect(await group.store.interviews.get(1)).toBeUndefined();
+  expect(await group.store.interviews.getTranscript(1)).toEqual([]);
 });

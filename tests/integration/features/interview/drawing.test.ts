@@ -1,50 +1,31 @@
 /** Follows a drawing from the whiteboard or a message to the model, the debrief and the judge. */
 
-import { HOUR_MS } from '@quorum/util';
 import { range } from 'es-toolkit';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
-import privacy from '../../../../src/features/account/commands/privacy/index.ts';
-import settings from '../../../../src/features/account/commands/settings/index.ts';
-import design from '../../../../src/features/design/commands/index.ts';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { toPlainText } from '../../../../src/chat/index.ts';
 import type { InterviewRoom } from '../../../../src/features/interview/api.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
-import { tickActiveInterviews } from '../../../../src/features/interview/running/timekeeper.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/running/turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
+  linkAccounts,
+  play,
   skipToTopic,
-  startMockInterview,
-  startTeamInterview,
-  TeamMember,
-  writeInThread,
-} from '../../../support/app/interviews.ts';
-import { createTestApp, type TestApp, type TestUser } from '../../../support/app/test-app.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
+  startInterview,
+  visitThread,
+} from '../../../support/group/steps.ts';
 import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 import { WebUser } from '../../../support/web/web-user.ts';
 
-let site: TestApp;
-let now: number;
-let ana: TestUser;
-let ben: TestUser;
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
 beforeEach(async () => {
-  now = 1_800_000_000_000;
-  const messenger = new FakePlatform(() => now);
-  site = await createTestApp(
-    'file::memory:',
-    [mock, design, privacy, settings],
-    () => now,
-    () => messenger,
-  );
-  ana = new TeamMember(() => site, 'Ana');
-  ben = new TeamMember(() => site, 'Ben');
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
+  group = await openSampleGroup({ platform: 'page' });
+  [ana, ben] = [group.join('Ana'), group.join('Ben')];
 });
 
 const ROOM = { interviewId: 1 };
@@ -57,28 +38,43 @@ const DRAWING: Drawing = {
 };
 const MERMAID = 'flowchart LR\n  Shop -->|hold| Orders\n  Shop --> Mailer';
 
-const listVersions = async (name: string) => site.store.drafts.listVersions((await ana.learner()).id, name);
+const listVersions = async (name: string) => group.store.drafts.listVersions(await ana.getLearnerId(), name);
 async function saveDraft(name: string, content: object) {
   const replaces = (await listVersions(name)).map(({ version }) => version);
   await ana.callEndpoint('settings/save-draft', { name, version: crypto.randomUUID(), replaces, ...content });
 }
 const draw = (drawing: Drawing, name = getInterviewDraftName(1)) =>
   saveDraft(name, { whiteboard: { positions: [], ...drawing } });
-const loadDrawing = async (user = ana) =>
-  (await user.callEndpoint<{ drawing: Drawing }>('mock/drawing', ROOM)).drawing;
-const listImages = ({ reply }: TestUser) =>
-  reply!.blocks.flatMap((block) => (block.kind === 'image' ? block.name : []));
-const attach = (user: TestUser, name: string, content: string, text = '') =>
-  user.sendEvent({
+const loadDrawing = async (member = ana) =>
+  (await member.callEndpoint<{ drawing: Drawing }>('mock/drawing', ROOM)).drawing;
+/** Lists the pictures in the latest message that Ana can see. */
+const listImages = () =>
+  ana.messages.at(-1)!.blocks.flatMap((block) => (block.kind === 'image' ? block.name : []));
+
+/** Posts a file in the interview's thread, and returns the reply. */
+async function attach(member: Member, name: string, content: string, text = ''): Promise<string> {
+  const reply = await visitThread(member).forge({
     kind: 'message',
     text,
     overheard: true,
     ignoredContent: 'attachment',
     files: { file: [{ name, sizeBytes: 0, read: async () => Buffer.from(content) }] },
   });
+  return toPlainText(reply!.blocks);
+}
+
+const openSketch = (problemId: string) =>
+  ana
+    .run('/mock problems')
+    .then(() =>
+      ana.choose(
+        ana.controls.find(({ options }) => options?.some(({ value }) => value === problemId))!,
+        problemId,
+      ),
+    );
 
 it('saves the largest drawing over HTTP, and no broken one [API-6]', async () => {
-  const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
+  const page = await startTestWebApp({ bot: group.bot, store: group.store.webChat });
   onTestFinished(page.close);
   const user = await WebUser.join(new URL(page.url).origin, 'Cem');
   const boxes = range(DRAWING_LIMITS.boxes).map((i) => createBox(`b${i}`));
@@ -108,49 +104,46 @@ it('saves the largest drawing over HTTP, and no broken one [API-6]', async () =>
 });
 
 it('keeps the drawing of an abandoned interview for both people, and later saves private', async () => {
-  await startTeamInterview(ana, 'ticket-sales', ben);
+  await startInterview(ana, 'ticket-sales @Ben');
   const loadVersion = async () => (await ben.callEndpoint<InterviewRoom>('mock/room', ROOM)).drawingVersion;
   expect(await loadVersion()).toBeUndefined();
   await draw(DRAWING);
   expect(await loadVersion()).toBeDefined();
   expect(await attach(ben, 'mine.mmd', MERMAID)).toContain('Only the candidate’s');
   expect(await loadDrawing(ben)).toEqual(DRAWING);
-  const deadline = now + 2 * HOUR_MS;
-  for (; now < deadline; now += 60_000) await tickActiveInterviews(site.services);
+  await group.advance({ hours: 2 });
   await draw({ ...DRAWING, notes: [] });
   expect(await loadDrawing(ben)).toEqual(DRAWING);
-  expect(await ben.press('Whiteboard')).toContain(NOTE);
-  expect(await ben.press('My debrief')).toContain('private to the candidate');
-  await ana.press('My debrief');
-  expect(await ana.press('Details')).toContain(NOTE);
+  expect(await play(ben, 'More', 'Whiteboard')).toContain(NOTE);
+  await expect(ben.press('My debrief')).rejects.toThrow('private to the candidate');
+  expect(await play(ana, 'My debrief', 'Details')).toContain(NOTE);
 });
 
 it('shows a team the picture of a file, and says only what applies', async () => {
-  await startTeamInterview(ana, 'ticket-sales', ben);
+  await startInterview(ana, 'ticket-sales @Ben');
   expect(await attach(ana, 'one.mmd', MERMAID)).not.toContain('What you drew');
-  expect(listImages(ana)).toEqual(['drawing.png']);
+  expect(listImages()).toEqual(['drawing.png']);
   expect(await attach(ana, 'a.excalidraw', '{"elements": [')).not.toContain('I got your');
 });
 
 it('merges, exports and erases the final drawing', async () => {
-  const other = new TeamMember(() => site, 'Ana', 'discord');
-  const { code } = await other.callEndpoint<{ code: string }>('settings/create-link-code', {});
-  await startMockInterview(ana, 'chat');
+  const other = group.join('Ana', {}, { platform: 'discord' });
+  await other.run('/mock history');
+  await ana.run('/mock start chat');
   await attach(ana, 'one.mmd', MERMAID);
   await draw(DRAWING);
-  await ana.runCommand('/mock end');
+  await ana.run('/mock end');
   await ana.callEndpoint('settings/delete-drafts', {});
-  await ana.linkAccount(code);
-  await other.runCommand('/privacy export');
-  expect(other.file('.json')).toContain(NOTE);
-  expect(other.file('.json'), 'a deleted box is not kept').not.toContain('Mailer');
-  await other.runCommand('/privacy erase');
-  await other.press(other.buttons.find(({ style }) => style === 'danger')!.label);
-  expect(await site.store.interviews.getDrawingRecord(1)).toEqual({});
+  await linkAccounts(other, ana);
+  await other.run('/privacy export');
+  expect(other.readFile('.json')).toContain(NOTE);
+  expect(other.readFile('.json'), 'a deleted box is not kept').not.toContain('Mailer');
+  await play(other, '/privacy erase', 'Erase everything');
+  expect(await group.store.interviews.getDrawingRecord(1)).toEqual({});
 });
 
 it('replaces an earlier file, and keeps what was drawn by hand', async () => {
-  await startMockInterview(ana, 'chat');
+  await ana.run('/mock start chat');
   expect(await attach(ana, 'one.mmd', MERMAID)).toContain('3 boxes and 2 arrows');
   const first = await loadDrawing();
   const arrows = first.boxes
@@ -174,7 +167,7 @@ it('replaces an earlier file, and keeps what was drawn by hand', async () => {
 });
 
 it('has each box and arrow once after a revision, with the edits that it got by hand', async () => {
-  await startMockInterview(ana, 'chat');
+  await ana.run('/mock start chat');
   await attach(ana, 'one.mmd', 'flowchart LR\n  Client --> API --> Orders');
   const {
     boxes: [client, api, orders],
@@ -214,9 +207,9 @@ it('has each box and arrow once after a revision, with the edits that it got by 
 });
 
 it('keeps the words around pasted Mermaid, and those sent with a file that it can’t read', async () => {
-  await startMockInterview(ana, 'chat');
+  await ana.run('/mock start chat');
   for (const fence of ['```mermaid\n', '```\n', '```', `${'And so on. '.repeat(200)}\n\`\`\`mermaid\n`])
-    expect(await writeInThread(ana, `Like this:\n${fence}${MERMAID}\n\`\`\`\nIt scales.`)).toContain(
+    expect(await ana.say(`Like this:\n${fence}${MERMAID}\n\`\`\`\nIt scales.`)).toContain(
       '3 boxes and 2 arrows',
     );
   expect(await attach(ana, 'a.excalidraw', '{"elements": [', 'It is sharded.')).toContain(
@@ -227,7 +220,7 @@ it('keeps the words around pasted Mermaid, and those sent with a file that it ca
     await attach(ana, 'a.mmd', 'flowchart LR\nA --> B', 'x'.repeat(MAX_INTERVIEW_ANSWER_LENGTH + 1)),
   ).toContain('didn’t save');
   expect((await loadDrawing()).boxes).toHaveLength(3);
-  expect(JSON.stringify(await site.store.interviews.getTranscript(1))).toMatch(/It scales.*It is sharded/);
+  expect(JSON.stringify(await group.store.interviews.getTranscript(1))).toMatch(/It scales.*It is sharded/);
 });
 
 it('gives a model the drawing as data, tells it of a picture, and lets it quote a note', async () => {
@@ -242,8 +235,8 @@ it('gives a model the drawing as data, tells it of a picture, and lets it quote 
     messages.at(-1)!.content.includes('write_debrief') ? { write_debrief: review } : 'Go on.',
   );
   onTestFinished(server.close);
-  Object.assign(site.services, { interviewerModel: createFakeInterviewerModel(server) });
-  await startMockInterview(ana, 'ticket-sales');
+  Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(server) });
+  await ana.run('/mock start ticket-sales');
   await skipToTopic(ana, 'design');
   await draw(DRAWING);
   await attach(ana, 'photo.png', '', 'What about my note?');
@@ -253,15 +246,13 @@ it('gives a model the drawing as data, tells it of a picture, and lets it quote 
     unseenAttachments: 1,
   });
   expect(messages[0]!.content).not.toContain(NOTE);
-  await ana.press('Next topic');
-  await ana.press('Test my design');
+  await play(ana, 'Next topic', 'Test my design');
   expect(JSON.parse(server.requests[1]!.messages.at(-1)!.content).candidateMessages[0]).toContain(NOTE);
-  await ana.runCommand('/mock end');
-  expect(await ana.press('My debrief')).toContain('Seats come back.');
+  expect(await play(ana, '/mock end', 'My debrief')).toContain('Seats come back.');
 });
 
 it('gives an assistant the drawing with each message', async () => {
-  const { call, adapter } = await connectMcpClient(site.bot);
+  const { call, adapter } = await connectMcpClient(group.bot);
   onTestFinished(adapter.close);
   await call('interviewer', { action: 'start', problem: 'chat' });
   await call('interviewer', { action: 'record_message', message: MERMAID });
@@ -270,61 +261,58 @@ it('gives an assistant the drawing with each message', async () => {
 });
 
 it('reveals the answer’s diagram only on request, and adds the boxes to an existing draft', async () => {
-  await startMockInterview(ana, 'ticket-sales');
+  await ana.run('/mock start ticket-sales');
   await draw(DRAWING);
   await saveDraft('judge/ticket-sales', { text: '# Mine' });
-  expect(await ana.sendEvent({ kind: 'press', action: 'mock:compare:1' })).toContain('after the interview');
-  expect(await ben.sendEvent({ kind: 'press', action: 'mock:whiteboard:1' })).toContain('someone else’s');
-  await ana.runCommand('/mock end');
-  await ana.press('My debrief');
-  await ana.press('Details');
-  const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
-  expect([listImages(ana), await listViewed()]).toEqual([['drawing.png'], []]);
+  expect(await ana.forgePress('mock:compare:1')).toContain('after the interview');
+  expect(await ben.forgePress('mock:whiteboard:1')).toContain('someone else’s');
+  await play(ana, '/mock end', 'My debrief', 'Details');
+  const listViewed = async () => group.store.designSubmissions.listViewedProblems(await ana.getLearnerId());
+  expect([listImages(), await listViewed()]).toEqual([['drawing.png'], []]);
   expect(await ana.press('Compare with the answer')).toContain('1. A fan joins');
-  expect([listImages(ana), await listViewed()]).toEqual([['drawing.png', 'figure.png'], ['ticket-sales']]);
-  await ana.press('Test it with the judge');
-  expect(ana.form('Edit design').fields[0]?.value).toBe('seats: postgres # Seats\n# Mine');
+  expect([listImages(), await listViewed()]).toEqual([['drawing.png', 'figure.png'], ['ticket-sales']]);
+  await play(ana, 'Test it with the judge', 'Edit design');
+  expect(ana.form.fields[0]?.value).toBe('seats: postgres # Seats\n# Mine');
 });
 
 it('shows a sketch with the answer’s diagram, and takes it to the judge', async () => {
-  await ana.sendEvent({ kind: 'press', action: 'mock:sketch:payments' });
+  await openSketch('payments');
   await draw(DRAWING, 'sketch/payments');
   await ana.fill('Write notes', { notes: 'An outbox.' });
   await ana.press('Read the answer');
-  expect(listImages(ana)).toEqual(['drawing.png', 'figure.png']);
+  expect(listImages()).toEqual(['drawing.png', 'figure.png']);
   expect(await ana.press('Test it with the judge')).toContain('Seats: postgres');
 });
 
 it('draws the Mermaid in a sketch’s notes, and replaces only that when the notes change', async () => {
-  await ana.sendEvent({ kind: 'press', action: 'mock:sketch:payments' });
+  await openSketch('payments');
   await draw(DRAWING, 'sketch/payments');
-  const { id } = await ana.learner();
   const listAdded = async () => {
-    const versions = await site.store.drafts.listVersions(id, 'sketch/payments');
+    const versions = await listVersions('sketch/payments');
     expect(versions).toHaveLength(1);
     return versions[0]!.whiteboard!.boxes!.slice(DRAWING.boxes.length).map(({ name }) => name);
   };
   await ana.fill('Write notes', { notes: 'An outbox.\n```mermaid\nflowchart LR\nAPI --> Outbox\n```' });
-  expect([listImages(ana), await listAdded()]).toEqual([['drawing.png'], ['API', 'Outbox']]);
+  expect([listImages(), await listAdded()]).toEqual([['drawing.png'], ['API', 'Outbox']]);
   await ana.fill('Edit notes', { notes: 'flowchart LR\nAPI --> Ledger' });
   const notes = '```mermaid\nsequenceDiagram\nA->>B: pay\n```';
   expect(await ana.fill('Edit notes', { notes })).toMatch(/saved, but I couldn’t draw.*flowchart/);
-  expect([ana.form('Edit notes').fields[0]?.value, await listAdded()]).toEqual([notes, ['API', 'Ledger']]);
-  await ana.fill('Edit notes', { notes: 'Only words.' });
+  await ana.press('Edit notes');
+  expect([ana.form.fields[0]?.value, await listAdded()]).toEqual([notes, ['API', 'Ledger']]);
+  await ana.submit({ notes: 'Only words.' });
   expect(await listAdded()).toEqual([]);
 });
 
 it('says that the account is full, and gives the text back', async () => {
-  await ana.sendEvent({ kind: 'press', action: 'mock:sketch:chat' });
+  await openSketch('chat');
   const { lengthPerLearner, textLength } = DRAFT_LIMITS;
   for (const i of range(lengthPerLearner / textLength))
     await saveDraft(`filler/${i}`, { text: 'x'.repeat(textLength) });
-  expect(await ana.fill('Write notes', { notes: NOTE })).toMatch(/account is full.*Holds expire/s);
-  await ana.runCommand('/design submit payments');
+  await expect(ana.fill('Write notes', { notes: NOTE })).rejects.toThrow(/account is full.*Holds expire/s);
+  await ana.run('/design submit payments');
   expect(await ana.fill('Write design', { design: 'mine: postgres' })).toMatch(
     /account is full.*mine: postgres/s,
   );
-  expect(ana.reply?.isRejection).toBeUndefined();
-  await startMockInterview(ana, 'chat');
+  await ana.run('/mock start chat');
   expect(await attach(ana, 'one.mmd', MERMAID)).toContain('account is full');
 });
