@@ -1,3 +1,4 @@
+import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
 import { getTopic } from '../../src/features/interview/preparation/agenda.ts';
@@ -9,16 +10,30 @@ import {
   startFromLobby,
   VAGUE_ANSWER,
 } from '../support/app/interviews.ts';
-import { createTestApp, type TestApp } from '../support/app/test-app.ts';
+import { createTestCore, SAMPLE_CONTENT } from '../support/app/test-app.ts';
+import { createFakeWorkers } from '../support/app/workers.ts';
+import { openStore } from '../support/database/engine.ts';
 import type { AdapterUnderTest, TestChat, VisibleMessage } from './adapter.ts';
 
 /** Defines the adapter tests for a complete mock interview, conducted through messages, buttons and forms. */
 export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {
   describe(`a mock interview: ${name}`, () => {
-    let site: TestApp;
+    let site: Awaited<ReturnType<typeof createTestCore>>;
     let chat: TestChat;
     beforeAll(async () => {
-      site = await createTestApp('file::memory:', [mock], Date.now, () => chat.adapter);
+      const scenarios = createScenarioRegistry([]);
+      const parts = {
+        scenarios,
+        workers: createFakeWorkers(scenarios),
+        store: await openStore('file::memory:'),
+      };
+      site = await createTestCore({
+        ...SAMPLE_CONTENT,
+        ...parts,
+        commands: [mock],
+        now: Date.now,
+        messenger: () => chat.adapter,
+      });
       chat = await start(site.bot);
     }, 60_000);
     afterAll(async () => {

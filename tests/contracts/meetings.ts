@@ -1,6 +1,9 @@
+import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { createTestApp, type TestApp } from '../support/app/test-app.ts';
+import { createTestCore, SAMPLE_CONTENT } from '../support/app/test-app.ts';
+import { createFakeWorkers } from '../support/app/workers.ts';
+import { openStore } from '../support/database/engine.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
 /**
@@ -9,14 +12,20 @@ import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from '.
  */
 export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {
   describe(`a partner for a mock interview: ${name}`, () => {
-    let site: TestApp;
+    let site: Awaited<ReturnType<typeof createTestCore>>;
     let chat: TestChat;
     /** How far the bot's clock is ahead of real time. */
     let clockOffsetMs = 0;
     const now = () => Date.now() + clockOffsetMs;
     const messenger = () => chat.adapter;
     beforeAll(async () => {
-      site = await createTestApp('file::memory:', [mock], now, messenger);
+      const scenarios = createScenarioRegistry([]);
+      const parts = {
+        scenarios,
+        workers: createFakeWorkers(scenarios),
+        store: await openStore('file::memory:'),
+      };
+      site = await createTestCore({ ...SAMPLE_CONTENT, ...parts, commands: [mock], now, messenger });
       chat = await start(site.bot);
     }, 60_000);
     afterAll(async () => {

@@ -54,6 +54,10 @@ export async function startInterview(candidate: Member, options: string, ...inte
   return candidate.press('Start');
 }
 
+/** Returns the same account inside the newest thread, where they can mention the bot. */
+export const visitThread = (member: Member): Member =>
+  member.visit({ thread: member.messages.findLast(({ threadTitle }) => threadTitle)?.messageId });
+
 /** Plays the shortest interview that counts for both. */
 export async function holdInterview(candidate: Member, options: string, interviewer: Member): Promise<void> {
   await startInterview(candidate, options, interviewer);
@@ -85,7 +89,9 @@ export const answerAndFinish = (candidate: Member, answer = VAGUE_ANSWER): Promi
 export async function skipToTopic(member: Member, topic: string, candidate = member): Promise<string> {
   let shown = '';
   while ((await loadOwnInterview(candidate)).state.topic !== topic) {
-    if (!member.controls.some(({ label }) => label === 'Next topic')) await member.press('More');
+    // The button on an older message is for a topic that the interview has left.
+    if (!listControls(member.controls[0]!.message).some(({ label }) => label === 'Next topic'))
+      await member.press('More');
     shown = await member.press('Next topic');
   }
   return shown;

@@ -1,5 +1,4 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import mock from '../../../../src/features/interview/commands/index.ts';
+import { expect, it } from 'vitest';
 import { listQuestionResults } from '../../../../src/features/interview/debrief/results.ts';
 import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
@@ -11,30 +10,25 @@ import {
   recordOwnTicks,
   recordPeerTick,
 } from '../../../../src/features/interview/running/ticks.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import review from '../../../../src/features/practice/commands/review/index.ts';
-import {
-  getProblem,
-  loadOwnInterview,
-  skipToTopic,
-  startMockInterview,
-  writeInThread,
-} from '../../../support/app/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { getProblem } from '../../../support/app/interviews.ts';
+import { type Member, openSampleGroup } from '../../../support/group/index.ts';
+import { loadOwnInterview, skipToTopic, startInterview } from '../../../support/group/steps.ts';
 
 const problem = getProblem('stock-exchange');
 
-let site: TestApp;
-let ana: TestUser;
-beforeEach(async () => {
-  let now = 1_800_000_000_000;
-  site = await createTestApp('file::memory:', [mock, quiz, review], () => now++);
-  ana = new TestUser(() => site, 'Ana');
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
-});
+async function startAlone(problemId: string): Promise<Member> {
+  const ana = (await openSampleGroup()).join('Ana');
+  await startInterview(ana, problemId);
+  return ana;
+}
+
+/** Says in the debrief that they made none of a topic's points. */
+async function admitMiss(candidate: Member, topic: string): Promise<void> {
+  await candidate.press('My debrief');
+  await candidate.choose('Review an answer', topic);
+  if (topic === 'design-review') await candidate.press('Show the trace');
+  await candidate.press('None of these');
+}
 
 it.each([
   ['clarify', 'bring out these requirements'],
@@ -44,13 +38,13 @@ it.each([
   ['follow-up', getTopic(problem, 'follow-up').answer!],
   ['operations', getTopic(problem, 'operations').answer!],
 ])('brings back a missed %s question in /review', async (topic, answer) => {
-  await startMockInterview(ana, problem.id);
+  const ana = await startAlone(problem.id);
   await skipToTopic(ana, topic);
   // Quorum checks the estimates itself, so nobody has to tick them.
   if (topic === 'estimate') await ana.fill('Enter my figures', { figure0: '3' });
-  await ana.runCommand('/mock end');
-  if (topic !== 'estimate') await ana.sendEvent({ kind: 'press', action: `mock:reassess:1:${topic}` });
-  expect(await ana.runCommand('/review')).toContain(getTopic(problem, topic).question);
+  await ana.run('/mock end');
+  if (topic !== 'estimate') await admitMiss(ana, topic);
+  expect(await ana.run('/review')).toContain(getTopic(problem, topic).question);
   expect(await ana.fill('Answer', { words: 'I am still not sure about it.' })).toContain(answer);
 });
 
@@ -103,24 +97,22 @@ it('neither misses nor recalls what a partner left open, until they or the candi
 });
 
 it('brings back a colleague’s bug that was missed after the interview, without adding the topic', async () => {
-  await startMockInterview(ana, problem.id);
-  await ana.runCommand('/mock end');
-  await ana.sendEvent({ kind: 'press', action: 'mock:reassess:1:design-review' });
-  expect(await ana.runCommand('/review')).toContain('What goes wrong?');
+  const ana = await startAlone(problem.id);
+  await ana.run('/mock end');
+  await admitMiss(ana, 'design-review');
+  expect(await ana.run('/review')).toContain('What goes wrong?');
   expect(Object.keys((await loadOwnInterview(ana)).state.discussions)).toEqual(['clarify']);
 });
 
 it('offers the nearest facts when the lookup misses, and tells one only when it is chosen', async () => {
-  await startMockInterview(ana, 'distributed-cache');
-  expect(await writeInThread(ana, 'Should entries time out on their own?')).toContain(
-    'State your assumption.',
-  );
+  const ana = await startAlone('distributed-cache');
+  expect(await ana.say('Should entries time out on their own?')).toContain('State your assumption.');
   expect(await ana.press('Expiration')).toContain('Each caller chooses');
   expect((await loadOwnInterview(ana)).state.askedFacts).toEqual(['expiration']);
 });
 
 it('reads whatever comes through Ask as a question', async () => {
-  await startMockInterview(ana, 'ad-clicks');
+  const ana = await startAlone('ad-clicks');
   await skipToTopic(ana, 'estimate');
   await ana.press('More');
   await ana.fill('Ask', { question: 'If someone double clicks an ad do we charge twice.' });

@@ -1,39 +1,32 @@
 // @module-tag slow
 
 import { judgeDesign } from '@quorum/judge';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { getDiscordMessageText, toCreateBody } from '../../../../adapters/discord/message.ts';
 import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adapters/slack/encode.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
-import { judgeJob, sequenceRenderJob } from '../../../../src/features/design/jobs.ts';
+import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import { requireListedDesign } from '../../../../src/features/design/judge/listed-designs.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
-import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { checkDiscordMessage } from '../../../support/discord/rules.ts';
 import { findRequestSchemaErrors } from '../../../support/discord/schema.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 import { findBlockErrors } from '../../../support/slack/blockkit.ts';
 
-let site: TestApp;
-beforeAll(async () => {
-  site = await createTestApp('file::memory:', [mock], () => 1_800_000_000_000);
-  site.workers.stub(sequenceRenderJob, () => PIXEL_PICTURE);
+async function openGroup() {
+  const group = await openSampleGroup({ platform: 'discord' });
   // The Races test takes most of a verdict's time, and `problems.test.ts` shows that the other designs pass it.
-  site.workers.stub(judgeJob, async ({ problem, text }) => {
+  group.workers.stub(judgeJob, async ({ problem, text }) => {
     const { specification, designs } = (await loadJudgedProblem(problem))!;
     const failsRaces = designs
       .filter((one) => one.followUp === 0 && one.text.includes('# Fails Races'))
       .some(({ folder, name }) => requireListedDesign(problem, `${folder}/${name}`).text === text);
     return judgeDesign(failsRaces ? specification : { ...specification, scenarios: [] }, text);
   });
-});
-afterAll(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
-});
+  return group;
+}
 
 /** Each platform formats Markdown differently, so only the words are compared. */
 const toLetters = (text: string): string => text.replace(/\P{L}/gu, '');
@@ -44,11 +37,11 @@ const listLines = (markdown: string) => markdown.split('\n').filter((line) => !/
 it.each(sampleSweep(getProblemCatalog().problems, 6))(
   'fits every page of $id within the limits of Discord and Slack',
   async ({ id, modelAnswer }) => {
-    const reader = new TestUser(() => site, `Reader of ${id}`);
-    await reader.runCommand(`/mock problems ${id}`);
+    const reader = (await openGroup()).join('Ana');
+    await reader.run(`/mock problems ${id}`);
     const pages = Object.values(modelAnswer).flat();
     for (const [i, { above, below, designPath }] of pages.entries()) {
-      if (i > 0) await reader.press(reader.buttons.find(({ style }) => style === 'primary')!.label);
+      if (i > 0) await reader.press(/^Next: /);
       const { blocks } = reader.reply!;
       const footer = `page ${i + 1} of ${pages.length}`;
 

@@ -1,38 +1,26 @@
 /** Choosing an interview's subject, and interviews on one that the catalog lacks. */
 
 import { DAY_MS } from '@quorum/util';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import design from '../../../../src/features/design/commands/index.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
 import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
 import {
   createOwnQuestion,
   NO_VETTED_ANSWER_TEXT,
 } from '../../../../src/features/interview/preparation/general-problems.ts';
-import {
-  answerAndFinish,
-  loadOwnInterview,
-  startMockInterview,
-  writeInThread,
-} from '../../../support/app/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
-import { openSampleGroup } from '../../../support/group/index.ts';
+import { listControls } from '../../../support/group/chat.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { answerAndFinish, loadOwnInterview, play, startInterview } from '../../../support/group/steps.ts';
 import { findOwnProblemId, LOCKER_PROBLEM } from '../../../support/judge/own-problems.ts';
 import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 
-const NOW = 1_800_000_000_000;
 const QUESTION = 'Design online chess';
-let site: TestApp;
-let ana: TestUser;
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  site = await createTestApp('file::memory:', [mock, design], () => NOW);
-  ana = new TestUser(() => site, 'Ana');
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
+  group = await openSampleGroup();
+  ana = group.join('Ana');
 });
 
 it.each([
@@ -50,25 +38,22 @@ it.each([
   ['top 5 songs level=5 @Ben', { question: 'top 5 songs', isUndecided: true, level: 5 }, 1],
   [`question=${QUESTION} with @Ben`, { question: QUESTION }, 1],
 ])('reads /mock start %s', async (options, setup, seatCount) => {
-  const group = await openSampleGroup();
-  const cho = group.join('Cho');
   for (const id of ['Ben', '1']) group.join(id);
-  await cho.run(`/mock start ${options}`);
+  await ana.run(`/mock start ${options}`);
   expect(await group.store.lobbies.get(1)).toMatchObject({ setup, interviewers: { length: seatCount } });
 });
 
 it('offers the nearest problems as buttons, and takes a question from a form', async () => {
-  ana.direct = true;
-  expect(await ana.runCommand('/mock start tiket sales')).not.toContain('[Start]');
+  ana = ana.openDirectMessages();
+  expect(await ana.run('/mock start tiket sales')).not.toContain('[Start]');
   expect(await ana.press('Ticket sales (Ticketmaster)')).toContain('[Start]');
   await ana.press('More');
   expect(await ana.fill('Use my question', { question: 'Design [this](https://example.com)' })).toContain(
     NO_VETTED_ANSWER_TEXT,
   );
   expect(ana.replyText).not.toContain('https://');
-  await ana.press('More');
-  expect(await ana.press('My past project')).toContain('confidential details');
-  expect((await site.store.lobbies.get(1))?.setup.question).toBeUndefined();
+  expect(await play(ana, 'More', 'My past project')).toContain('confidential details');
+  expect((await group.store.lobbies.get(1))?.setup.question).toBeUndefined();
 });
 
 it('says so when it shortens a question', () => {
@@ -78,12 +63,11 @@ it('says so when it shortens a question', () => {
 });
 
 it('asks one of the candidate’s own judge problems, and nobody else’s', async () => {
-  const id = findOwnProblemId(await ana.runCommand(`/design problem\n${LOCKER_PROBLEM}`));
-  expect(await new TestUser(() => site, 'Eva').runCommand(`/mock start ${id}`)).not.toMatch(/marzipan/i);
+  const id = findOwnProblemId(await ana.run(`/design problem\n${LOCKER_PROBLEM}`));
+  expect(await group.join('Eva').run(`/mock start ${id}`)).not.toMatch(/marzipan/i);
   for (const name of [id, 'marzipan lockers']) {
-    await startMockInterview(ana, name);
-    expect(ana.replyText).toContain('A locker has one marzipan renter.');
-    await ana.runCommand('/mock end');
+    expect(await startInterview(ana, name)).toContain('A locker has one marzipan renter.');
+    await ana.run('/mock end');
   }
 });
 
@@ -94,21 +78,19 @@ it.each([
     /confidential details.*no vetted answer.*important decision.*alternatives.*What failed.*results/s,
   ],
 ])('leads a candidate alone through %s', async (options, expected) => {
-  await startMockInterview(ana, `${options} level=3`);
-  const shown = [ana.replyText];
+  const shown = [await startInterview(ana, `${options} level=3`)];
   await ana.press('More');
   expect(await ana.fill('Ask', { question: 'How many users?' })).toContain('State your assumption');
-  const offers = (wanted: string) => ana.buttons.some(({ label }) => label === wanted);
+  const offers = (wanted: string) =>
+    listControls(ana.messages.findLast(({ onlyFor }) => !onlyFor)!).some(({ label }) => label === wanted);
   while (!offers('My debrief') && shown.length < 50) {
     if (offers('Done')) shown.push(await answerAndFinish(ana));
-    else shown.push(await (offers('None of these') ? writeInThread(ana, '2') : ana.press('Next topic')));
+    else shown.push(await (offers('None of these') ? ana.say('2') : ana.press('Next topic')));
   }
   expect(shown.join('\n')).toMatch(expected);
   expect(shown.join('\n')).not.toMatch(/strong (answer|one)|common claims|Enter my figures|Write it down/);
   const record = await loadOwnInterview(ana);
-  expect(await ana.site().store.attendance.listByLearner(record.learner)).toMatchObject([
-    { countedAs: 'solo' },
-  ]);
+  expect(await group.store.attendance.listByLearner(record.learner)).toMatchObject([{ countedAs: 'solo' }]);
   expect(record.state.discussions.estimate?.assessment?.made).toHaveLength(1);
   expect(await ana.press('My debrief')).toContain(NO_VETTED_ANSWER_TEXT);
   expect(await ana.press('Details')).not.toMatch(/Model answer|quiz|Retry/);
@@ -116,12 +98,11 @@ it.each([
 });
 
 it('lets a partner prepare and lead the candidate’s question', async () => {
-  const group = await openSampleGroup();
-  const [cho, ben] = [group.join('Cho'), group.join('Ben')];
-  await cho.run('/mock start online chess with @Ben');
-  await cho.press(/my question/);
+  const ben = group.join('Ben');
+  await ana.run('/mock start online chess with @Ben');
+  await ana.press(/my question/);
   expect(await ben.press('Prep sheet')).toContain(NO_VETTED_ANSWER_TEXT);
-  await cho.press('Start');
+  await ana.press('Start');
   const guides = [await ben.press('Interviewer guide')];
   for (let i = 0; i < 10; i++) guides.push(await ben.press(/^(Next topic|Finish)$/));
   expect(guides.join('\n')).toMatch(/ten times.*do without.*Give feedback/s);
@@ -135,18 +116,18 @@ it('lets a partner prepare and lead the candidate’s question', async () => {
 it('gives a model the question only as the user’s data', async () => {
   const server = await startScriptedModelServer(() => 'Who plays?');
   onTestFinished(server.close);
-  Object.assign(site.services, { interviewerModel: createFakeInterviewerModel(server) });
-  await startMockInterview(ana, `question=${QUESTION}`);
+  Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(server) });
+  await startInterview(ana, `question=${QUESTION}`);
   expect(await ana.fill('Answer', { words: 'Let me start with the scope.' })).toContain('Who plays?');
   const listRoles = (words: string) =>
     server.requests[0]!.messages.filter((one) => JSON.stringify(one).includes(words)).map(({ role }) => role);
   expect(listRoles(QUESTION)).toEqual(['user']);
   expect(listRoles('no vetted answer')).toEqual(['system']);
-  expect(JSON.stringify((await site.store.learners.exportData(1)).interviews)).toContain(QUESTION);
+  expect(JSON.stringify((await group.store.learners.exportData(1)).interviews)).toContain(QUESTION);
 });
 
 it('lets an assistant carry a question through an Amazon round', async () => {
-  const client = await connectMcpClient(site.bot);
+  const client = await connectMcpClient(group.bot);
   onTestFinished(client.adapter.close);
   const call = async (args: Record<string, unknown>) => getResultText(await client.call('interviewer', args));
   expect(await call({ action: 'start', problem: 'flight booking' })).toMatch(/hotel-booking.*`question`/);
@@ -156,16 +137,15 @@ it('lets an assistant carry a question through an Amazon round', async () => {
 });
 
 it('draws the preferred problem, then any unseen one, and then the one seen longest ago', async () => {
-  await ana.runCommand('/mock history');
-  const { id } = await ana.learner();
-  const draw = () => drawProblem(id, 3, site.services, { scope: 'none', preferredId: 'autocomplete' });
+  const id = await ana.getLearnerId();
+  const draw = () => drawProblem(id, 3, group.services, { scope: 'none', preferredId: 'autocomplete' });
   const see = (problem: string, at: number) =>
-    site.store.designSubmissions.recordAnswerView(id, { problem, followUp: 0 }, at);
+    group.store.designSubmissions.recordAnswerView(id, { problem, followUp: 0 }, at);
   expect(await draw()).toEqual({ problem: 'autocomplete' });
   for (const problem of getProblemCatalog().problems)
-    if (problem.id !== 'sessions') await see(problem.id, NOW);
+    if (problem.id !== 'sessions') await see(problem.id, group.now);
   expect(await draw()).toEqual({ problem: 'sessions' });
-  await see('sessions', NOW - 9 * DAY_MS);
-  expect(await draw()).toEqual({ problem: 'sessions', seenAt: NOW - 9 * DAY_MS });
-  expect(await ana.runCommand('/mock start')).toContain('longest ago (9 days)');
+  await see('sessions', group.now - 9 * DAY_MS);
+  expect(await draw()).toEqual({ problem: 'sessions', seenAt: group.now - 9 * DAY_MS });
+  expect(await ana.run('/mock start')).toContain('longest ago (9 days)');
 });

@@ -10,7 +10,6 @@ import { createInbox } from '../../../../src/bot/inbox.ts';
 import { serializeBlocks } from '../../../../src/bot/reply-serialization.ts';
 import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { buttons, type ChannelRef, reply, text } from '../../../../src/chat/index.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
 import { bookTime } from '../../../../src/features/interview/lobby/lifecycle.ts';
 import { listTopicIds } from '../../../../src/features/interview/preparation/agenda.ts';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
@@ -22,9 +21,9 @@ import {
   getRequirement,
   startFromLobby,
 } from '../../../support/app/interviews.ts';
-import { createTestApp } from '../../../support/app/test-app.ts';
 import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
@@ -38,27 +37,19 @@ const DIAGRAM: TestUpload = { name: 'design.txt', bytes: new TextEncoder().encod
 
 /** Starts the bot for the duration of a test. `connect` gives it a platform's messenger. */
 async function startBot() {
-  const clock = { offsetMs: 0 };
   const log = createRecordingLog();
   let adapter: PlatformAdapter | undefined;
-  const site = await createTestApp(
-    'file::memory:',
-    [mock],
-    () => Date.now() + clock.offsetMs,
-    () => adapter,
-  );
-  onTestFinished(async () => {
-    await site.store.close();
-    expect([...site.errors, ...log.errors]).toEqual([]);
-  });
-  return { site, clock, log, connect: (connected: PlatformAdapter) => (adapter = connected) };
+  // The platforms stamp their messages with the real time.
+  const group = await openSampleGroup({ startsAt: new Date().toISOString(), messenger: () => adapter });
+  onTestFinished(() => expect(log.errors).toEqual([]));
+  return { group, log, connect: (connected: PlatformAdapter) => (adapter = connected) };
 }
 
 async function startOnDiscord(messageContent = true) {
   const bot = await startBot();
   const server = await startFakeDiscord({ messageContent });
   const { apiUrl, token, guildId, world } = server;
-  const adapter = await startDiscordAdapter({ bot: bot.site.bot, log: bot.log, token, apiUrl, guildId });
+  const adapter = await startDiscordAdapter({ bot: bot.group.bot, log: bot.log, token, apiUrl, guildId });
   onTestFinished(() => adapter.close().then(server.close));
   bot.connect(adapter);
   const getId = (name: string) => server.person(name).id;
@@ -85,7 +76,7 @@ async function startOnDiscord(messageContent = true) {
 
 async function startOnSlack(scopes = manifestScopes) {
   const bot = await startBot();
-  const chat = await startSlackOverSocket(bot.site.bot, bot.log, scopes);
+  const chat = await startSlackOverSocket(bot.group.bot, bot.log, scopes);
   onTestFinished(() => chat.close());
   bot.connect(chat.adapter);
   const { world } = chat.server;
@@ -122,8 +113,8 @@ async function waitForMatch(person: TestChatUser, pattern: RegExp, count = 1): P
   return filter(seen).at(-1)!;
 }
 
-const loadCandidateMessages = async ({ site }: TestPlatform) =>
-  (await site.store.interviews.getTranscript(1)).flatMap(({ speaker, text }) =>
+const loadCandidateMessages = async ({ group }: TestPlatform) =>
+  (await group.store.interviews.getTranscript(1)).flatMap(({ speaker, text }) =>
     speaker === 'candidate' ? text : [],
   );
 
@@ -131,14 +122,14 @@ let forgeryCount = 0;
 
 /** Presses a button with any id in the main channel, as a modified client could, and returns the private reply. */
 async function pressForged(
-  { site, main, person }: TestPlatform,
+  { group, main, person }: TestPlatform,
   name: string,
   action: string,
 ): Promise<string> {
   const label = `Forgery ${++forgeryCount}.`;
   const user = person(name);
   const listPrivate = (all: readonly VisibleMessage[]) => all.filter((message) => message.private);
-  await site.services.messenger(main.platform)?.post(main, reply(text(label), buttons({ action, label })));
+  await group.services.messenger(main.platform)?.post(main, reply(text(label), buttons({ action, label })));
   const message = await waitForMatch(user, new RegExp(label.replace('.', '\\.')));
   const before = listPrivate(await user.waitForMessages(() => true)).length;
   await user.press(message, label);
@@ -176,10 +167,10 @@ describe.each([
   });
 
   it('shows that a model is taking its turn, and leaves no trace of that', { tags: 'slow' }, async () => {
-    const { site, person, isShownWorking } = await start();
+    const { group, person, isShownWorking } = await start();
     const silentModel = await startScriptedModelServer(() => undefined);
     onTestFinished(silentModel.close);
-    Object.assign(site.services, { interviewerModel: createFakeInterviewerModel(silentModel) });
+    Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(silentModel) });
     const ada = person('Ada');
     await ada.command(START);
     await startFromLobby(ada, 'Ada');
@@ -206,7 +197,7 @@ describe.each([
     await ada.writeInThread('', thread, { name: 'photo.png', bytes: PIXEL_PICTURE.bytes });
     await waitForMatch(ada, /debrief will link/);
     expect(await loadCandidateMessages(platform)).toEqual(['Here it is.']);
-    expect((await platform.site.store.interviews.getDrawingRecord(1)).attachments?.[0]?.url).toMatch(
+    expect((await platform.group.store.interviews.getDrawingRecord(1)).attachments?.[0]?.url).toMatch(
       new RegExp(`discord.com/channels/\\d+/${thread}/\\d+$|slack.com/archives/\\w+/p\\d+$`),
     );
     await ada.command('/mock end');
@@ -271,8 +262,8 @@ describe.each([
     tags: 'slow',
   }, async () => {
     const platform = await start();
-    const { site, main, getId } = platform;
-    const { interviews, savedReplies, behavioralRounds } = site.store;
+    const { group, main, getId } = platform;
+    const { interviews, savedReplies, behavioralRounds } = group.store;
     const place = platform.createPrivatePlace(['Ada', 'Cy']);
     const cy = platform.person('Cy');
     await place.runCommand('Ada', START);
@@ -284,9 +275,9 @@ describe.each([
       { id: 'x', kind: 'details', learner, channelRef, content, expiresAt: 2 * at },
       at,
     );
-    const guest = await signInAsGuest(site.services, { ...main, id: getId('Cy'), name: 'Cy' }, main);
+    const guest = await signInAsGuest(group.services, { ...main, id: getId('Cy'), name: 'Cy' }, main);
     const callAsGuest = (endpoint: string) =>
-      site.bot.callEndpoint({
+      group.bot.callEndpoint({
         ...guest,
         endpoint,
         id: endpoint,
@@ -325,15 +316,16 @@ describe.each([
 
   it('links a calendar entry to the channel, and cancels it if the candidate leaves', async () => {
     const platform = await start();
-    const { site } = platform;
-    const tick = () => mock.onTick?.(site.services);
+    const { group } = platform;
+    // The scheduler runs only for platforms on which the group has a member.
+    group.join('Cy', {}, platform.main);
     const bo = platform.person('Bo');
     await platform.person('Cy').command(START);
     await bo.press(await waitForMatch(bo, /is setting up/), 'Join');
     await waitForMatch(bo, /has joined/);
-    const startsAt = Date.now() + 86_400_000;
-    await site.store.lobbies.update(1, bookTime((await site.store.lobbies.get(1))!, startsAt, Date.now()));
-    await tick();
+    const startsAt = group.now + 86_400_000;
+    await group.store.lobbies.update(1, bookTime((await group.store.lobbies.get(1))!, startsAt, group.now));
+    await group.tick();
     const event = new ICAL.Event(
       new ICAL.Component(ICAL.parse(platform.readCalendarFiles()[0]!)).getFirstSubcomponent('vevent')!,
     );
@@ -343,8 +335,8 @@ describe.each([
     ]);
 
     platform.leave('Cy');
-    platform.clock.offsetMs = startsAt - Date.now() - 30 * 60_000;
-    await tick();
+    group.now = startsAt - 30 * 60_000;
+    await group.tick();
     await waitForMatch(platform.person('Bo'), /is canceled/);
     expect(platform.readCalendarFiles().at(-1)).toContain('METHOD:CANCEL');
   });
@@ -386,7 +378,7 @@ describe.each([
     await expect
       .poll(() => loadCandidateMessages(platform), { timeout: 30_000 })
       .toHaveLength(canRead ? 2 : 0);
-    const { state } = (await platform.site.store.interviews.get(1))!;
+    const { state } = (await platform.group.store.interviews.get(1))!;
     for (const [index, topic] of listTopicIds(state).entries()) {
       let card = await see(new RegExp(`This is question ${index + 1} of`));
       if (topic === 'design') {
@@ -398,7 +390,7 @@ describe.each([
         expect((await see(/what the judge found/)).images).toHaveLength(1);
       }
       // A panel that ends within ten minutes is also told why it didn't count.
-      if (topic === 'operations') platform.clock.offsetMs += 10 * 60_000;
+      if (topic === 'operations') platform.group.now += 10 * 60_000;
       await bo.press(card, topic === 'operations' ? 'Finish' : 'Next topic');
     }
     for (const rater of [bo, cy]) {
@@ -490,12 +482,12 @@ it('holds a pair’s interview in a voice channel’s chat, with one opening and
 it('recovers what was said since Start after Discord drops its session, but not earlier talk', {
   tags: 'slow',
 }, async () => {
-  const { site, log, connect } = await startBot();
+  const { group, log, connect } = await startBot();
   const server = await startFakeDiscord({ messageContent: true });
   const { apiUrl, token, guildId } = server;
-  const inbox = createInbox({ ...site.services, log });
+  const inbox = createInbox({ ...group.services, log });
   const start = async () =>
-    connect(await startDiscordAdapter({ bot: site.bot, log, token, apiUrl, guildId, inbox }));
+    connect(await startDiscordAdapter({ bot: group.bot, log, token, apiUrl, guildId, inbox }));
   let adapter = await start();
   onTestFinished(() => adapter.close().then(server.close));
   const [ada, bo] = [server.person('Ada'), server.person('Bo')];
@@ -503,13 +495,14 @@ it('recovers what was said since Start after Discord drops its session, but not 
   await bo.press(await waitForMatch(bo, /is setting up/), 'Join');
   const news = await waitForMatch(ada, /has joined/);
   await ada.writeMessage('Give me a minute.', news.thread);
+  group.now = Date.now();
   await startFromLobby(ada, 'Ada');
   await waitForMatch(ada, /in progress/);
   await adapter.close();
   await ada.writeMessage('How many seats are there?', news.thread);
   adapter = await start();
   await adapter.resume();
-  const readTranscript = async () => JSON.stringify(await site.store.interviews.getTranscript(1));
+  const readTranscript = async () => JSON.stringify(await group.store.interviews.getTranscript(1));
   await expect.poll(readTranscript).toContain('How many seats');
   expect(await readTranscript()).not.toContain('a minute');
 });
@@ -576,10 +569,10 @@ it('asks for mentions on Slack if the app may not read messages', async () => {
 });
 
 it('lets thread managers read a private Discord thread, and nobody a deleted one [AUTH-4]', async () => {
-  const { site, server, main, getId } = await startOnDiscord();
+  const { group, server, main, getId } = await startOnDiscord();
   const { id: thread } = server.world.privateThread('panel', ['Ada']);
   const getAccess = (name: string) =>
-    site.services
+    group.services
       .messenger('discord')
       ?.getChannelAccess?.({ ...main, id: getId(name), name }, { ...main, thread });
   server.person('Mod', { manager: true });

@@ -1,35 +1,28 @@
 /** Tests a candidate who talks as they would to a person, with no language model. */
 
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import mock from '../../../../src/features/interview/commands/index.ts';
+import { beforeEach, expect, it } from 'vitest';
 import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/conversation/facts.ts';
 import { getTopic, listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
+import { getProblem } from '../../../support/app/interviews.ts';
+import { type Member, openSampleGroup } from '../../../support/group/index.ts';
 import {
   answerAndFinish,
-  getProblem,
   loadOwnInterview,
+  play,
   skipToTopic,
-  startMockInterview,
-  writeInThread,
-} from '../../../support/app/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+  startInterview,
+} from '../../../support/group/steps.ts';
 
-let site: TestApp;
-let ana: TestUser;
+let ana: Member;
 beforeEach(async () => {
   const refuseToWait = () => Promise.reject(new Error('Only a model’s reply is delayed.'));
-  site = await createTestApp('file::memory:', [mock], () => 1_800_000_000_000, undefined, refuseToWait);
-  ana = new TestUser(() => site, 'Ana');
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
+  ana = (await openSampleGroup({ sleep: refuseToWait })).join('Ana');
 });
 
 const loadState = async () => (await loadOwnInterview(ana)).state;
 
 async function startAt(problemId: string, topic: string) {
-  await startMockInterview(ana, `problem=${problemId} level=4`);
+  await startInterview(ana, `problem=${problemId} level=4`);
   await skipToTopic(ana, topic);
   return getTopic(getProblem(problemId), topic);
 }
@@ -48,7 +41,7 @@ it('keeps every message as part of the answer, and only now and then repeats Don
   const reminder = expect.stringMatching(/^I’m listening.*\[Done\] \[Answer\]/s);
   for (const expected of [pushback, answer]) {
     const replies: string[] = [];
-    for (const message of messages) replies.push(await writeInThread(ana, message));
+    for (const message of messages) replies.push(await ana.say(message));
     expect(replies).toEqual([reminder, '', '', '', '', '', reminder]);
     expect(await ana.press('Done')).toContain(expected);
   }
@@ -57,7 +50,7 @@ it('keeps every message as part of the answer, and only now and then repeats Don
 
 it('acknowledges every form, and says where the rest of a long answer is', async () => {
   await startAt('chat', 'api');
-  for (const words of ['First part.', 'Second part. '.repeat(700)])
+  for (const words of ['First part.', ...Array<string>(4).fill('Second part. '.repeat(200))])
     expect(await ana.fill('Answer', { words })).toMatch(/^> \w+ part.*\[Done\]/s);
   await ana.press('Done');
   expect(await ana.press('Done')).toMatch(/First part.*Second part.*transcript has the rest/s);
@@ -66,10 +59,9 @@ it('acknowledges every form, and says where the rest of a long answer is', async
 it('skips a pushback that doesn’t apply, and offers the judge to someone who disputes the comparison', async () => {
   const { answer } = await startAt('online-auction', 'design');
   await answerAndFinish(ana);
-  await ana.press('More');
-  expect(await ana.press('Doesn’t apply')).toContain(answer);
+  expect(await play(ana, 'More', 'Doesn’t apply')).toContain(answer);
   const afterthought = 'Mine is a different architecture. Does the log approach work or not?';
-  expect(await writeInThread(ana, afterthought)).toMatch(/can’t judge prose.*\[Write it down\]/s);
+  expect(await ana.say(afterthought)).toMatch(/can’t judge prose.*\[Write it down\]/s);
   expect(await loadState()).toMatchObject({
     askedFacts: [],
     discussions: { design: { afterthought, pushback: 'not-applicable' } },
@@ -78,7 +70,7 @@ it('skips a pushback that doesn’t apply, and offers the judge to someone who d
 
 it('gives no fact for a statement in Requirements, unless it comes through Ask', async () => {
   await startAt('chat', 'clarify');
-  expect(await writeInThread(ana, 'receipts too\nlow latency')).toMatch(/^I’m listening/);
+  expect(await ana.say('receipts too\nlow latency')).toMatch(/^I’m listening/);
   await ana.press('More');
   await ana.fill('Ask', { question: 'low latency' });
   expect((await loadState()).askedFacts).toEqual(['latency']);
@@ -87,7 +79,7 @@ it('gives no fact for a statement in Requirements, unless it comes through Ask',
 it('gives facts in Requirements and through Ask, which adds nothing to the answer', async () => {
   await startAt('hotel-booking', 'clarify');
   const question = "You didn't say how many hotels there are. And how far ahead can people book?";
-  expect(await writeInThread(ana, question)).toMatch(/500,000 hotels.*365 days/s);
+  expect(await ana.say(question)).toMatch(/500,000 hotels.*365 days/s);
   await skipToTopic(ana, 'design');
   await ana.press('More');
   expect(await ana.fill('Ask', { question })).toMatch(/500,000 hotels.*365 days/s);
@@ -101,9 +93,8 @@ it.each(['Done', 'Next topic'])(
   async (label) => {
     const figures = '5 billion requests a day is about 580 requests per second. Suggestions are 15 GB.';
     await startAt('autocomplete', 'estimate');
-    await writeInThread(ana, figures);
-    await ana.press('More');
-    const shown = await ana.press(label);
+    await ana.say(figures);
+    const shown = await play(ana, 'More', label);
     for (const part of [
       figures,
       ...listEstimates(getProblem('autocomplete')).map(({ calculation }) => calculation),
@@ -117,9 +108,9 @@ it.each(['Done', 'Next topic'])(
 
 it('checks each figure in its own field, and saves none if one is unreadable', async () => {
   await startAt('autocomplete', 'estimate');
-  const { reply } = ana;
-  expect(await ana.fill('Enter my figures', { figure0: '58k', figure1: 'a lot' })).toContain('saved nothing');
-  ana.reply = reply;
+  await expect(ana.fill('Enter my figures', { figure0: '58k', figure1: 'a lot' })).rejects.toThrow(
+    'saved nothing',
+  );
   expect(await ana.fill('Enter my figures', { figure0: '580', figure1: '15 GB' })).toMatch(
     /✗ You entered 580.*✓ You entered 15 GB.*API/s,
   );
@@ -131,7 +122,7 @@ it('checks each figure in its own field, and saves none if one is unreadable', a
 
 it('takes “continue” as Resume or Done, and asks before ending', async () => {
   await startAt('chat', 'clarify');
-  for (const word of ['pause', 'continue', 'continue', 'End the interview.']) await writeInThread(ana, word);
+  for (const word of ['pause', 'continue', 'continue', 'End the interview.']) await ana.say(word);
   expect(await loadState()).toMatchObject({
     topic: 'estimate',
     messageCount: 0,
@@ -141,12 +132,8 @@ it('takes “continue” as Resume or Done, and asks before ending', async () =>
 });
 
 it('takes no typed control from people who interview each other', async () => {
-  await startAt('chat', 'clarify');
-  await site.store.interviews.applyUpdate((await loadOwnInterview(ana)).id, 'pair', ({ state }) => ({
-    state: { ...state, interviewer: { kind: 'pair', cardPosts: {} } },
-    lines: [],
-  }));
-  for (const word of ['Stop.', 'next', 'pause']) expect(await writeInThread(ana, word)).toBe('');
+  await startInterview(ana, 'chat', ana.group.join('Ben'));
+  for (const word of ['Stop.', 'next', 'pause']) expect(await ana.say(word)).toBe('');
   expect(await loadState()).toMatchObject({
     topic: 'clarify',
     messageCount: 3,

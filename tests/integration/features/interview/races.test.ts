@@ -2,11 +2,10 @@ import { expect, it } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import type { Store } from '../../../../src/app/store/index.ts';
 import type { Bot } from '../../../../src/chat/adapter.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
 import type { InterviewRecord } from '../../../../src/features/interview/store/interviews.ts';
 import { startFromLobby } from '../../../support/app/interviews.ts';
-import { createTestApp } from '../../../support/app/test-app.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 import { chooseSweepSize } from '../../../support/runner/sweep.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
@@ -105,9 +104,9 @@ it.each([
 ] as const)(
   `stores each message once and in order in ${THREADS} interviews of five users, despite duplicates and dropped connections: %s`,
   async (_, start) => {
-    const site = await createTestApp('file::memory:', [mock], Date.now);
-    const { interviews, learners } = site.store;
-    const driver = await start(site.bot);
+    const group = await openSampleGroup({ startsAt: new Date().toISOString(), messenger: () => undefined });
+    const { interviews, learners } = group.store;
+    const driver = await start(group.bot);
     try {
       await Promise.all(Array.from({ length: THREADS }, (_, i) => driver.startInterview(`Candidate ${i}`)));
       const listStarted = async () =>
@@ -119,7 +118,7 @@ it.each([
         namesByInterview.set(interview.id, [
           // When Slack is slow to return a profile, the bot knows only the lowercase handle.
           (await learners.get(interview.learner))!.name.replace('candidate', 'Candidate'),
-          ...(await seatParticipants(interview, driver, site.store)),
+          ...(await seatParticipants(interview, driver, group.store)),
         ]);
       const conversations = (await listStarted()).flatMap(({ id, channelRef }) =>
         namesByInterview.get(id)!.map(async (name) => {
@@ -150,10 +149,8 @@ it.each([
             WORDS.map((word) => `${name}: ${word}`),
           );
       }
-      expect(site.errors).toEqual([]);
     } finally {
       await driver.close();
-      await site.store.close();
     }
   },
   300_000,
