@@ -15,8 +15,9 @@ import { openSampleGroup } from '../../../support/group/index.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 import { findBlockErrors } from '../../../support/slack/blockkit.ts';
 
+/** The web app adds no welcome to the first page. */
 async function openGroup() {
-  const group = await openSampleGroup({ platform: 'discord' });
+  const group = await openSampleGroup({ platform: 'page' });
   // The Races test takes most of a verdict's time, and `problems.test.ts` shows that the other designs pass it.
   group.workers.stub(judgeJob, async ({ problem, text }) => {
     const { specification, designs } = (await loadJudgedProblem(problem))!;
