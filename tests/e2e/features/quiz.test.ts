@@ -4,8 +4,9 @@ import { createRandomStream } from '@quorum/sim';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Messenger } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { TestUser } from '../../support/app/test-app.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
+import { TestGroup } from '../../support/group/index.ts';
+import { play } from '../../support/group/steps.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
 import { TEST_SEED } from '../../support/runner/seed.ts';
 
@@ -72,17 +73,14 @@ it.each(['Slack', 'Discord', 'the web app'])(
 );
 
 it('orders the Quiz me questions by relevance: first the run, then its protocol, then the topic', async () => {
-  const site = await createGradingTestApp({});
-  onTestFinished(async () => void (await site.close()));
-  const { learning, store } = site;
-  const ana = new TestUser(() => site, 'Ana');
-  await ana.runCommand('/simulate raft figure-8');
-  await ana.press('Details');
-  await ana.press('Quiz me');
+  const group = await TestGroup.open();
+  const { learning, store } = group.services;
+  const ana = group.join('Ana');
+  await play(ana, '/simulate raft figure-8', 'Details', 'Quiz me');
   const { filter } = (await store.practiceSessions.getItem(1, 0))!.session;
   learning.generators.createInstanceId = async () => undefined;
   const { sessionItem } = (await learning.startQuiz(
-    await ana.learner(),
+    await ana.loadLearner(),
     { ...filter, count: 500 },
     0,
     createRandomStream(TEST_SEED, 'quiz'),

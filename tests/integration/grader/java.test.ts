@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { diagnoseJava } from '../../../src/cli/doctor/java.ts';
 import { SubmissionProcessPool } from '../../../src/grader/host-pool.ts';
-import { createGradingService, loadExercise } from '../../../src/grader/index.ts';
+import { CHAT_GRADING_LIMITS, createGradingService, loadExercise } from '../../../src/grader/index.ts';
 import { loadJavaApiReference } from '../../../src/grader/java/api-reference.ts';
 import { loadJavaExerciseFiles } from '../../../src/grader/java/files.ts';
 import { findFailedSandboxChecks, JavaToolchain } from '../../../src/grader/java/index.ts';
@@ -19,8 +19,9 @@ import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { GradingThreadPool } from '../../../src/grader/threads.ts';
-import { TestUser } from '../../support/app/test-app.ts';
 import { createGradingAppWithStubImages } from '../../support/grader/grading.ts';
+import { openSampleGroup } from '../../support/group/index.ts';
+import { play } from '../../support/group/steps.ts';
 
 /**
  * Each file costs a second of compilation, so only `npm run bench -- grade-java` covers all references and
@@ -148,35 +149,33 @@ it('in chat, the starter is offered and graded, and its failing run can be reope
   tags: 'slow',
 }, async ({ skip }) => {
   skip(isSandboxMissing, SANDBOX_SKIP_REASON);
-  const ana = new TestUser(() => site, 'Ana');
-  await ana.runCommand('/exercise show saga');
-  await ana.press('Use Java');
-  const text = await ana.fill('Submit', { source: ana.file('.java') });
+  const gradingLimits = { ...CHAT_GRADING_LIMITS, seeds: 3, threads: 1 };
+  const ana = (await openSampleGroup({ platform: 'page', gradingLimits })).join('Ana');
+  await play(ana, '/exercise show saga', 'Use Java');
+  const text = await ana.fill('Submit', { source: ana.readFile('.java') });
   expect(text).toMatch(/the check “.+” failed/);
-  expect(await ana.runCommand(/\/exercise show \w+/.exec(text)![0])).toMatch(/the check “.+” failed/);
-  expect(await ana.runCommand('/exercise status')).toMatch(/stages in Java/);
+  expect(await ana.run(/\/exercise show \w+/.exec(text)![0])).toMatch(/the check “.+” failed/);
+  expect(await ana.run('/exercise status')).toMatch(/stages in Java/);
 });
 
 it('without a sandbox the file is returned unrun, and a local grade unlocks stages but does not count [CODE-2]', async () => {
-  const unavailableSpy = vi
-    .spyOn(site.grading, 'getJavaUnavailableReason')
-    .mockResolvedValue('there is no `bwrap`');
-  const ben = new TestUser(() => site, 'Ben');
-  await ben.runCommand('/exercise submit raft');
+  const group = await openSampleGroup({ platform: 'page' });
+  vi.spyOn(group.services.grading, 'getJavaUnavailableReason').mockResolvedValue('there is no `bwrap`');
+  const ben = group.join('Ben');
+  await ben.run('/exercise submit raft');
   expect(await ben.fill('Submit', { source: createSource('') })).toContain('quorum grade raft Raft.java');
-  expect(ben.file('.java')).toBe(createSource(''));
+  expect(ben.readFile('.java')).toBe(createSource(''));
   const done = Object.keys((await loadExercise('raft')).grader.stages);
   const grade = { exercise: 'raft', language: 'java', done, passed: 1000, seeds: 1000 } as const;
   const source = encodeLocalGradeToken({ ...grade, done: done.slice(0, 1), passed: 390, seeds: 400 });
   expect(await ben.fill('Submit', { source })).toContain('Stage 2 is unlocked');
-  expect(await ben.runCommand('/exercise submit raft code=q1/raft')).toContain('incomplete or mistyped');
-  expect(await ben.runCommand(`/exercise submit raft code=${encodeLocalGradeToken(grade)}`)).toContain(
+  await expect(ben.run('/exercise submit raft code=q1/raft')).rejects.toThrow('incomplete or mistyped');
+  expect(await ben.run(`/exercise submit raft code=${encodeLocalGradeToken(grade)}`)).toContain(
     'solved (graded locally)',
   );
-  const { id } = await ben.learner();
-  expect(await site.store.exerciseAttempts.listPassed(id)).toEqual([]);
-  expect(await site.store.leaderboards.sumPoints({ scope: 'page:page' }, id)).toBe(0);
-  unavailableSpy.mockRestore();
+  const id = await ben.getLearnerId();
+  expect(await group.store.exerciseAttempts.listPassed(id)).toEqual([]);
+  expect(await group.store.leaderboards.sumPoints({ scope: 'page:page' }, id)).toBe(0);
 });
 
 /** Leaves only these programs on the PATH for the rest of the test, and returns their folder. */

@@ -5,18 +5,19 @@ import {
   CHAT_GRADING_LIMITS,
   type GradingLimits,
   type GradingProgress,
+  type GradingService,
   loadExercise,
   type SubmissionGrade,
 } from '../../../src/grader/index.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
-import { createTestCore, SAMPLE_CONTENT, type TestApp } from '../app/test-app.ts';
+import { createTestCore, SAMPLE_CONTENT } from '../app/test-app.ts';
 import { createFakeWorkers } from '../app/workers.ts';
 import { openStore } from '../database/engine.ts';
 import { allScenarios } from '../group/index.ts';
 
 export type GradingTestApp = Awaited<ReturnType<typeof createGradingTestApp>>;
 
-/** Creates the whole bot, with a real grader, for use with `TestUser`. It renders real images, so it records no charts. */
+/** Creates the whole bot for a real adapter to connect to. It has a real grader and renders real images. */
 export async function createGradingTestApp(
   limits: Partial<GradingLimits> = {},
   parts: Partial<AppCoreOptions> = {},
@@ -29,7 +30,7 @@ export async function createGradingTestApp(
   });
   const { store, workers, grading } = core.services;
   const close = () => Promise.all([grading.close(), workers.close(), store.close()]);
-  return { ...(core as TestApp), grading, close };
+  return { ...core, grading, close };
 }
 
 /** Creates a bot with a real grader, sample questions and stubbed images, so that no rendering thread has to start. */
@@ -42,14 +43,12 @@ export const createGradingAppWithStubImages = async (limits: Partial<GradingLimi
 
 const gradeCache = new Map<string, { grade: SubmissionGrade; progressEvents: GradingProgress[] }>();
 
-/**
- * Creates a fast grading bot for tests of result messages. It runs seven seeds and replays the cached result
- * for a repeated submission.
- */
-export async function createCachingGradingApp(): Promise<GradingTestApp> {
-  const site = await createGradingTestApp({ seeds: 7, threads: 1 });
-  const { grade: gradeUncached } = site.grading;
-  site.grading.grade = async (request) => {
+export const FAST_GRADING_LIMITS = { ...CHAT_GRADING_LIMITS, seeds: 7, threads: 1 };
+
+/** Makes a grader with `FAST_GRADING_LIMITS` replay the result of a repeated submission, for tests of result messages. */
+export function cacheGrades(grading: GradingService): void {
+  const { grade: gradeUncached } = grading;
+  grading.grade = async (request) => {
     const key = request.exercise + request.source;
     const cached = gradeCache.get(key);
     if (cached) {
@@ -66,7 +65,12 @@ export async function createCachingGradingApp(): Promise<GradingTestApp> {
     gradeCache.set(key, { grade, progressEvents });
     return grade;
   };
-  return site;
+}
+
+export async function createCachingGradingApp(): Promise<GradingTestApp> {
+  const app = await createGradingTestApp(FAST_GRADING_LIMITS);
+  cacheGrades(app.grading);
+  return app;
 }
 
 /**

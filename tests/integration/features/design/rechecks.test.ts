@@ -1,66 +1,58 @@
 /** What learners are told about the solutions that version 1 of the judge accepted. The judge is real. */
 import { requireDefined } from '@quorum/util';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { MCP_USER } from '../../../../adapters/mcp/decode.ts';
-import privacy from '../../../../src/features/account/commands/privacy/index.ts';
-import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import { MAX_KEPT_SUBMISSIONS } from '../../../../src/features/design/store/submissions.ts';
 import { JobTimeoutError, WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   ASYNC_REPLICA_DESIGN,
   createVersion1Solution,
 } from '../../../support/database/version-1-solutions.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judge/judged-designs.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 
-let site: TestApp;
-let ana: TestUser;
-let nowMs: number;
+let group: TestGroup;
+let ana: Member;
 let judgedCount: number;
 /** How far the clock moves while a design is judged. */
 let judgingMs: number;
 beforeEach(async () => {
-  [nowMs, judgedCount, judgingMs] = [1_800_000_000_000, 0, 0];
-  site = await createTestApp('file::memory:', [design, privacy], () => nowMs);
-  ana = new TestUser(() => site, 'Ana');
-  await ana.runCommand('/design help');
-  const run = site.workers.run.bind(site.workers);
-  vi.spyOn(site.workers, 'run').mockImplementation((job, input) => {
-    if (job.name === judgeJob.name) [judgedCount, nowMs] = [judgedCount + 1, nowMs + judgingMs];
+  [judgedCount, judgingMs] = [0, 0];
+  group = await openSampleGroup({ platform: 'page' });
+  ana = group.join('Ana');
+  const run = group.workers.run.bind(group.workers);
+  vi.spyOn(group.workers, 'run').mockImplementation((job, input) => {
+    if (job.name === judgeJob.name) [judgedCount, group.now] = [judgedCount + 1, group.now + judgingMs];
     return run(job, input);
   });
-});
-afterEach(async () => {
-  expect(site.errors).toEqual([]);
-  await site.store.close();
 });
 
 let savedCount = 0;
 async function saveSolution(text = ASYNC_REPLICA_DESIGN, overrides = {}): Promise<void> {
   const solution = { ...createVersion1Solution(text), ...overrides };
-  await site.store.designSubmissions.save((await ana.learner()).id, `old ${savedCount++}`, solution);
+  await group.store.designSubmissions.save(await ana.getLearnerId(), `old ${savedCount++}`, solution);
 }
-const readListLine = async () => /`payments`: (.*)/.exec(await ana.runCommand('/design submit'))?.[1];
+const readListLine = async () => /`payments`: (.*)/.exec(await ana.run('/design submit'))?.[1];
 const NOTICE =
   /no longer passes\. The problem stays solved.*Rejected by the Races test.*Step 5:.*where it goes wrong.*Sequence diagram/s;
 
 it('says that a solution no longer passes, and why, until another design does', async () => {
   await saveSolution();
   expect(await readListLine()).toBe('**Solved** · No longer passes');
-  expect(await ana.runCommand('/design submit payments')).toMatch(NOTICE);
+  expect(await ana.run('/design submit payments')).toMatch(NOTICE);
   expect(ana.replyText).toContain('Status: Solved');
   expect(await ana.press('Submissions')).toContain('1. Accepted · No longer passes');
   expect(await ana.choose('Open a submission', '1')).toMatch(NOTICE);
-  expect(await ana.runCommand('/design submit payments:follow-up')).toContain('Status: Not started');
+  expect(await ana.run('/design submit payments:follow-up')).toContain('Status: Not started');
   expect(judgedCount).toBe(1);
 
-  await ana.runCommand(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
+  await ana.run(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
   expect(await readListLine()).toBe('**Solved** · No longer passes');
-  await ana.runCommand(`/design submit payments\n${RIGHT_DESIGN}`);
+  await ana.run(`/design submit payments\n${RIGHT_DESIGN}`);
   expect(await readListLine()).toBe('**Solved**');
-  expect(await ana.runCommand('/design submit payments')).not.toMatch(/no longer passes/i);
+  expect(await ana.run('/design submit payments')).not.toMatch(/no longer passes/i);
   expect(judgedCount).toBe(3);
 });
 
@@ -76,21 +68,21 @@ it('judges only the latest solution, and keeps it however many attempts follow',
 
 it('says nothing about a solution that the judge can’t decide, and doesn’t try again', async () => {
   await saveSolution();
-  site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
+  group.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
   expect(await readListLine()).toBe('**Solved**');
-  expect(await ana.runCommand('/design submit payments')).not.toMatch(/no longer passes/i);
+  expect(await ana.run('/design submit payments')).not.toMatch(/no longer passes/i);
   expect(judgedCount).toBe(1);
 });
 
 it('counts a text that the notation no longer allows as failing', { tags: 'slow' }, async () => {
   await saveSolution(RIGHT_DESIGN.replace('insert into', 'upsert into'));
-  expect(await ana.runCommand('/design submit payments')).toMatch(/no longer passes.*Line 4: /s);
+  expect(await ana.run('/design submit payments')).toMatch(/no longer passes.*Line 4: /s);
 });
 
 it('still lists the problems if the queue is full or a problem is gone, and tries again later', async () => {
   await saveSolution();
   await saveSolution(RIGHT_DESIGN, { problem: 'removed-problem' });
-  vi.mocked(site.workers.run).mockRejectedValueOnce(new WorkerQueueFullError());
+  vi.mocked(group.workers.run).mockRejectedValueOnce(new WorkerQueueFullError());
   expect(await readListLine()).toBe('**Solved** · Not yet checked by the new judge');
   expect(await readListLine()).toBe('**Solved** · No longer passes');
 });
@@ -104,11 +96,11 @@ it('leaves the other solutions to the next request after a slow one', async () =
 });
 
 it('tells an AI assistant', async () => {
-  const { adapter, call } = await connectMcpClient(site.bot);
+  const { adapter, call } = await connectMcpClient(group.bot);
   onTestFinished(adapter.close);
   await call('design_submit');
-  const { id } = requireDefined(await site.store.learners.find(MCP_USER), 'the assistant’s user');
-  await site.store.designSubmissions.save(id, 'old', createVersion1Solution());
+  const { id } = requireDefined(await group.store.learners.find(MCP_USER), 'the assistant’s user');
+  await group.store.designSubmissions.save(id, 'old', createVersion1Solution());
   expect(getResultText(await call('design_submit'))).toMatch(/`payments`: .*Solved.* No longer passes/);
   expect(getResultText(await call('design_submit', { problem: 'payments' }))).toMatch(NOTICE);
 });
@@ -116,9 +108,9 @@ it('tells an AI assistant', async () => {
 it('exports and erases the later verdict', async () => {
   await saveSolution();
   await readListLine();
-  await ana.runCommand('/privacy export');
-  expect(ana.file('.json')).toMatch(/"recheck".*"rejected"/s);
-  const { id } = await ana.learner();
-  await site.store.learners.erase(id);
-  expect(await site.store.designSubmissions.listSolutions(id)).toEqual([]);
+  await ana.run('/privacy export');
+  expect(ana.readFile('.json')).toMatch(/"recheck".*"rejected"/s);
+  const { id } = await ana.loadLearner();
+  await group.store.learners.erase(id);
+  expect(await group.store.designSubmissions.listSolutions(id)).toEqual([]);
 });

@@ -1,16 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { listProblemHints } from '@quorum/judge/hints';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
-import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import { judgeActions } from '../../../../src/features/design/actions.ts';
-import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { BOOKING_DRAWING } from '../../../support/app/drawings.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
   BAD_DESIGNS,
   LOST_CHARGE_DESIGN,
@@ -20,50 +18,46 @@ import {
 } from '../../../support/judge/judged-designs.ts';
 
 /** These tests drive `/design submit` as a user would. The judge is real, and images are stubbed. */
-let site: TestApp;
-let ana: TestUser;
-let nowMs: number;
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  nowMs = 1_800_000_000_000;
-  site = await createTestApp('file::memory:', [design, mock, privacy], () => nowMs);
-  ana = new TestUser(() => site, 'Ana');
-});
-afterEach(async () => {
-  expect(site.errors).toEqual([]);
-  await site.store.close();
+  group = await openSampleGroup({ platform: 'page' });
+  ana = group.join('Ana');
 });
 
 const PAYMENTS = { problem: 'payments', followUp: 0 };
-const submit = (text: string, problem = 'payments') => ana.runCommand(`/design submit ${problem}\n${text}`);
-const getDraft = (label = 'Edit design') => ana.form(label).fields[0]?.value;
+const submit = (text: string, problem = 'payments') => ana.run(`/design submit ${problem}\n${text}`);
+const getDraft = (label = 'Edit design') => ana.press(label).then(() => ana.form.fields[0]?.value);
 async function getStatus(problem = 'payments') {
-  return new RegExp(`\`${problem}\`: \\**([\\w ]+)`).exec(await ana.runCommand('/design submit'))?.[1];
+  return new RegExp(`\`${problem}\`: \\**([\\w ]+)`).exec(await ana.run('/design submit'))?.[1];
 }
 
 it('goes from the starter to Accepted, which unlocks the follow-up and the other designs', async () => {
   expect(await getStatus()).toBe('Not started');
-  expect(await ana.runCommand('/design submit payments follow-up')).toContain('Solve `payments` first');
-  expect(await ana.runCommand('/design submit stripe')).toMatch(/Operations.*`buy\(/s);
-  expect(await ana.fill('Write design', {})).toContain('Rejected by the Paths test');
+  await expect(submit('', 'payments follow-up')).rejects.toThrow('Solve `payments` first');
+  expect(await ana.run('/design submit stripe')).toMatch(/Operations.*`buy\(/s);
+  expect(await ana.fill('Write design')).toContain('Rejected by the Paths test');
   expect(await ana.fill('Edit design', { design: LOST_CHARGE_DESIGN })).toMatch(
     /Rejected by the Races test.*Requirement:.*\n1\. .*Sequence diagram/s,
   );
   expect(await getStatus()).toBe('Attempted');
   await ana.choose('Choose a problem', 'payments');
-  expect(getDraft()).toBe(LOST_CHARGE_DESIGN);
-  expect(getDraft('Start over')).toMatch(/^# Declare your stores/);
+  expect(await getDraft()).toBe(LOST_CHARGE_DESIGN);
+  expect(await getDraft('Start over')).toMatch(/^# Declare your stores/);
 
   const accepted = await ana.fill('Edit design', { design: RIGHT_DESIGN });
   expect(accepted).toMatch(/^Accepted.*Cost:\*\* \$[\d,]+ per month.*Headroom:/s);
   expect(accepted).not.toContain('The Races test searched');
   expect(ana.buttons.filter(({ style }) => style === 'primary')).toMatchObject([{ label: 'Continue' }]);
   expect(await ana.press('What was tested')).toMatch(/The Races test searched.*Not tested:/s);
-  const followUp = ana.button('Follow-up').action;
+  const followUp = ana.findControl('Follow-up');
   expect(await ana.press('Accepted designs')).toContain('on buy:');
-  const brief = await ana.sendEvent({ kind: 'press', action: followUp });
+  const brief = await ana.press(followUp);
   expect(brief).toMatch(/follow-up.*Status: Not started/s);
   expect(brief).toMatch(/- `buy\(.*- \*\*New:\*\* `return_book\(/s);
-  expect(getDraft()).toBe(`${RIGHT_DESIGN.trimEnd()}\n\non return_book:\n  # Knows :purchase_id, :reader.\n`);
+  expect(await getDraft()).toBe(
+    `${RIGHT_DESIGN.trimEnd()}\n\non return_book:\n  # Knows :purchase_id, :reader.\n`,
+  );
   expect(await getStatus()).toBe('Solved');
 });
 
@@ -80,12 +74,12 @@ it('keeps the drafts and statuses of a problem’s follow-ups apart', async () =
   const getAnswer = async (followUp: number) =>
     (await requireJudgedTarget('ticket-sales', followUp)).answers[0]!.text;
   await submit(await getAnswer(0), 'ticket-sales');
-  expect(await submit('', 'ticket-sales follow-up 9')).toContain('`waiting-room` (3)');
+  await expect(submit('', 'ticket-sales follow-up 9')).rejects.toThrow('`waiting-room` (3)');
   expect(await submit(await getAnswer(3), 'ticket-sales:follow-up-3')).toMatch(/^Accepted/);
   expect(await submit('', 'ticket-sales follow-up waiting-room')).toMatch(/follow-up 3.*Status: Solved/s);
-  expect(getDraft()).toContain('on join:');
+  expect(await getDraft()).toContain('on join:');
   expect(await submit('', 'ticket-sales follow-up')).toContain('Status: Not started');
-  expect(getDraft()).not.toContain('on join:');
+  expect(await getDraft()).not.toContain('on join:');
 });
 
 it.each(listTutorialIds().slice(0, 1))('gives %s a status', async (id) => {
@@ -101,15 +95,15 @@ it('leads someone who has solved nothing into the tutorials, and from one to the
   expect(await ana.press(offer)).not.toMatch(/Menus|New here/);
   const { answers } = await requireJudgedTarget('tutorial-1-tables');
   await ana.fill('Write design', { design: answers[0]!.text });
-  expect(ana.button('Next tutorial').style).toBe('primary');
+  expect(ana.buttons).toContainEqual(expect.objectContaining({ label: 'Next tutorial', style: 'primary' }));
   expect(await ana.press('Next tutorial')).toMatch(/Conditional writes.*if found: return taken/s);
   expect(await submit('')).not.toContain(offer);
-  expect(await ana.runCommand('/design')).toContain('Start tutorial 2');
+  expect(await ana.run('/design')).toContain('Start tutorial 2');
 });
 
 it('lists the problems that accept no design apart, and leaves them out of the count', async () => {
   const [, count, solvable, sizingOnly] =
-    /Problems\*\* \(0 of (\d+) solved\)(.*?)Sizing practice(.*)/s.exec(await ana.runCommand('/design')) ?? [];
+    /Problems\*\* \(0 of (\d+) solved\)(.*?)Sizing practice(.*)/s.exec(await ana.run('/design')) ?? [];
   expect(solvable!.match(/^- /gm)).toHaveLength(Number(count));
   expect(solvable).not.toContain('`object-store`');
   expect(sizingOnly).toContain('`object-store`');
@@ -118,7 +112,7 @@ it('lists the problems that accept no design apart, and leaves them out of the c
 it('applies the advised sizes with one press', { tags: 'slow' }, async () => {
   expect(await submit(ONE_SHARD_DESIGN, 'rate-limiter')).toContain('Add the line `redis: redis, 4 shards`.');
   expect(await ana.press('Apply the sizes')).toMatch(/^Rejected by the Faults test/);
-  expect(getDraft()).toBe(`${ONE_SHARD_DESIGN}\nredis: redis, 4 shards`);
+  expect(await getDraft()).toBe(`${ONE_SHARD_DESIGN}\nredis: redis, 4 shards`);
 });
 
 it('offers the sketch and a model to someone who submits sentences', async () => {
@@ -128,7 +122,7 @@ it('offers the sketch and a model to someone who submits sentences', async () =>
 
 it.each(BAD_DESIGNS)('explains %s and keeps the text', async (_kind, text, message) => {
   expect(await submit(text)).toMatch(message);
-  expect(getDraft()).toBe(text);
+  expect(await getDraft()).toBe(text);
 });
 
 it('leads a long race with its decisive steps, and lists the rest on request', async () => {
@@ -159,49 +153,45 @@ it('counts lines from the top of a file, and from the start of a code block in a
   expect(await submit(markdown)).toContain('Line 5:');
   const bytes = Buffer.from(`\ufeff${markdown.replace('sennd', 'snd')}`, 'utf16le');
   const files = { file: [{ name: 'notes.md', size: bytes.length, read: async () => bytes }] };
-  const command = { kind: 'command', name: 'design', subcommand: 'submit' };
-  expect(await ana.sendEvent({ ...command, options: { problem: 'payments' }, files })).toContain('Line 8:');
-  expect(String(getDraft()).split('\n')[7]).toContain('snd');
+  expect(await ana.run('/design submit payments', files)).toContain('Line 8:');
+  expect(String(await getDraft()).split('\n')[7]).toContain('snd');
 });
 
 it('returns a pasted design if the problem is unknown', async () => {
-  expect(await submit(RIGHT_DESIGN, 'paymnts')).toContain(`Did you mean \`payments\`?`);
-  expect(ana.replyText).toContain(RIGHT_DESIGN);
+  await expect(submit(RIGHT_DESIGN, 'paymnts')).rejects.toThrow(
+    inOrder('Did you mean `payments`?', RIGHT_DESIGN),
+  );
 });
 
 it('adds a drawing’s components to the draft, once, without submitting anything', async () => {
   await submit(LOST_CHARGE_DESIGN);
   for (const outcome of ['as postgres', 'postgres is already in your design']) {
-    expect(await ana.runCommand(`/design submit payments\n${BOOKING_DRAWING}`)).toContain(
+    expect(await submit(BOOKING_DRAWING)).toContain(
       `Client: left out\nAPI Gateway: left out\nBooking Service: service`,
     );
     expect(ana.replyText).toContain(`Postgres: postgres (${outcome})`);
-    expect(getDraft()).toBe(
+    expect(await getDraft()).toBe(
       `api: service # Booking Service\npostgres: postgres # Postgres\n${LOST_CHARGE_DESIGN}`,
     );
   }
-  const stress = { kind: 'command', name: 'design', subcommand: 'stress' };
-  expect(
-    await ana.sendEvent({ ...stress, options: { problem: 'payments', design: BOOKING_DRAWING } }),
-  ).toContain('That is a drawing');
-  const target = { problem: 'payments', followUp: 0 };
-  expect(await site.store.designSubmissions.list((await ana.learner()).id, target)).toHaveLength(1);
-  expect(
-    await ana.runCommand('/design submit payments\n```mermaid\nflowchart LR\n  a[API] --> r[(Redis)]\n```'),
-  ).toContain('Redis: redis');
-  expect(await ana.runCommand(`/design submit payments\n${BOOKING_DRAWING.slice(0, 200)}`)).toContain(
-    'incomplete or damaged',
+  const options = { problem: 'payments', design: BOOKING_DRAWING };
+  expectRejection(
+    await ana.forge({ kind: 'command', name: 'design', subcommand: 'stress', options }),
+    'That is a drawing',
   );
+  expect(await group.store.designSubmissions.list(await ana.getLearnerId(), PAYMENTS)).toHaveLength(1);
+  expect(await submit('```mermaid\nflowchart LR\n  a[API] --> r[(Redis)]\n```')).toContain('Redis: redis');
+  await expect(submit(BOOKING_DRAWING.slice(0, 200))).rejects.toThrow('incomplete or damaged');
 });
 
 it('does not judge a design that runs out of time, and keeps it', async () => {
-  site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
+  group.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
   expect(await submit(RIGHT_DESIGN)).toMatch(/^Not judged\nThe judge ran out of time/);
-  expect(getDraft()).toBe(RIGHT_DESIGN);
+  expect(await getDraft()).toBe(RIGHT_DESIGN);
 });
 
 it('offers to judge a design again only if it ran out of time', async () => {
-  vi.spyOn(site.workers, 'run').mockRejectedValueOnce(new JobTimeoutError(10_000));
+  vi.spyOn(group.workers, 'run').mockRejectedValueOnce(new JobTimeoutError(10_000));
   await submit(LOST_CHARGE_DESIGN);
   expect(await ana.press('Try again')).toMatch(/^Rejected/);
   expect(ana.replyText).not.toContain('Try again');
@@ -210,7 +200,7 @@ it('offers to judge a design again only if it ran out of time', async () => {
 
 it('gives hints one at a time', async () => {
   const { hints } = (await requireJudgedTarget('payments')).specification;
-  await ana.runCommand('/design submit payments');
+  await ana.run('/design submit payments');
   for (const [index, hint] of listProblemHints(hints).entries()) {
     expect(ana.replyText).not.toContain(hint);
     expect(await ana.press(index === 0 ? 'Hint' : 'Next hint')).toContain(hint);
@@ -227,89 +217,81 @@ it('names a scan, and gives only the hints for the test that failed', async () =
   expect(await ana.press('Next hint')).toContain('`index (column)`');
   expect(ana.replyText).not.toContain('Next hint');
   const action = 'design:hint:payments::2:slow-step:Load';
-  expect(await ana.sendEvent({ kind: 'press', action })).toMatch(
-    /Hint 3 of 3.*The processor can take seconds/,
-  );
+  expect(await ana.forgePress(action)).toMatch(/Hint 3 of 3.*The processor can take seconds/);
 });
 
 it('marks a disputed submission in the history, and shows a submission only to its author', async () => {
   await submit(LOST_CHARGE_DESIGN);
-  const [edit, dispute] = [ana.button('Edit design').action, ana.button('Dispute').action];
-  const ben = new TestUser(() => site, 'Ben');
-  expect(await ben.sendEvent({ kind: 'submit', action: dispute, fields: { note: '' } })).toContain(
-    'isn’t yours',
-  );
-  await ben.sendEvent({ kind: 'press', action: edit });
-  expect(ben.form('Write design').fields[0]?.value).toMatch(/^# Declare your stores/);
+  const ben = group.join('Ben');
+  const { action } = ana.findControl('Dispute');
+  expectRejection(await ben.forge({ kind: 'submit', action, fields: { note: '' } }), 'isn’t yours');
+  await ben.forgePress(ana.findControl('Edit design').action);
+  await ben.press('Write design');
+  expect(ben.form.fields[0]?.value).toMatch(/^# Declare your stores/);
 
   await ana.fill('Dispute', { note: 'The client retries.' });
-  const [disputed] = await site.store.designSubmissions.listDisputed();
+  const [disputed] = await group.store.designSubmissions.listDisputed();
   expect(disputed).toMatchObject({
     text: LOST_CHARGE_DESIGN,
     note: 'The client retries.',
     verdict: { test: 'Races' },
   });
-  await ana.runCommand('/design submit payments');
+  await ana.run('/design submit payments');
   expect(await ana.press('Submissions')).toContain('1. Rejected by the Races test (disputed)');
   expect(await ana.choose('Open a submission', `${disputed!.id}`)).toContain(LOST_CHARGE_DESIGN);
 });
 
 it('withholds verdicts, hints and the answer during an interview on the problem', async () => {
-  await ana.runCommand('/mock start problem=payments');
-  expect(await submit(RIGHT_DESIGN)).toContain('being interviewed');
+  await ana.run('/mock start payments');
+  await expect(submit(RIGHT_DESIGN)).rejects.toThrow('being interviewed');
   for (const action of ['design:hint:payments::0', 'design:answer:payments::confirmed'])
-    expect(await ana.sendEvent({ kind: 'press', action })).toContain('being interviewed');
+    expect(await ana.forgePress(action)).toContain('being interviewed');
 });
 
 it('shares submissions and statuses between the web app’s endpoints and chat', async () => {
-  await ana.runCommand('/design submit');
-  const { user, channelRef } = ana.lastEvent!;
-  const call = (name: string, input: object) =>
-    site.bot.callEndpoint({ endpoint: `design/${name}`, id: crypto.randomUUID(), input, user, channelRef });
-  expect(await call('problem', { ...PAYMENTS, followUp: 1 })).toMatchObject({ failure: 'invalid' });
-  expect(await call('submit', { ...PAYMENTS, problem: 'stripe', text: LOST_CHARGE_DESIGN })).toMatchObject({
-    output: {
-      status: 'attempted',
-      submission: PAYMENTS,
-      diagram: { url: expect.stringMatching(/^data:image/) },
-    },
+  const call = (name: string, input = {}) => ana.callEndpoint(`design/${name}`, { ...PAYMENTS, ...input });
+  await expect(call('problem', { followUp: 1 })).rejects.toThrow('Solve `payments` first');
+  expect(await call('submit', { problem: 'stripe', text: LOST_CHARGE_DESIGN })).toMatchObject({
+    status: 'attempted',
+    submission: PAYMENTS,
+    diagram: { url: expect.stringMatching(/^data:image/) },
   });
   await submit(RIGHT_DESIGN);
-  expect(await call('problem', PAYMENTS)).toMatchObject({
-    output: {
-      status: 'solved',
-      followUps: [{ followUp: 1, status: 'not-started' }],
-      submissions: [{ text: RIGHT_DESIGN }, { text: LOST_CHARGE_DESIGN }],
-    },
+  expect(await call('problem')).toMatchObject({
+    status: 'solved',
+    followUps: [{ followUp: 1, status: 'not-started' }],
+    submissions: [{ text: RIGHT_DESIGN }, { text: LOST_CHARGE_DESIGN }],
   });
-  expect(await call('hint', { ...PAYMENTS, index: 99 })).toMatchObject({ failure: 'invalid' });
+  await expect(call('hint', { index: 99 })).rejects.toThrow('no more hints');
 });
 
 it('takes an upload in a form that still shows the listed design that it opened with', async () => {
   const action = judgeActions.write.id({ problemId: 'payments', listedPath: 'rejected/3-save-then-send' });
-  await ana.sendEvent({ kind: 'press', action });
+  await ana.forgePress(action);
   const bytes = new TextEncoder().encode(RIGHT_DESIGN);
   const files = { file: [{ name: 'mine.design', size: bytes.length, read: async () => bytes }] };
-  const upload = (design: string) => ana.sendEvent({ kind: 'submit', action, fields: { design }, files });
-  const shown = String(getDraft('Edit a copy'));
-  expect(await upload(`${shown}\n# Edited`)).toContain('You edited the design and also uploaded one');
-  expect(await upload(shown)).toMatch(/^Accepted/);
+  const shown = await getDraft('Edit a copy');
+  await expect(ana.submit({ design: `${shown}\n# Edited` }, files)).rejects.toThrow(
+    'You edited the design and also uploaded one',
+  );
+  await ana.press('Edit a copy');
+  expect(await ana.submit({}, files)).toMatch(/^Accepted/);
 });
 
 it('exports and erases submissions', async () => {
   await submit('# My private notes');
-  await ana.sendEvent({ kind: 'press', action: 'design:answer:payments::confirmed' });
-  const { id } = await ana.learner();
-  await ana.runCommand('/privacy export');
-  expect(ana.file('.json')).toMatch(/designAnswerViews.*designSubmissions.*My private notes/s);
-  await site.store.learners.erase(id);
-  expect(await site.store.designSubmissions.list(id, PAYMENTS)).toEqual([]);
-  expect(await site.store.designSubmissions.listViewedProblems(id)).toEqual([]);
+  await ana.forgePress('design:answer:payments::confirmed');
+  const { id } = await ana.loadLearner();
+  await ana.run('/privacy export');
+  expect(ana.readFile('.json')).toMatch(/designAnswerViews.*designSubmissions.*My private notes/s);
+  await group.store.learners.erase(id);
+  expect(await group.store.designSubmissions.list(id, PAYMENTS)).toEqual([]);
+  expect(await group.store.designSubmissions.listViewedProblems(id)).toEqual([]);
 });
 
 describe('a design from a link', () => {
   const open = (text: string, target = PAYMENTS) => ana.callEndpoint('design/shared', { ...target, text });
-  const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
+  const listViewed = async () => group.store.designSubmissions.listViewedProblems(await ana.getLearnerId());
 
   it('counts as seeing the problem, and is no submission until the learner makes it one', async () => {
     expect(await open(RIGHT_DESIGN)).toMatchObject({ verdict: { verdict: 'accepted' } });
@@ -322,7 +304,7 @@ describe('a design from a link', () => {
   it('refuses a shared design that it can’t read or may not show, and records nothing [INPUT-9]', async () => {
     await expect(open('<b>Hello</b>')).rejects.toThrow('isn’t a valid design');
     await expect(open(RIGHT_DESIGN, { ...PAYMENTS, followUp: 1 })).rejects.toThrow('Solve `payments` first');
-    site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
+    group.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
     await expect(open(RIGHT_DESIGN)).rejects.toThrow('beyond the judge’s limits');
     expect(await listViewed()).toEqual([]);
   });

@@ -4,14 +4,10 @@ import {
   findViolationCausedByMutant,
   listInjectableFaults,
 } from '@quorum/sim/exploration';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
-import privacy from '../../../../src/features/account/commands/privacy/index.ts';
-import settings from '../../../../src/features/account/commands/settings/index.ts';
-import exerciseCommand from '../../../../src/features/exercises/commands/index.ts';
 import { buildFaultPicker } from '../../../../src/features/run-view/fault-picker.ts';
 import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
-import simulate from '../../../../src/features/simulate/commands/index.ts';
 import {
   formatBreakItMoves,
   getBreakItTask,
@@ -19,47 +15,45 @@ import {
   listBreakItTasks,
   listBreakItVariants,
 } from '../../../../src/grader/break-tasks.ts';
-import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { expectRejection } from '../../../support/app/replies.ts';
 import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { replayBreakItAnswer } from '../../../support/grader/break-it.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
+import {
+  type Member,
+  openSampleGroup,
+  allScenarios as scenarios,
+  type TestGroup,
+} from '../../../support/group/index.ts';
+import { linkAccounts, play } from '../../../support/group/steps.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 
-const scenarios = await loadScenarios();
 const tasks = listBreakItTasks(scenarios);
-let site: TestApp;
+let group: TestGroup;
 /** Everything that the last picture showed. */
 let lastTimelineJson = '';
-beforeAll(async () => {
-  let now = 0;
-  site = await createTestApp('file::memory:', [exerciseCommand, simulate, settings, privacy], () => ++now);
-  Object.assign(site.services.scenarios, scenarios);
-  site.workers.stub(runTimelineImageJob, ({ runConfig, ...options }) => {
+beforeEach(async () => {
+  group = await openSampleGroup({ platform: 'page' });
+  group.workers.stub(runTimelineImageJob, ({ runConfig, ...options }) => {
     const run = scenarios.run(runConfig);
     lastTimelineJson = JSON.stringify(buildTimelineView(run, options));
     return { picture: PIXEL_PICTURE, summary: summarizeRun(run, options) };
   });
 });
-afterAll(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
-});
 
-const getSelects = (user: TestUser) => user.reply!.blocks.filter((block) => block.kind === 'select');
-const chooseOption = (user: TestUser, id: string) =>
+const getSelects = (user: Member) => user.reply!.blocks.filter((block) => block.kind === 'select');
+const chooseOption = (user: Member, id: string) =>
   user.choose(
     getSelects(user).find(({ options }) => options.some(({ value }) => value === id))!.placeholder,
     id,
   );
 
-const getOwnVariant = async (user: TestUser, id: string) =>
-  getLearnerBreakItVariant(getBreakItTask(scenarios, id), (await user.learner()).id);
+const getOwnVariant = async (user: Member, id: string) =>
+  getLearnerBreakItVariant(getBreakItTask(scenarios, id), await user.getLearnerId());
 
 /** Plays the par of the user's variant, after an optional edit, using only the controls that the bot offers. */
-async function playSolution(user: TestUser, id: string, edit = (answer: string) => answer): Promise<string> {
-  await user.runCommand(`/exercise break ${id}`);
+async function playSolution(user: Member, id: string, edit = (answer: string) => answer): Promise<string> {
+  await user.run(`/exercise break ${id}`);
   const { mutant, scenario, par } = await getOwnVariant(user, id);
   for (const [move, at] of edit(par.answer)
     .split(' ')
@@ -90,7 +84,7 @@ describe('/exercise break', () => {
         expect(replayBreakItAnswer(variant, variant.par.answer)).toBe(variant.par.failsAtUs);
       }
       expect(tasks.filter(({ id }) => id === task.id)).toHaveLength(1);
-      const user = new TestUser(() => site, 'Par', 'slack');
+      const user = group.join('Par', {}, { platform: 'slack' });
       const replyText = await playSolution(user, task.id);
       const { par } = await getOwnVariant(user, task.id);
       expect(replyText).toContain(
@@ -109,13 +103,14 @@ describe('/exercise break', () => {
 
   it('does not let one learner solve a puzzle by repeating the last move of another', async () => {
     const [kim, lee] = [
-      new TestUser(() => site, 'Kim', 'discord'),
-      new TestUser(() => site, 'Lee', 'discord'),
+      group.join('Kim', {}, { platform: 'discord' }),
+      group.join('Lee', {}, { platform: 'discord' }),
     ];
+    const handle = vi.spyOn(group.bot, 'handle');
     expect(await playSolution(kim, 'paid-twice')).toMatch(/You broke it.*\[Continue\]/s);
-    const { kind, action, values } = kim.lastEvent as Extract<ChatEvent, { kind: 'choose' }>;
-    expect(await lee.sendEvent({ kind, action, values })).toContain("isn't available");
-    expect(await site.store.bugHuntSolutions.listSolved((await lee.learner()).id)).toEqual([]);
+    const { kind, action, values } = handle.mock.lastCall![0] as Extract<ChatEvent, { kind: 'choose' }>;
+    expectRejection(await lee.forge({ kind, action, values }), "isn't available");
+    expect(await group.store.bugHuntSolutions.listSolved(await lee.getLearnerId())).toEqual([]);
   });
 
   it('faults that also break the correct protocol do not expose the bug', () => {
@@ -132,9 +127,9 @@ describe('/exercise break', () => {
   });
 
   it('allows five moves, lets them be undone, and accepts only the moves on offer', async () => {
-    const eve = new TestUser(() => site, 'Eve');
-    expect(await eve.runCommand('/exercise break two-leader')).toContain('Did you mean `two-leaders`?');
-    await eve.runCommand('/exercise break same-token');
+    const eve = group.join('Eve');
+    await expect(eve.run('/exercise break two-leader')).rejects.toThrow('Did you mean `two-leaders`?');
+    await eve.run('/exercise break same-token');
     await eve.press('Step ▶');
     for (let i = 0; i < 5; i++) await chooseOption(eve, 'reboot.storage');
     expect(eve.replyText).toMatch(/5\. At .*still passes.*No moves are available/s);
@@ -144,16 +139,15 @@ describe('/exercise break', () => {
       /1\. At \d+ ms: Crash storage.*\nThe \*\*monotonic fencing tokens\*\* check/,
     );
     expect(await eve.press('Start over')).not.toContain('1. At');
-    expect(await eve.choose(getSelects(eve)[0]!.placeholder, 'wipe.storage')).toContain("isn't available");
-    expect(await eve.sendEvent({ kind: 'press', action: 'exercise:moment:same-token:m-7.1:0' })).toContain(
-      'Start over',
-    );
+    const { action } = getSelects(eve)[0]!;
+    expectRejection(await eve.forge({ kind: 'choose', action, values: ['wipe.storage'] }), "isn't available");
+    expect(await eve.forgePress('exercise:moment:same-token:m-7.1:0')).toContain('Start over');
   });
 
   const addNeedlessMove = (answer: string) => `${answer.replace('l1', 'storage')} ${answer}`;
 
   it('earns points for the first solution only', async () => {
-    const pam = new TestUser(() => site, 'Pam', 'slack');
+    const pam = group.join('Pam', {}, { platform: 'slack' });
     expect(await playSolution(pam, 'same-token')).toContain('You earned 10 points');
     expect(await playSolution(pam, 'same-token')).not.toContain('You earned');
   });
@@ -161,7 +155,7 @@ describe('/exercise break', () => {
   it('the best solution is ranked, survives account linking, and can be hidden, exported and erased', {
     tags: 'slow',
   }, async () => {
-    const [ana, ben] = [new TestUser(() => site, 'Ana'), new TestUser(() => site, 'Ben')];
+    const [ana, ben] = [group.join('Ana'), group.join('Ben')];
     expect(await playSolution(ana, 'same-token', addNeedlessMove)).toContain(
       'trigger the bug with 1 fewer move',
     );
@@ -172,36 +166,31 @@ describe('/exercise break', () => {
     expect(await ben.press('Run without the bug')).not.toContain('✗');
     expect(await ben.press('Details')).toMatch(/✓ (All \d+|\d+ other) checks passed/);
     expect(await ben.press('Show checks')).toMatch(/✓ \*\*Monotonic fencing tokens\*\* \(passed\): \w+/);
-    const secondAccount = new TestUser(() => site, 'Ana again');
+    await group.advance({ minutes: 1 });
+    const secondAccount = group.join('Ana again');
     await playSolution(secondAccount, 'same-token');
-    await secondAccount.linkAccount(/\w{4}-\w{4}/.exec(await ana.runCommand('/settings link'))![0]);
-    const showLeaderboard = () => ben.sendEvent({ kind: 'press', action: 'exercise:breakers:same-token' });
+    await linkAccounts(ana, secondAccount);
+    const showLeaderboard = () => ben.forgePress('exercise:breakers:same-token');
     expect(await showLeaderboard()).toMatch(/\*\*1\*\* · Ben.*\n\*\*1\*\* · Ana.*: 1 move.*\nPar/);
-    expect(await ana.runCommand('/exercise break')).toContain(`**1 of ${tasks.length}**`);
-    await ana.runCommand('/settings public=off');
+    expect(await ana.run('/exercise break')).toContain(`**1 of ${tasks.length}**`);
+    await ana.run('/settings public=off');
     expect(await showLeaderboard()).not.toContain('Ana');
     const { answer } = (await getOwnVariant(ben, 'same-token')).par;
-    await ben.runCommand('/privacy export');
-    expect(JSON.parse(ben.file('.json')).tables.bugHuntSolutions).toMatchObject([
+    await ben.run('/privacy export');
+    expect(JSON.parse(ben.readFile('.json')).tables.bugHuntSolutions).toMatchObject([
       { task: 'same-token', encodedMoves: answer },
     ]);
-    await ben.runCommand('/privacy erase');
-    await ben.press('Erase everything');
+    await play(ben, '/privacy erase', 'Erase everything');
     expect(await showLeaderboard()).toContain('No one has solved');
   });
 
   it('leaves former members off the leaderboard', async () => {
     const [ned, max] = [
-      new TestUser(() => site, 'Ned', 'discord'),
-      new TestUser(() => site, 'Max', 'discord'),
+      group.join('Ned', {}, { platform: 'discord' }),
+      group.join('Max', {}, { platform: 'discord' }),
     ];
     await playSolution(ned, 'same-token');
-    const messenger = vi.spyOn(site.services, 'messenger').mockReturnValue(
-      Object.assign(new FakePlatform(site.services.now, 'discord'), {
-        isWorkspaceMember: async ({ id }: { id: string }) => id !== 'Ned',
-      }),
-    );
-    onTestFinished(() => messenger.mockRestore());
+    group.chats.discord.isWorkspaceMember = async ({ id }) => id !== 'Ned';
     // The first board starts the lookups without waiting for them.
     await playSolution(max, 'same-token', addNeedlessMove);
     const solved = await playSolution(max, 'same-token', addNeedlessMove);
@@ -212,8 +201,8 @@ describe('/exercise break', () => {
 
 describe('injecting a fault into any run', () => {
   it("offers the run's nodes with their roles, and repairs for active faults", async () => {
-    const ana = new TestUser(() => site, 'Ana');
-    await ana.runCommand('/simulate raft preset=leader-crash seed=7 duration=1100');
+    const ana = group.join('Ana');
+    await ana.run('/simulate raft preset=leader-crash seed=7 duration=1100');
     for (let i = 0; i < 30 && !/\*\* n\d crashes/.test(ana.replyText); i++) await ana.press('Key moment ⏭');
     const [, crashedNode] = /\*\* (n\d) crashes/.exec(ana.replyText)!;
     expect(await ana.press('Break something here')).toMatch(/Crash n\d \(follower, term 1\)/);
@@ -224,8 +213,8 @@ describe('injecting a fault into any run', () => {
   });
 
   it('names the faults and the earlier outcome, but not the length that they added', async () => {
-    const ana = new TestUser(() => site, 'Ana');
-    await ana.runCommand('/simulate raft');
+    const ana = group.join('Ana');
+    await ana.run('/simulate raft');
     for (const node of ['n1', 'n2']) {
       do await ana.press('Key moment ⏭');
       while (!ana.replyText.includes('**430 ms**'));
@@ -239,19 +228,20 @@ describe('injecting a fault into any run', () => {
   });
 
   it('lists what else differs between two presets', async () => {
-    const ana = new TestUser(() => site, 'Ana');
-    expect(await ana.runCommand('/simulate saga against=choreographed')).toMatch(
+    const ana = group.join('Ana');
+    expect(await ana.run('/simulate saga against=choreographed')).toMatch(
       /`refuse` \(shipping vs. payment\).*Time to compensate: [^·]*vs. \*\*29 ms/s,
     );
-    expect(await ana.runCommand('/simulate kinesis preset=split against=shard-limits')).toMatch(
+    expect(await ana.run('/simulate kinesis preset=split against=shard-limits')).toMatch(
       /The runs differ in [^(]{50,250}\./,
     );
   });
 
   it('extends a run that would end before the cluster reacts', async () => {
-    const ana = new TestUser(() => site, 'Ana');
-    await ana.runCommand('/simulate raft preset=leader-crash seed=22 duration=860');
-    while (!ana.button('Key moment ⏭').disabled) await ana.press('Key moment ⏭');
+    const ana = group.join('Ana');
+    await ana.run('/simulate raft preset=leader-crash seed=22 duration=860');
+    while (ana.buttons.some(({ label, disabled }) => label === 'Key moment ⏭' && !disabled))
+      await ana.press('Key moment ⏭');
     for (let i = 0; i < 100 && !/\*\* n5 restarts/.test(ana.replyText); i++) await ana.press('Step ▶');
     await ana.press('Break something here');
     await chooseOption(ana, 'crash.n1');

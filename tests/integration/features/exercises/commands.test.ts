@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeEach, expect, it, vi } from 'vitest';
 import { encodeDiscordReply as discord } from '../../../../adapters/discord/encode.ts';
 import {
   packBlocksIntoSlackMessages,
@@ -16,36 +16,34 @@ import {
   renderExerciseHints,
   renderExerciseStage,
 } from '../../../../src/features/exercises/commands/view.ts';
-import { saveAttemptAndAwardPoints } from '../../../../src/features/exercises/scoring.ts';
 import { listExerciseIds, loadExercise } from '../../../../src/grader/index.ts';
 import { encodeLocalGradeToken } from '../../../../src/grader/submission-code.ts';
-import { expectRejection, inOrder } from '../../../support/app/replies.ts';
-import { TestUser } from '../../../support/app/test-app.ts';
-import { buildCommandEvent } from '../../../support/database/store.ts';
+import { startWorkers } from '../../../../src/infra/start-workers.ts';
+import { inOrder } from '../../../support/app/replies.ts';
 import {
-  createCachingGradingApp,
+  cacheGrades,
   createUnpublishedSolution,
-  type GradingTestApp,
+  FAST_GRADING_LIMITS,
   getBuggyRaftSource,
 } from '../../../support/grader/grading.ts';
+import { type Member, TestGroup } from '../../../support/group/index.ts';
+import { play } from '../../../support/group/steps.ts';
 
-let site: GradingTestApp;
-beforeAll(async () => {
-  site = await createCachingGradingApp();
-});
-afterEach(() => void vi.restoreAllMocks());
-afterAll(async () => {
-  await site.close();
-  expect(site.errors).toEqual([]);
+const workers = startWorkers();
+afterAll(() => workers.close());
+
+let group: TestGroup;
+beforeEach(async () => {
+  group = await TestGroup.open({ platform: 'page', workers, gradingLimits: FAST_GRADING_LIMITS });
+  cacheGrades(group.services.grading);
 });
 
-const createUser = (name: string) => new TestUser(() => site, name);
-const submitSource = async (user: TestUser, source: string, id = 'leader-election') => {
-  await user.runCommand(`/exercise submit ${id}`);
+const submitSource = async (user: Member, source: string, id = 'leader-election') => {
+  await user.run(`/exercise submit ${id}`);
   return user.fill('Submit', { source });
 };
-const getPoints = async (user: TestUser) =>
-  site.store.leaderboards.sumPoints({ scope: 'page:page' }, (await user.learner()).id);
+const getPoints = async (user: Member) =>
+  group.store.leaderboards.sumPoints({ scope: 'page:page' }, await user.getLearnerId());
 /** Counts the messages on whichever platform needs the most. */
 const countMessages = (blocks: readonly MessageBlock[]) =>
   Math.max(
@@ -54,17 +52,14 @@ const countMessages = (blocks: readonly MessageBlock[]) =>
   );
 
 it('shows the task, a starter file, and one hint at a time', async () => {
-  const ana = createUser('Ana');
-  expect(await ana.runCommand('/exercise')).toContain('**Leader election** `leader-election` · level 3');
+  const ana = group.join('Ana');
+  expect(await ana.run('/exercise')).toContain('**Leader election** `leader-election` · level 3');
   expect(countMessages(ana.reply!.blocks)).toBe(1);
-  expect(await ana.runCommand('/exercise show Leader-election')).toMatch(
-    /^Leader election\n[\s\S]*\[Submit\]/,
-  );
-  expect(ana.file('.ts')).toContain('onMessage');
+  expect(await ana.run('/exercise show Leader-election')).toMatch(/^Leader election\n[\s\S]*\[Submit\]/);
+  expect(ana.readFile('.ts')).toContain('onMessage');
   expect(await ana.press('Hint')).toMatch(/\n1\. .*\n\[Submit\] \[Next hint\]$/);
   expect(await ana.press('Next hint')).toMatch(/\n1\. .*\n2\. /);
-  await ana.runCommand('/exercise submit leader');
-  expectRejection(ana.reply, '`leader-election`');
+  await expect(ana.run('/exercise submit leader')).rejects.toThrow('`leader-election`');
 });
 
 it.each(listExerciseIds())(
@@ -88,181 +83,157 @@ it.each(listExerciseIds())(
 it('a passed stage unlocks the next and earns points once, and a failure can be reopened and feeds the review', {
   tags: 'slow',
 }, async () => {
-  const [ben, cleo] = [createUser('Ben'), createUser('Cleo')];
-  expect(await ben.runCommand('/exercise show raft')).toContain('🔒 2. Replicate the log');
+  const [ben, cleo] = [group.join('Ben'), group.join('Cleo')];
+  expect(await ben.run('/exercise show raft')).toContain('🔒 2. Replicate the log');
   const passText = await submitSource(ben, await getBuggyRaftSource(), 'raft');
   expect(passText).toMatch(
     inOrder('1 of 5 stages passed', '✓ Elect', '+10 points', 'Implement log replication'),
   );
   expect(passText).not.toContain('✗');
-  expect(await ben.runCommand('/exercise status')).toMatch(/1 of 5 stages in TypeScript, 1 attempt$/m);
-  const review = await site.learning.startReview(await ben.learner(), 5, Date.now());
+  expect(await ben.run('/exercise status')).toMatch(/1 of 5 stages in TypeScript, 1 attempt$/m);
+  const review = await group.services.learning.startReview(await ben.loadLearner(), 5, group.now);
   expect(review?.sessionItem.session.questions).toEqual(Array(2).fill(expect.stringContaining('raft')));
 
   const replyText = await submitSource(ben, await getBuggyRaftSource(), 'raft');
   expect(replyText).toMatch(/✓ Elect.*\n✗ \*\*Replicate the log\*\*: 1 of 2 runs passed\n🔒/);
   expect(countMessages(ben.reply!.blocks)).toBe(1);
-  const trace = ben.file('.txt');
+  const trace = ben.readFile('.txt');
   expect(trace).toMatch(/ sends #\d+ [\s\S]*✗ The check/);
   expect(replyText).toMatch(/--stage \S+ --seed \d+ --trace/);
-  expect(await ben.runCommand('/exercise show raft')).toMatch(/✓ 1\. .*\n\*\*2\. Replicate the log/);
+  expect(await ben.run('/exercise show raft')).toMatch(/✓ 1\. .*\n\*\*2\. Replicate the log/);
 
   const reopenCommand = /\/exercise show \w+/.exec(replyText)![0];
-  expect((await cleo.runCommand(reopenCommand)).split('\n', 3)).toEqual(replyText.split('\n', 3));
-  expect(await cleo.press('Get trace')).toContain('Only the author');
-  await ben.runCommand(reopenCommand);
+  expect((await cleo.run(reopenCommand)).split('\n', 3)).toEqual(replyText.split('\n', 3));
+  await expect(cleo.press('Get trace')).rejects.toThrow('Only the author');
+  await ben.run(reopenCommand);
   await ben.press('Get trace');
-  expect(ben.file('.txt')).toBe(trace);
-  await cleo.runCommand(reopenCommand);
+  expect(ben.readFile('.txt')).toBe(trace);
+  await cleo.run(reopenCommand);
 
   expect(await submitSource(ben, await createUnpublishedSolution('raft'), 'raft')).toMatch(
     /\+30 points.*limit of 40/,
   );
-  await site.store.answers.rebuildActivity();
+  await group.store.answers.rebuildActivity();
   expect(await getPoints(ben)).toBe(40);
-  expect(await ben.runCommand('/progress')).toContain('**40** total');
+  expect(await ben.run('/progress')).toContain('**40** total');
 
-  await ben.runCommand('/privacy export');
-  expect(ben.file('.json')).toContain('const majorityIndex = matchIndexes[0]');
-  await ben.runCommand('/privacy erase');
-  await ben.press('Erase everything');
-  await cleo.press('Step ▶');
-  expectRejection(cleo.reply, 'no longer available');
+  await ben.run('/privacy export');
+  expect(ben.readFile('.json')).toContain('const majorityIndex = matchIndexes[0]');
+  await play(ben, '/privacy erase', 'Erase everything');
+  await expect(cleo.press('Step ▶')).rejects.toThrow('no longer available');
 });
 
 it('a local grade is labeled and earns nothing, and a stage that failed before earns less', {
   tags: 'slow',
 }, async () => {
-  const dan = createUser('Dan');
+  const dan = group.join('Dan');
   const exercise = await loadExercise('leader-election');
   expect(await submitSource(dan, 'export const onStart = (node) => node.become("leader", 1);')).toContain(
     'n1 and n2 both',
   );
   const passedStageIds = exercise.stages.map(({ id }) => id);
-  await saveAttemptAndAwardPoints(
-    exercise,
-    {
-      language: 'java',
-      isGradedLocally: true,
-      verdict: 'pass',
-      passedStageIds,
-      violatedProperty: null,
-      passedRunCount: 9,
-      runCount: 9,
-    },
-    {
-      user: dan.lastEvent!.user,
-      ...site,
-      learner: await dan.learner(),
-      channelRef: dan.lastEvent!.channelRef,
-      eventKey: 'at home',
-      now: Date.now,
-    },
-  );
-  expect(await dan.runCommand('/exercise status')).toMatch(/^0 of .*\n.*solved \(graded locally\) in Java/);
+  const localGrade = {
+    exercise: exercise.id,
+    language: 'java',
+    done: passedStageIds,
+    passed: 9999,
+    seeds: 9999,
+  } as const;
+  await submitSource(dan, encodeLocalGradeToken(localGrade));
+  expect(await dan.run('/exercise status')).toMatch(/^0 of .*\n.*solved \(graded locally\) in Java/);
   expect(await getPoints(dan)).toBe(0);
   for (const _ of [1, 2]) await submitSource(dan, await createUnpublishedSolution(exercise.id));
   expect(await getPoints(dan)).toBe(10 * passedStageIds.length);
 });
 
 it('a published solution is graded and identified, but does not count', { tags: 'slow' }, async () => {
-  const gus = createUser('Gus');
+  const gus = group.join('Gus');
   const [other] = Object.values((await loadExercise('bulkhead')).alternativeSolutions);
   const copy = `/* by Gus */${other!.replaceAll(';\n', ' ; // mine\r\n').replaceAll(/\bnode\b/g, 'self')};\nconst mine = true;`;
   expect(await submitSource(gus, copy, 'bulkhead')).toMatch(
     /published solution passes\n✓.*doesn’t count toward leaderboards/s,
   );
   expect(await getPoints(gus)).toBe(0);
-  expect(await site.store.exerciseAttempts.listByLearner((await gus.learner()).id)).toEqual([]);
+  expect(await group.store.exerciseAttempts.listByLearner(await gus.getLearnerId())).toEqual([]);
 });
 
 it('reports an error with its line, and offers the form again after an empty submission', {
   tags: 'slow',
 }, async () => {
-  const eva = createUser('Eva');
+  const eva = group.join('Eva');
   expect(await submitSource(eva, '\nexport default class {\n  onStart() { for (;;); }\n}')).toMatch(
     /Line 3: onStart on n1 did not finish.*\nonStart\(\) \{ for/,
   );
-  await submitSource(eva, '');
-  expectRejection(eva.reply, 'empty', '.ts, .js');
+  await expect(submitSource(eva, '')).rejects.toThrow(inOrder('empty', '.ts, .js'));
 });
 
 it('an exception comes with its seed, the learner’s frames and a trace of what they printed', async () => {
-  const ida = createUser('Ida');
+  const ida = group.join('Ida');
   const source =
     'function fail() { throw new Error("no"); }\nexport function onStart() { console.log("up"); fail(); }';
   expect(await submitSource(ida, source)).toMatch(
     /at fail \(solution.ts:1\)\nat onStart \(solution.ts:2\)[\s\S]*--seed 1/,
   );
-  expect(ida.file('.txt')).toMatch(/n1 {2}\| up\n.*✗ onStart on n1: Error: no/);
+  expect(ida.readFile('.txt')).toMatch(/n1 {2}\| up\n.*✗ onStart on n1: Error: no/);
 });
 
 it('runs an example in chat and in the web app, within the limits of a submission, and records nothing', {
   tags: 'slow',
 }, async () => {
-  const joe = createUser('Joe');
+  const joe = group.join('Joe');
   const runSource = async (source: string) => {
-    await joe.runCommand('/exercise show vector-clock');
+    await joe.run('/exercise show vector-clock');
     return joe.fill('Run an example', { source });
   };
   const source = await createUnpublishedSolution('vector-clock');
   expect(await runSource(source)).toMatch(inOrder('the example passed', 'one run of stage 1'));
-  expect(joe.file('.txt')).toContain(' requests ');
+  expect(joe.readFile('.txt')).toContain(' requests ');
   expect(await runSource('export function onStart() { for (;;); }')).toContain('did not finish');
   const solution = { exercise: 'vector-clock', language: 'typescript', source: 'export const = 1;' };
-  expect(await callEndpoint('Joe', 'exercise/run', solution)).toMatchObject({
+  expect(await joe.callEndpoint('exercise/run', solution)).toMatchObject({
     problem: { line: 1 },
     trace: [],
   });
-  expect(await site.store.exerciseAttempts.listByLearner((await joe.learner()).id)).toEqual([]);
+  expect(await group.store.exerciseAttempts.listByLearner(await joe.getLearnerId())).toEqual([]);
   expect(await getPoints(joe)).toBe(0);
 });
 
 it('an internal error is reported as such, is not an attempt, and returns the pasted code', async () => {
-  const finn = createUser('Finn');
-  vi.spyOn(site.grading, 'grade').mockRejectedValueOnce(new Error('a checker threw'));
-  await submitSource(finn, 'my code');
-  expectRejection(finn.reply, 'incident', 'my code');
-  expect(site.errors.splice(0)).toHaveLength(1);
-  await finn.runCommand('/exercise status');
-  expect(await site.store.exerciseAttempts.listByLearner((await finn.learner()).id)).toEqual([]);
+  const finn = group.join('Finn');
+  vi.spyOn(group.services.grading, 'grade').mockRejectedValueOnce(new Error('a checker threw'));
+  await expect(submitSource(finn, 'my code')).rejects.toThrow(inOrder('incident', 'my code'));
+  expect(group.errors.splice(0)).toHaveLength(1);
+  expect(await group.store.exerciseAttempts.listByLearner(await finn.getLearnerId())).toEqual([]);
 });
-
-/** Calls an endpoint of the web app, and returns its output or its failure message. */
-async function callEndpoint(name: string, endpoint: string, input: object) {
-  const { user, channelRef, id } = buildCommandEvent(name, 'exercise', '');
-  const result = await site.bot.callEndpoint({ endpoint, id, input, user, channelRef });
-  return 'output' in result ? result.output : result.message;
-}
 
 it('the web app shares attempts and points with chat, and hides locked stages, solutions and others’ runs [API-4]', {
   tags: 'slow',
 }, async () => {
   const { stages, reference } = await loadExercise('raft');
-  const show = async (name: string) =>
-    (await callEndpoint(name, 'exercise/show', { id: 'raft' })) as ExerciseDetails;
+  const [wes, xia] = [group.join('Wes'), group.join('Xia')];
+  const show = (member: Member) => member.callEndpoint<ExerciseDetails>('exercise/show', { id: 'raft' });
   const source = await getBuggyRaftSource();
   const solution = { exercise: 'raft', language: 'typescript', source };
-  const { attempt, report } = (await callEndpoint('Wes', 'exercise/submit', solution)) as SubmissionResult;
+  const { attempt, report } = await wes.callEndpoint<SubmissionResult>('exercise/submit', solution);
   expect(attempt).toMatchObject({ number: 1, points: 10, hasUnlockedStage: true });
   expect(report.checks.filter(({ failedRunCount }) => failedRunCount > 0)).toHaveLength(1);
-  expect(await createUser('Wes').runCommand('/exercise status')).toContain('1 attempt');
-  expect(await show('Wes')).toMatchObject({ lastSolution: solution, attempts: [{ hasSavedRun: true }] });
+  expect(await wes.run('/exercise status')).toContain('1 attempt');
+  expect(await show(wes)).toMatchObject({ lastSolution: solution, attempts: [{ hasSavedRun: true }] });
 
-  const othersView = await show('Xia');
+  const othersView = await show(xia);
   expect(othersView.attempts).toEqual([]);
   expect(othersView.stages.slice(1)).toEqual(stages.slice(1).map(({ title }) => ({ title, hints: [] })));
   expect(JSON.stringify(othersView)).not.toContain(JSON.stringify(reference.slice(-200)).slice(1, -1));
 
   const lockedRun = { ...solution, stage: stages[1]!.id, seed: 1 };
-  expect(await callEndpoint('Xia', 'exercise/replay-error', lockedRun)).toContain('is still locked');
-  expect(JSON.stringify(await callEndpoint('Wes', 'exercise/replay-error', lockedRun))).not.toContain(
-    'is still locked',
+  await expect(xia.callEndpoint('exercise/replay-error', lockedRun)).rejects.toThrow('is still locked');
+  await expect(wes.callEndpoint('exercise/replay-error', lockedRun)).rejects.toThrow(
+    'could not be reproduced',
   );
 
   const input = { attemptId: attempt!.id };
-  expect(await callEndpoint('Xia', 'exercise/replay-attempt', input)).toContain('Only the author');
-  const run = (await callEndpoint('Wes', 'exercise/replay-attempt', input)) as FailingRun;
+  await expect(xia.callEndpoint('exercise/replay-attempt', input)).rejects.toThrow('Only the author');
+  const run = await wes.callEndpoint<FailingRun>('exercise/replay-attempt', input);
   expect(run.trace.at(-1)).toMatchObject({ kind: 'failure', at: run.failedAtUs });
   expect(run.playback?.verdicts).toMatchObject([{ holds: false }]);
   expect(run.playback?.nodes[0]?.snapshots.at(-1)?.fields).toMatchObject({
@@ -272,15 +243,15 @@ it('the web app shares attempts and points with chat, and hides locked stages, s
 });
 
 it('a pass survives a later failure, and every reply says so', { tags: 'slow' }, async () => {
-  const kim = createUser('Kim');
+  const kim = group.join('Kim');
   const exercise = await loadExercise('leader-election');
   const failing = 'export const onStart = (node) => node.become("leader", 1);';
   expect(await submitSource(kim, failing)).not.toContain('You already');
   await submitSource(kim, await createUnpublishedSolution(exercise.id));
-  const { id: learner } = await kim.learner();
+  const learner = await kim.getLearnerId();
   const loadEarnings = async () => [
     await getPoints(kim),
-    await evaluateCertificateRequirements(learner, site.store),
+    await evaluateCertificateRequirements(learner, group.store),
   ];
   const earnings = await loadEarnings();
 
@@ -290,29 +261,29 @@ it('a pass survives a later failure, and every reply says so', { tags: 'slow' },
   const localGrade = { exercise: exercise.id, language: 'java', done: [], passed: 0, seeds: 9999 } as const;
   expect(await submitSource(kim, encodeLocalGradeToken(localGrade))).toMatch(notice);
   const solution = { exercise: exercise.id, language: 'typescript', source: failing };
-  const result = (await callEndpoint('Kim', 'exercise/submit', solution)) as SubmissionResult;
+  const result = await kim.callEndpoint<SubmissionResult>('exercise/submit', solution);
   expect(result.notice).toMatch(notice);
-  expect(await callEndpoint('Kim', 'exercise/show', { id: exercise.id })).toMatchObject({
+  expect(await kim.callEndpoint('exercise/show', { id: exercise.id })).toMatchObject({
     best: { verdict: 'pass' },
     keptPassNotice: result.notice,
   });
 
-  const { id: _id, reproCase, ...attempt } = (await site.store.exerciseAttempts.get(result.attempt!.id))!;
+  const { id: _id, reproCase, ...attempt } = (await group.store.exerciseAttempts.get(result.attempt!.id))!;
   const staleRuns = {
     'now passes': { ...reproCase!, source: exercise.reference },
     'removed preset': { ...reproCase!, runConfig: { ...reproCase!.runConfig, preset: 'removed' } },
     'removed setting': { ...reproCase!, runConfig: { ...reproCase!.runConfig, settings: { removed: '1' } } },
   };
   for (const [event, run] of Object.entries(staleRuns)) {
-    const { id } = await site.store.exerciseAttempts.save({ ...attempt, event }, run);
+    const { id } = await group.store.exerciseAttempts.save({ ...attempt, event }, run);
     const explanation = /tests have changed.*passes and points are not affected/;
-    expect(await kim.runCommand(`/exercise show ${id}`)).toMatch(explanation);
-    expect(await callEndpoint('Kim', 'exercise/replay-attempt', { attemptId: id })).toMatch(explanation);
+    await expect(kim.run(`/exercise show ${id}`)).rejects.toThrow(explanation);
+    await expect(kim.callEndpoint('exercise/replay-attempt', { attemptId: id })).rejects.toThrow(explanation);
   }
 
   expect(await loadEarnings()).toEqual(earnings);
-  expect(await kim.runCommand('/exercise status')).toContain('✓ **Leader election**: solved');
-  expect(JSON.stringify(await callEndpoint('Kim', 'exercise/list', {}))).toContain('"verdict":"pass"');
+  expect(await kim.run('/exercise status')).toContain('✓ **Leader election**: solved');
+  expect(JSON.stringify(await kim.callEndpoint('exercise/list'))).toContain('"verdict":"pass"');
 });
 
 it.each([
@@ -322,17 +293,17 @@ it.each([
   [{ exercise: '../raft' }, 'Unknown exercise'],
 ])('the web app refuses invalid submission %#', async (change, message) => {
   const solution = { exercise: 'raft', language: 'typescript', source: '1', ...change };
-  expect(await callEndpoint('Yan', 'exercise/submit', solution)).toContain(message);
+  await expect(group.join('Yan').callEndpoint('exercise/submit', solution)).rejects.toThrow(message);
 });
 
 it('says in the progress message how long is left, once that is known', { tags: 'slow' }, async () => {
-  const [{ grade }, { handle }] = [site.grading, site.bot];
+  const [{ grade }, { handle }] = [group.services.grading, group.bot];
   const notices: string[] = [];
-  vi.spyOn(site.bot, 'handle').mockImplementation((event) =>
+  vi.spyOn(group.bot, 'handle').mockImplementation((event) =>
     handle(event, ({ blocks }) => notices.push(toPlainText(blocks))),
   );
   // Seven runs end too soon for an estimate, so each update is repeated with one.
-  vi.spyOn(site.grading, 'grade').mockImplementation((request) =>
+  vi.spyOn(group.services.grading, 'grade').mockImplementation((request) =>
     grade({
       ...request,
       onProgress(progress) {
@@ -341,7 +312,7 @@ it('says in the progress message how long is left, once that is known', { tags: 
       },
     }),
   );
-  await submitSource(createUser('Tim'), await createUnpublishedSolution('leader-election'));
+  await submitSource(group.join('Tim'), await createUnpublishedSolution('leader-election'));
   const [unknown, known] = notices.filter((notice) => notice.includes('passed so far'));
   expect(unknown).not.toContain('left.');
   expect(known).toContain('About 40 seconds left.');

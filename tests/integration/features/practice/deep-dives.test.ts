@@ -1,48 +1,36 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { getProblemCatalog, listAgendaQuestions } from '../../../../src/content/problems/index.ts';
-import progress from '../../../../src/features/plan/commands/progress/index.ts';
 import type { QuestionView, QuizItemRef } from '../../../../src/features/practice/api.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import review from '../../../../src/features/practice/commands/review/index.ts';
 import { findDeepDive } from '../../../../src/features/practice/deep-dives.ts';
 import { isDeepDiveRecalled, recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import { inOrder } from '../../../support/app/replies.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
-import { DAY_MS, TEST_NOON_MS } from '../../../support/database/store.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 
 const codes = findDeepDive('dive/url-shortener/codes')!;
-let site: TestApp;
-let now: number;
-let ana: TestUser;
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  now = TEST_NOON_MS;
-  site = await createTestApp('file::memory:', [quiz, review, progress], () => now++);
-  ana = new TestUser(() => site, 'Ana');
-  await ana.runCommand('/review');
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
+  group = await openSampleGroup({ platform: 'page' });
+  ana = group.join('Ana');
 });
 
 async function assess(changes: Partial<Parameters<typeof recordDeepDiveResult>[0]> = {}) {
-  const { id } = await ana.learner();
+  const { id } = await ana.loadLearner();
   const miss = { problemId: 'url-shortener', deepDiveId: 'codes', level: 3, isRecalled: false, key: 'first' };
-  await site.store.transaction(() =>
-    recordDeepDiveResult({ ...miss, assessor: 'model', ...changes }, id, site.services),
+  await group.store.transaction(() =>
+    recordDeepDiveResult({ ...miss, assessor: 'model', ...changes }, id, group.services),
   );
 }
 
-const countDue = async () => site.learning.countDueReviews(await ana.learner(), now);
-const listLog = async () => site.store.answers.listByLearner((await ana.learner()).id);
+const countDue = async () => group.services.learning.countDueReviews(await ana.loadLearner(), group.now);
+const listLog = async () => group.store.answers.listByLearner(await ana.getLearnerId());
 
-/** Answers the next review, and returns the event that selects all of its points. */
+/** Answers the next review, and returns the menu of its points. */
 async function writeAnswer(words = 'I lease ranges from a counter.') {
-  await ana.runCommand('/review');
+  await ana.run('/review');
   await ana.fill('Answer', { words });
-  const { action, options } = ana.reply!.blocks.find((block) => block.kind === 'select')!;
-  return { kind: 'choose', action, values: options.map(({ value }) => value) };
+  return ana.controls.find(({ options }) => options)!;
 }
 
 it.each([
@@ -57,14 +45,15 @@ it.each([
 it('asks a missed deep dive as an open question, once and for no points', async () => {
   await assess();
   await assess();
-  await ana.runCommand('/progress');
+  await ana.run('/progress');
   expect(await ana.press('Review 1 due')).toMatch(inOrder(codes.question, codes.pushback!));
   expect(ana.replyText).not.toContain(codes.answer);
-  now += DAY_MS;
-  const selection = await writeAnswer();
+  await group.advance({ days: 1 });
+  const menu = await writeAnswer();
+  const selectAll = () => ana.choose(menu, ...menu.options!.map(({ value }) => value));
   expect(ana.replyText).toMatch(inOrder('I lease ranges', codes.answer, codes.points[0]!.text));
-  expect(await ana.sendEvent(selection)).toContain('Recalled, by your own assessment');
-  await ana.sendEvent(selection);
+  expect(await selectAll()).toContain('Recalled, by your own assessment');
+  await selectAll();
   expect(await listLog()).toMatchObject([
     { score: 0, points: 0 },
     { score: 1, points: 0 },
@@ -77,11 +66,11 @@ it('asks a missed deep dive as an open question, once and for no points', async 
 
 it('keeps one card, at the latest level, until it is recalled', async () => {
   await assess();
-  expect((await writeAnswer()).values).toHaveLength(2);
+  expect((await writeAnswer()).options).toHaveLength(2);
   await assess({ level: 5, key: 'second' });
-  expect((await writeAnswer()).values).toHaveLength(3);
+  expect((await writeAnswer()).options).toHaveLength(3);
   expect(await ana.press('None of these')).toContain('Not recalled yet');
-  now += DAY_MS;
+  await group.advance({ days: 1 });
   expect(await countDue()).toBe(1);
   await assess({ isRecalled: true, key: 'third' });
   expect(await countDue()).toBe(0);
@@ -89,10 +78,12 @@ it('keeps one card, at the latest level, until it is recalled', async () => {
 
 it('schedules neither a recalled deep dive nor a withdrawn one', async () => {
   await assess({ isRecalled: true });
-  expect(site.learning.createReplayer(await ana.learner())(await listLog()).card).toBeUndefined();
+  expect(
+    group.services.learning.createReplayer(await ana.loadLearner())(await listLog()).card,
+  ).toBeUndefined();
   await assess({ isRecalled: true, deepDiveId: 'takedown', assessor: 'peer' });
   await assess({ deepDiveId: 'withdrawn' });
-  now += 100 * DAY_MS;
+  await group.advance({ days: 100 });
   expect(await countDue()).toBe(0);
 });
 

@@ -1,43 +1,36 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import leaderboard from '../../../../src/features/leaderboard/commands/index.ts';
-import plan from '../../../../src/features/plan/commands/plan/index.ts';
-import progress from '../../../../src/features/plan/commands/progress/index.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { QuestionView, QuizItemRef, QuizResponse } from '../../../../src/features/practice/api.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { getSampleOptionKeys } from '../../../support/app/questions.ts';
-import { createTestApp, type TestApp } from '../../../support/app/test-app.ts';
-import { createChatUser, DAY_MS, TEST_NOON_MS } from '../../../support/database/store.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { earnPoints } from '../../../support/group/steps.ts';
 
-let site: TestApp;
-let now: number;
-let requestCount = 0;
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  now = TEST_NOON_MS;
-  site = await createTestApp('file::memory:', [quiz, progress, leaderboard, plan], () => now);
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
+  group = await openSampleGroup({ platform: 'page' });
+  ana = group.join('Ana');
 });
 
-/** Resolves to the endpoint's output or to its failure. */
+/** Resolves to the endpoint's output or to its failure. A test gives the `id` to repeat a request. */
 async function call<Output = object>(
   endpoint: string,
   input: object,
-  name = 'Ana',
-  id = `r${++requestCount}`,
+  member = ana,
+  id = group.createEventId(),
 ) {
-  const channelRef = { platform: 'page', workspaceId: 'page', channel: `@${name}`, isDirect: true } as const;
-  const result = await site.bot.callEndpoint({ endpoint, input, id, user: createChatUser(name), channelRef });
+  const result = await group.bot.callEndpoint({
+    ...member.openDirectMessages().createEvent({ id }),
+    endpoint,
+    input,
+  });
   return ('output' in result ? result.output : result) as Output;
 }
 
 /** The sample bank has one question of each kind, each at a different level. */
 const LEVELS = { order: 1, choice: 2, multi: 3, number: 4, text: 5 };
-const start = async (request: object, name?: string) =>
-  (await call<{ item: QuizItemRef }>('quiz/start', request, name)).item;
-const answer = (item: QuizItemRef, response: QuizResponse, name?: string, id?: string) =>
-  call<QuestionView>('quiz/answer', { ...item, response }, name, id);
+const start = async (request: object) => (await call<{ item: QuizItemRef }>('quiz/start', request)).item;
+const answer = (item: QuizItemRef, response: QuizResponse, id?: string) =>
+  call<QuestionView>('quiz/answer', { ...item, response }, ana, id);
 const choose = (...args: Parameters<typeof getSampleOptionKeys>) =>
   ({ type: 'options', keys: getSampleOptionKeys(...args) }) as const;
 
@@ -74,9 +67,9 @@ describe('the quiz API', () => {
 
   it('counts one answer when two tabs race or a request is retried [API-5]', async () => {
     const item = await start({ level: LEVELS.choice });
-    const views = await Promise.all(['a', 'b'].map((id) => answer(item, choose('choice', 0), 'Ana', id)));
+    const views = await Promise.all(['a', 'b'].map((id) => answer(item, choose('choice', 0), id)));
     expect(views.filter(({ notice }) => notice)).toHaveLength(1);
-    expect((await answer(item, choose('choice', 1), 'Ana', 'a')).result?.outcome).toBe('right');
+    expect((await answer(item, choose('choice', 1), 'a')).result?.outcome).toBe('right');
     expect(await call('progress/overview', {})).toMatchObject({ points: { all: 2 } });
     await call('quiz/undo', item);
     expect(await call('quiz/undo', item)).toMatchObject({ result: { isUndone: true } });
@@ -84,15 +77,15 @@ describe('the quiz API', () => {
   });
 
   it('does not reveal a solution for free when a request id is reused for another question [API-5]', async () => {
-    await answer(await start({ level: LEVELS.number }), { type: 'skip' }, 'Ana', 'reused');
+    await answer(await start({ level: LEVELS.number }), { type: 'skip' }, 'reused');
     const item = await start({ level: LEVELS.choice });
-    expect((await answer(item, { type: 'skip' }, 'Ana', 'reused')).solution).toBeDefined();
+    expect((await answer(item, { type: 'skip' }, 'reused')).solution).toBeDefined();
     expect((await answer(item, choose('choice', 0))).result).toMatchObject({ isSkipped: true, points: 0 });
   });
 
   it('accepts only a self-grade, for no points, once a flashcard is turned over', async () => {
     await answer(await start({ level: LEVELS.number }), { type: 'skip' });
-    now += DAY_MS;
+    await group.advance({ days: 1 });
     expect(await call('progress/overview', {})).toMatchObject({ due: 1 });
     const item = await start({ mode: 'review' });
     expect((await answer(item, { type: 'reveal' })).solution).toBeDefined();
@@ -124,7 +117,7 @@ describe('the quiz API', () => {
       'next',
       'summary',
     ])
-      expect(await call(`quiz/${name}`, { ...item, ...extras }, 'Eve')).toMatchObject({
+      expect(await call(`quiz/${name}`, { ...item, ...extras }, group.join('Eve'))).toMatchObject({
         failure: 'forbidden',
       });
     for (const response of [
@@ -143,10 +136,10 @@ describe('the quiz API', () => {
 
 describe('the leaderboard API', () => {
   it('lists only the names and points of members who are not hidden [API-2]', async () => {
-    for (const name of ['Ana', 'Bo'])
-      await answer(await start({ level: LEVELS.choice }, name), choose('choice', 0), name);
-    await site.store.learners.setHidden((await site.store.learners.find(createChatUser('Bo')))!.id, true);
-    const { rows } = await call<{ rows: unknown }>('leaderboard/rows', { period: 'week' }, 'Eve');
+    const bo = group.join('Bo');
+    for (const member of [ana, bo]) await earnPoints(member);
+    await bo.run('/settings public=off');
+    const { rows } = await call<{ rows: unknown }>('leaderboard/rows', { period: 'week' }, group.join('Eve'));
     expect(rows).toEqual([{ rank: 1, name: 'Ana', points: 2, marks: [] }]);
   });
 

@@ -1,60 +1,56 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import settings from '../../../../src/features/account/commands/settings/index.ts';
-import leaderboard from '../../../../src/features/leaderboard/commands/index.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { loadCurrentStreak } from '../../../../src/features/leaderboard/streak.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import review from '../../../../src/features/practice/commands/review/index.ts';
 import { computeReviewWorkload } from '../../../../src/features/practice/load.ts';
 import { getSampleOptionKeys } from '../../../support/app/questions.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { earnPoints, linkAccounts, play } from '../../../support/group/steps.ts';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
-const FRIDAY = Date.UTC(2026, 10, 20, 12);
-let site: TestApp;
-let now: number;
-let ana: TestUser;
+const FRIDAY = '2026-11-20T12:00Z';
 
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  now = FRIDAY;
-  site = await createTestApp('file::memory:', [leaderboard, quiz, review, settings], () => now);
-  ana = new TestUser(() => site, 'Ana');
+  // Discord reports no time zone, so a member has none until they set it.
+  group = await openSampleGroup({ platform: 'discord', startsAt: FRIDAY });
+  ana = group.join('Ana');
 });
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
-});
-const loadReviewLog = async (user = ana) => site.store.answers.listByLearner((await user.learner()).id);
+
+const loadReviewLog = async () => group.store.answers.listByLearner(await ana.getLearnerId());
 const getStreakLength = async () =>
-  (await loadCurrentStreak(site.store, await ana.learner(), now)).lengthDays;
-const pressTwice = async (label: string) => {
-  const { action } = ana.button(label);
-  await ana.press(label);
-  return ana.sendEvent({ kind: 'press', action });
+  (await loadCurrentStreak(group.store, await ana.loadLearner(), group.now)).lengthDays;
+const pressTwice = async (label: RegExp) => {
+  const button = ana.findControl(label);
+  await ana.press(button);
+  return ana.press(button);
 };
 
 it('builds an ordering by taps without losing or duplicating items on undo, hints or double clicks', async () => {
-  const findItemLabel = (words: string) => ana.buttons.find(({ label }) => label.endsWith(words))!.label;
-  await ana.runCommand('/quiz level=1');
-  expect(await ana.sendEvent({ kind: 'press', action: 'quiz:order:1:0:other:ABC' })).toContain(
-    'changed or removed',
-  );
-  await pressTwice(findItemLabel('append'));
-  await ana.press(findItemLabel('commit'));
+  await ana.run('/quiz level=1');
+  expect(await ana.forgePress('quiz:order:1:0:other:ABC')).toContain('changed or removed');
+  await pressTwice(/append$/);
+  await ana.press(/commit$/);
   await ana.press('Undo last step');
   expect(await ana.press('Hint')).toMatch(/1\. \S+ append\nSelect what comes next/);
-  await ana.press(findItemLabel('replicate'));
-  expect(await pressTwice(findItemLabel('commit'))).toMatch(/Correct\.[\s\S]*Only your first answer counts/);
+  await ana.press(/replicate$/);
+  expect(await pressTwice(/commit$/)).toMatch(/Correct\.[\s\S]*Only your first answer counts/);
   expect(await loadReviewLog()).toHaveLength(1);
 });
 
 describe('a free-text answer', () => {
-  const submit = (words: string) =>
-    ana.sendEvent({ kind: 'submit', action: 'quiz:written:1:0', fields: { words } });
-  beforeEach(async () => void (await ana.runCommand('/quiz level=5')));
+  const submit = async (words: string) => {
+    await ana.forge({ kind: 'submit', action: 'quiz:written:1:0', fields: { words } });
+    return ana.replyText;
+  };
+  beforeEach(async () => {
+    // Discord’s own limit would be reached first.
+    ana = group.join('Ana', {}, { platform: 'page' });
+    await ana.run('/quiz level=5');
+  });
 
   it('is read up to 4,000 characters and returned to its author when empty, too long or late', async () => {
-    expect(await ana.fill('Answer', { words: '  ' })).toMatch(/^Write your answer[\s\S]*Back to form/);
+    await expect(ana.fill('Answer', { words: '  ' })).rejects.toThrow(
+      /^Write your answer[\s\S]*Back to form/,
+    );
     const essay = '. They wait a random time.'.padStart(4000, 'Let me think. ');
     expect(await submit(`${essay}!`)).toContain('up to 4,000 characters');
     expect(ana.replyText).toContain(essay);
@@ -71,103 +67,100 @@ describe('a free-text answer', () => {
       (await submit('The votes are split. They do not wait a random time.')).match(/You wrote/g),
     ).toHaveLength(1);
     await submit('The votes are split.');
-    expect(ana.form('Answer follow-up').about).toMatch(/Three servers[\s\S]*Why random\?/);
-    expect(
-      (
-        await ana.fill('Answer follow-up', {
-          words: 'Each of them waits a random time, so one is first.',
-        })
-      ).match(/You wrote/g),
-    ).toHaveLength(2);
+    await ana.press('Answer follow-up');
+    expect(ana.form.about).toMatch(/Three servers[\s\S]*Why random\?/);
+    const words = 'Each of them waits a random time, so one is first.';
+    expect((await ana.submit({ words })).match(/You wrote/g)).toHaveLength(2);
   });
 });
 
 it('omits a suspended question from quizzes and reviews, even on a linked account, until it is restored', async () => {
-  const anaOnSlack = new TestUser(() => site, 'Ana', 'slack');
-  const code = /\*\*(\S+)\*\*/.exec(await anaOnSlack.runCommand('/settings link'))![1];
-  await ana.answerQuiz(false);
+  const anaOnSlack = group.join('Ana', {}, { platform: 'slack' });
+  await play(ana, '/quiz level=2', 'I don’t know');
   expect(await ana.fill('Report', { reason: ['unclear'] })).toMatch(/^Thanks[\s\S]*Incorrect/);
   await ana.fill('Report', { reason: ['wrong'], note: 'See §5.2', future: ['aside'] });
-  await ana.linkAccount(code!);
-  now += DAY_MS;
-  expect(await anaOnSlack.runCommand('/review')).toContain('nothing to review');
-  expect(await anaOnSlack.runCommand('/quiz level=2')).toContain('hidden all of the matching questions');
-  await ana.runCommand('/settings');
+  await linkAccounts(anaOnSlack, ana);
+  await group.advance({ days: 1 });
+  expect(await anaOnSlack.run('/review')).toContain('nothing to review');
+  await expect(anaOnSlack.run('/quiz level=2')).rejects.toThrow('hidden all of the matching questions');
+  await ana.run('/settings');
   await ana.press('Restore 1 hidden');
-  expect(await ana.runCommand('/review')).toContain('How many votes');
-  const { id } = await ana.learner();
-  expect((await site.store.learners.exportData(id)).questionReports).toMatchObject([{ note: 'See §5.2' }]);
-  await site.store.learners.erase(id);
-  expect(await site.store.questionReports.listAll()).toEqual([]);
+  expect(await ana.run('/review')).toContain('How many votes');
+  const { id } = await ana.loadLearner();
+  expect((await group.store.learners.exportData(id)).questionReports).toMatchObject([{ note: 'See §5.2' }]);
+  await group.store.learners.erase(id);
+  expect(await group.store.questionReports.listAll()).toEqual([]);
 });
 
 describe('study habits', () => {
   const missEveryQuestion = async () => {
-    await ana.runCommand('/quiz');
+    await ana.run('/quiz');
     while ((await ana.press('I don’t know')).includes('[Next]')) await ana.press('Next');
   };
 
   it('ends the first completed quiz with the result, streak, upcoming reviews and an offer of a study plan', async () => {
-    await ana.runCommand('/quiz');
+    await ana.run('/quiz');
     await ana.press('I don’t know');
     await missEveryQuestion();
     expect(ana.replyText).toContain(
       '**0 of 5 correct.** You missed the most in *Consensus*.\nYou’re on a **1-day** streak. Upcoming reviews: 5 later today.',
     );
-    ana.direct = true;
-    expect(ana.button('Set up study plan').action).toBe('plan:setup');
-    now += DAY_MS;
+    expect(ana.buttons).toContainEqual(
+      expect.objectContaining({ label: 'Set up study plan', action: 'plan:setup' }),
+    );
+    await group.advance({ days: 1 });
     await missEveryQuestion();
     expect(ana.replyText).toContain('You’re on a **2-day** streak');
     expect(ana.replyText).not.toContain('interview');
   });
 
   it('counts the early morning toward the previous day when configured', async () => {
-    await ana.runCommand('/settings timezone=UTC ends=05:00');
-    await ana.answerQuiz(true);
-    expect(new Date((await site.store.cards.listByLearner(1))[0]!.due).getUTCHours()).toBe(5);
-    now += DAY_MS + 16 * HOUR_MS;
-    await ana.answerQuiz(true);
+    await ana.run('/settings timezone=UTC ends=05:00');
+    await earnPoints(ana);
+    expect(new Date((await group.store.cards.listByLearner(1))[0]!.due).getUTCHours()).toBe(5);
+    await group.advance({ days: 1, hours: 16 });
+    await earnPoints(ana);
     expect([(await loadReviewLog())[1]!.day, await getStreakLength()]).toEqual(['2026-11-21', 2]);
   });
 
   it.each(['timezone=UTC', ''])(
     'keeps a streak over the rest days and holidays that were set at the time (%s)',
     async (zone) => {
-      await ana.runCommand(`/settings ${zone} rest=sat sun`);
+      await ana.run(`/settings ${zone} rest=sat sun`);
       expect(await ana.fill('Study schedule', { holidays: '2026-11-23..2026-11-24' })).toContain(
         'Sat, Sun, 2026-11-23..2026-11-24',
       );
-      await ana.answerQuiz(true);
-      now += 5 * DAY_MS;
-      await ana.runCommand('/settings rest=off holidays=off');
-      await ana.answerQuiz(true);
+      await earnPoints(ana);
+      await group.advance({ days: 5 });
+      await ana.run('/settings rest=off holidays=off');
+      await earnPoints(ana);
       expect(await getStreakLength()).toBe(2);
-      expect(await ana.runCommand('/leaderboard all')).toContain(' · 2 days');
-      now += 2 * DAY_MS;
-      await ana.runCommand('/settings rest=thu');
+      expect(await ana.run('/leaderboard all')).toContain(' · 2 days');
+      await group.advance({ days: 2 });
+      await ana.run('/settings rest=thu');
       expect(await getStreakLength()).toBe(0);
     },
   );
 
   it('spreads a backlog according to the daily limit', async () => {
     await missEveryQuestion();
-    now += 9 * DAY_MS;
-    await ana.runCommand('/settings limit=1');
-    expect(await ana.runCommand('/review')).toContain(
+    await group.advance({ days: 9 });
+    await ana.run('/settings limit=1');
+    expect(await ana.run('/review')).toContain(
       'You have 1 to review today. 4 more are spread over about 4 days',
     );
-    await ana.sendEvent({ kind: 'press', action: 'quiz:recall:2:0:4' });
-    expect(await ana.runCommand('/review')).toContain('You’re done for today.');
+    await play(ana, 'Show answer', /^Easy/);
+    expect(await ana.run('/review')).toContain('You’re done for today.');
     expect(await ana.press('Keep reviewing')).toContain('1 of 4');
-    expect(await site.learning.countDueReviews(await ana.learner(), now + DAY_MS)).toBe(1);
+    await group.advance({ days: 1 });
+    expect(await group.services.learning.countDueReviews(await ana.loadLearner(), group.now)).toBe(1);
     const preferences = { daysOffSchedules: [{ effectiveFrom: '2026-01-01', weekdays: [7], holidays: [] }] };
     // The plan is 40 on Friday, 20 on the easy Saturday, none on Sunday and then 40 a day.
     expect(
       computeReviewWorkload(
         { id: 0, name: '', easyDays: [6], preferences },
         { due: 140, done: 0, forecast: [] },
-        FRIDAY,
+        Date.parse(FRIDAY),
       ),
     ).toMatchObject({ dueTodayCount: 40, daysToClearBacklog: 4 });
   });
@@ -179,7 +172,7 @@ describe('study habits', () => {
     ['holidays=2026-01-01', 'are in the past'],
     ['rest=sun limit=0', 'from 1 to 500'],
   ])('rejects %s and changes nothing', async (line, expectedMessage) => {
-    expect(await ana.runCommand(`/settings ${line}`)).toContain(expectedMessage);
-    expect((await ana.learner()).preferences).toBeUndefined();
+    await expect(ana.run(`/settings ${line}`)).rejects.toThrow(expectedMessage);
+    expect((await ana.loadLearner()).preferences).toBeUndefined();
   });
 });

@@ -1,16 +1,15 @@
-import { afterAll, expect, it } from 'vitest';
-import simulate from '../../../../src/features/simulate/commands/index.ts';
-import { loadScenarios } from '../../../../src/infra/content-loader.ts';
+import { beforeEach, expect, it } from 'vitest';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
-import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
+import { allScenarios, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 
-const scenarios = await loadScenarios();
-const site = await createTestApp('file::memory:', [simulate], () => 0);
-Object.assign(site.services.scenarios, scenarios);
-afterAll(() => site.store.close());
+let group: TestGroup;
+let ana: Member;
+beforeEach(async () => {
+  group = await openSampleGroup({ platform: 'page' });
+  ana = group.join('Ana');
+});
 
-const ana = new TestUser(() => site, 'Ana');
-const { presets, stories = {} } = scenarios.get('saga');
+const { presets, stories = {} } = allScenarios.get('saga');
 const FEATURED = 'orchestrated-compensate';
 const story = stories[FEATURED]!;
 const unfeatured = Object.keys(presets).find((name) => !stories[name])!;
@@ -23,7 +22,7 @@ const listOptions = () =>
   );
 
 it('says why, and leaves passed checks and unfeatured presets to Details, under the same headline', async () => {
-  await ana.runCommand('/simulate saga');
+  await ana.run('/simulate saga');
   const [title, image] = ana.reply!.blocks;
   expect(listParagraphs()).toEqual([`${story.situation} ${story.why}`]);
   const alt = inOrder(story.headline, story.situation, ...story.moments.map(({ text }) => text), story.why);
@@ -38,27 +37,25 @@ it('says why, and leaves passed checks and unfeatured presets to Details, under 
 });
 
 it('shows a description only for the run that it describes', async () => {
-  await ana.runCommand(`/simulate saga preset=${unfeatured}`);
+  await ana.run(`/simulate saga preset=${unfeatured}`);
   expect(listParagraphs()).toContain(presets[unfeatured]!.description);
-  await ana.runCommand(`/simulate saga preset=${unfeatured} seed=999`);
+  await ana.run(`/simulate saga preset=${unfeatured} seed=999`);
   expect(listParagraphs()).not.toContain(presets[unfeatured]!.description);
 });
 
 it('names a typed change, gives its contrast’s reason, and offers the way back', async () => {
-  expect(await ana.runCommand(`/simulate saga preset=${FEATURED} refuse=payment`)).not.toContain(
-    story.headline,
-  );
+  expect(await ana.run(`/simulate saga preset=${FEATURED} refuse=payment`)).not.toContain(story.headline);
   expect(listParagraphs()).toEqual([
     expect.stringMatching(inOrder('Changed: `refuse=payment`', story.contrast.tradeOff)),
   ]);
   expect(listOptions()).toContain(FEATURED);
   expect(ana.buttons.map(({ label }) => label)).toEqual(['Key moment ⏭', 'Details', 'Continue']);
-  await ana.sendEvent({ kind: 'press', action: ana.button('Details').action.replace('details', 'contrast') });
+  await ana.forgePress(ana.findControl('Details').action.replace('details', 'contrast'));
   expectRejection(ana.reply, 'expired');
 });
 
 it('keeps a broken guarantee in view, on one line', async () => {
-  await ana.runCommand('/simulate saga variant=dual-write');
+  await ana.run('/simulate saga variant=dual-write');
   expect(listParagraphs().at(-1)).toMatch(/^✗ \*\*Failed: .*$/);
 });
 
@@ -76,27 +73,22 @@ it.each([
   ['kinesis workers=3', 'can’t use `workers=3`'],
   ['kinesis hot-shard workers=3', 'no effect in this preset'],
 ])('says what /simulate %s changed', async (request, expected) => {
-  await ana.runCommand(`/simulate ${request}`);
+  await ana.run(`/simulate ${request}`);
   expect(listParagraphs().join('\n')).toContain(expected);
 });
 
 it('offers the other contrasts under Details', async () => {
-  await ana.runCommand('/simulate saga');
+  await ana.run('/simulate saga');
   await ana.press('Details');
-  const { action, options } = ana.reply!.blocks.find((block) => block.kind === 'select')!;
+  const { placeholder } = ana.reply!.blocks.find((block) => block.kind === 'select')!;
   const { label, tradeOff } = story.otherContrasts![1]!;
-  await ana.sendEvent({
-    kind: 'choose',
-    action,
-    values: [options.find((one) => one.label === label)!.value],
-  });
-  expect(ana.replyText).toContain(tradeOff);
+  expect(await ana.choose(placeholder, label)).toContain(tradeOff);
 });
 
 it('leaves a warning that repeats the story to Details', async () => {
-  expect(await ana.runCommand('/simulate sqs')).not.toContain('△');
+  expect(await ana.run('/simulate sqs')).not.toContain('△');
   expect(await ana.press('Details')).toContain('△');
-  await ana.runCommand('/simulate sqs');
+  await ana.run('/simulate sqs');
   expect(await ana.press('With a heartbeat')).not.toContain('△');
 });
 
@@ -104,7 +96,7 @@ it.each([
   ['raft', true],
   ['kinesis', false],
 ])('offers to break %s only if a fault can be injected', async (id, isOffered) => {
-  await ana.runCommand(`/simulate ${id}`);
+  await ana.run(`/simulate ${id}`);
   await ana.press('Key moment ⏭');
   expect(ana.buttons.some(({ label }) => label === 'Break something here')).toBe(isOffered);
 });
@@ -112,27 +104,27 @@ it.each([
 it('gives the trade-off only for the story’s own contrast, however it is requested', async () => {
   const { settings, tradeOff } = story.contrast;
   const against = Object.entries(settings).map((pair) => pair.join('='));
-  expect(await ana.runCommand(`/simulate saga preset=${FEATURED} against="${against.join(' ')}"`)).toContain(
+  expect(await ana.run(`/simulate saga preset=${FEATURED} against="${against.join(' ')}"`)).toContain(
     tradeOff,
   );
-  expect(await ana.runCommand(`/simulate saga preset=${FEATURED} against=${unfeatured}`)).toMatch(
+  expect(await ana.run(`/simulate saga preset=${FEATURED} against=${unfeatured}`)).toMatch(
     inOrder('Top:', 'Bottom:'),
   );
   expect(ana.replyText).not.toContain(tradeOff);
 });
 
 it('tells an assistant the whole story at once', async () => {
-  expect(await new TestUser(() => site, 'Assistant', 'mcp').runCommand('/simulate saga')).toMatch(
+  expect(await group.join('Assistant', {}, { platform: 'mcp' }).run('/simulate saga')).toMatch(
     inOrder(story.why, ...story.moments.map(({ reason }) => reason), story.takeaway, 'checks passed'),
   );
 });
 
 it('tells Raft’s first election apart from its failover', async () => {
-  await ana.runCommand('/simulate raft preset=leader-crash');
+  await ana.run('/simulate raft preset=leader-crash');
   expect(await ana.press('Details')).toMatch(inOrder('startup to the first leader', 'until followers hear'));
 });
 
 it('says why a rate limiter allows more than its limit', async () => {
-  expect(await ana.runCommand('/simulate rate-limiter')).not.toContain('checks passed');
+  expect(await ana.run('/simulate rate-limiter')).not.toContain('checks passed');
   expect(listParagraphs()[0]).toMatch(/bucket.*tokens/s);
 });
