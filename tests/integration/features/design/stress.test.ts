@@ -59,7 +59,7 @@ it('is unavailable during the design exam, unless that was abandoned', async () 
   await submit(RIGHT_DESIGN);
   await ana.run('/assess design');
   expect(await ana.run('/design stress payments')).toContain('every flow keeps up');
-  await ana.press(/^(Begin|Start)/);
+  await ana.press('Start design exam');
   await expect(ana.run('/design stress payments')).rejects.toThrow('unavailable during an exam');
   group.now += DAY_MS;
   expect(await ana.run('/design stress payments')).toContain('every flow keeps up');

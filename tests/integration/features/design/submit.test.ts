@@ -152,7 +152,7 @@ it('counts lines from the top of a file, and from the start of a code block in a
   const markdown = `My design:\n\n\`\`\`sql\n${RIGHT_DESIGN.replace('send', 'sennd')}\n\`\`\``;
   expect(await submit(markdown)).toContain('Line 5:');
   const bytes = Buffer.from(`\ufeff${markdown.replace('sennd', 'snd')}`, 'utf16le');
-  const files = { file: [{ name: 'notes.md', size: bytes.length, read: async () => bytes }] };
+  const files = { file: [{ name: 'notes.md', sizeBytes: bytes.length, read: async () => bytes }] };
   expect(await ana.run('/design submit payments', files)).toContain('Line 8:');
   expect(String(await getDraft()).split('\n')[7]).toContain('snd');
 });
@@ -269,7 +269,7 @@ it('takes an upload in a form that still shows the listed design that it opened 
   const action = judgeActions.write.id({ problemId: 'payments', listedPath: 'rejected/3-save-then-send' });
   await ana.forgePress(action);
   const bytes = new TextEncoder().encode(RIGHT_DESIGN);
-  const files = { file: [{ name: 'mine.design', size: bytes.length, read: async () => bytes }] };
+  const files = { file: [{ name: 'mine.design', sizeBytes: bytes.length, read: async () => bytes }] };
   const shown = await getDraft('Edit a copy');
   await expect(ana.submit({ design: `${shown}\n# Edited` }, files)).rejects.toThrow(
     'You edited the design and also uploaded one',
