@@ -1,6 +1,7 @@
 /** Features write a command as it is typed elsewhere, such as `/quiz raft count=3`. This module rewrites it for Discord. */
-import type { Bot, CommandSpec, Messenger } from '../../src/chat/adapter.ts';
+import type { Bot, CommandSpec } from '../../src/chat/adapter.ts';
 import type { MessageBlock, Reply } from '../../src/chat/index.ts';
+import type { MessengerTransformers } from '../../src/chat/wrap-messenger.ts';
 
 /** Matches any code, so that a closing backtick is never taken for an opening one, and captures a command. */
 const CODE_PATTERN = /```[\s\S]*?```|`(\/[a-z][^`\n]{0,300})`|`[^`\n]+`/g;
@@ -63,11 +64,10 @@ export function createCommandRewriter(bot: Bot, botName: string, commandIds: Rea
         return reply && rewriteReply(reply);
       },
     } satisfies Bot,
-    wrapMessenger: (messenger: Messenger): Messenger => ({
-      ...messenger,
-      post: (channelRef, reply) => messenger.post(channelRef, rewriteReply(reply)),
-      edit: (posted, reply) => messenger.edit(posted, rewriteReply(reply)),
-      sendDirect: (user, reply, isRetry) => messenger.sendDirect(user, rewriteReply(reply), isRetry),
-    }),
+    transformers: {
+      post: (next, channelRef, reply) => next(channelRef, rewriteReply(reply)),
+      edit: (next, posted, reply) => next(posted, rewriteReply(reply)),
+      sendDirect: (next, user, reply, isRetry) => next(user, rewriteReply(reply), isRetry),
+    } satisfies MessengerTransformers,
   };
 }

@@ -18,6 +18,7 @@ import type { AppLogger, Bot, Inbox, PlatformAdapter } from '../../src/chat/adap
 import { type ClusterCoordination, createSingleProcessCluster } from '../../src/chat/cluster.ts';
 import { createNonDurableInbox } from '../../src/chat/inbox.ts';
 import { createSecondCopyAlarm } from '../../src/chat/second-copy.ts';
+import { wrapMessenger } from '../../src/chat/wrap-messenger.ts';
 import { retry } from '../../src/lib/retry.ts';
 import { createDiscordEventHandlers, isUserInteraction } from './answer.ts';
 import { createDiscordApi, hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
@@ -173,7 +174,7 @@ function createEventPipeline(
 ) {
   const { log, inbox = createNonDurableInbox(log), now = Date.now } = options;
   const commandIds = new Map<string, string>();
-  const { bot, wrapMessenger } = createCommandRewriter(options.bot, botName, commandIds);
+  const { bot, transformers } = createCommandRewriter(options.bot, botName, commandIds);
   const followUpTracker = createDiscordFollowUpTracker(options.cluster);
   const api = addPlainTextFallback(createDiscordApi(clients, id, followUpTracker), log);
   const guilds = createGuildCache(api, botUserId, receivesEventsFor);
@@ -190,7 +191,7 @@ function createEventPipeline(
     { bot, api, messenger, log, now, openAttachments: files, inbox: inFlight.inbox, onAcknowledgedElsewhere },
     messageContentIntent,
   );
-  const featureMessenger = wrapMessenger(messenger);
+  const featureMessenger = wrapMessenger(messenger, transformers);
   const onMembershipEvent = createGuildJoinLeaveHandler(bot.workspaces, featureMessenger, botUserId, now);
 
   /**

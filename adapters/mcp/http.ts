@@ -7,10 +7,12 @@ import { LRUCache } from 'lru-cache';
 import type { AppLogger, Bot, Inbox, Messenger } from '../../src/chat/adapter.ts';
 import { type AssistantRequest, toAssistantUser } from '../../src/chat/assistant-tokens.ts';
 import { type NamedUser, type Reply, text } from '../../src/chat/index.ts';
+import { getCallWorkspaceId, type MessengerCalls, wrapMessenger } from '../../src/chat/wrap-messenger.ts';
 import { McpConversation, type McpSender } from './answer.ts';
 import { OfferedControls } from './controls.ts';
 import { createServer } from './index.ts';
 import { MCP_LIMITS } from './limits.ts';
+import { createMcpMailbox } from './messenger.ts';
 
 export interface McpHttpAdapter {
   readonly messenger: Messenger;
@@ -73,9 +75,16 @@ export function createMcpHttpAdapter({
       onerror: (error) => log.debug({ error: error.name }, 'an MCP request was rejected'),
     },
   );
-  // A command's options can name any channel, but never another workspace.
-  const getMessenger = ({ workspaceId }: { readonly workspaceId: string }) =>
-    getMember(workspaceId.replace(/^@/, '')).conversation.mailbox.messenger;
+  // This mailbox only supplies the list of methods. Every call goes to a member's own.
+  const template = createMcpMailbox(toSender({ id: '', name: '' }).channelRef);
+  const messenger = wrapMessenger(template.messenger, {
+    default(next, method, args) {
+      // A command's options can name any channel, but never another workspace.
+      const { conversation } = getMember(getCallWorkspaceId(method, args).replace(/^@/, ''));
+      const calls: MessengerCalls = conversation.mailbox.messenger;
+      return calls[method]?.(...args) ?? next(...args);
+    },
+  });
 
   return {
     serve({ request, body, assistant, networkId, isAuthorized }) {
@@ -88,15 +97,7 @@ export function createMcpHttpAdapter({
         authInfo: { token: '', clientId: assistant.id, scopes: [] },
       });
     },
-    messenger: {
-      platform: 'mcp',
-      post: (channelRef, reply) => getMessenger(channelRef).post(channelRef, reply),
-      edit: (posted, reply) => getMessenger(posted.channelRef).edit(posted, reply),
-      delete: (posted) => getMessenger(posted.channelRef).delete(posted),
-      sendDirect: (user, reply, isRetry) => getMessenger(user).sendDirect(user, reply, isRetry),
-      findByDedupeKey: (channelRef, key) => getMessenger(channelRef).findByDedupeKey(channelRef, key),
-      checkCanPost: (channelRef) => getMessenger(channelRef).checkCanPost(channelRef),
-    },
+    messenger,
   };
 }
 

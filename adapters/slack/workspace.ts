@@ -1,5 +1,6 @@
 import type { AppLogger, Bot, Messenger } from '../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../src/chat/index.ts';
+import { getCallWorkspaceId, type MessengerCalls, wrapMessenger } from '../../src/chat/wrap-messenger.ts';
 import { retry } from '../../src/lib/retry.ts';
 import { createSlackResponder, type SlackResponder } from './answer.ts';
 import {
@@ -162,62 +163,61 @@ export async function connectSingleWorkspace(
 
 /** Creates a messenger that sends each call with the token of its target workspace. */
 export function createMultiWorkspaceMessenger(workspaces: SlackWorkspaceRegistry): Messenger {
-  const findMessenger = async ({ workspaceId }: { readonly workspaceId: string }) =>
-    (await workspaces.get(workspaceId))?.messenger;
-  const requireMessenger = async (where: { readonly workspaceId: string }) => {
-    const messenger = await findMessenger(where);
-    if (!messenger) throw new Error(workspaces.notInstalledMessage);
-    return messenger;
-  };
+  return wrapMessenger(createUninstalledMessenger(workspaces.notInstalledMessage), {
+    async default(next, method, args) {
+      const workspace = await workspaces.get(getCallWorkspaceId(method, args));
+      const calls: MessengerCalls = workspace ? createWorkspaceCalls(workspace) : {};
+      return calls[method]?.(...args) ?? next(...args);
+    },
+  });
+}
+
+/** Both sides of the routing must have all of these, so a new method can't be left out of either. */
+type SlackCalls = Required<Omit<MessengerCalls, 'checkCanNotify' | 'hasSeveralMembers'>>;
+
+/** Answers for a workspace where the bot is not installed. */
+function createUninstalledMessenger(reason: string): Messenger & SlackCalls {
+  const refuse = () => Promise.reject(new Error(reason));
   return {
     platform: 'slack',
     maxPostsPerSecond: SLACK_LIMITS.perSecond,
     postLimitScope: 'workspace',
-    post: async (channelRef, reply) => (await requireMessenger(channelRef)).post(channelRef, reply),
-    edit: async (posted, reply) => (await requireMessenger(posted.channelRef)).edit(posted, reply),
-    delete: async (posted) => (await requireMessenger(posted.channelRef)).delete(posted),
-    listActions: async (posted) => (await requireMessenger(posted.channelRef)).listActions(posted),
-    findByDedupeKey: async (channelRef, dedupeKey) =>
-      (await requireMessenger(channelRef)).findByDedupeKey(channelRef, dedupeKey),
-    sendDirect: async (user, reply, isRetry) => (await findMessenger(user))?.sendDirect(user, reply, isRetry),
-    async checkCanPost(channelRef) {
-      const messenger = await findMessenger(channelRef);
-      return messenger ? messenger.checkCanPost(channelRef) : workspaces.notInstalledMessage;
-    },
-    async checkCanListen(channelRef) {
-      const workspace = await workspaces.get(channelRef.workspaceId);
-      return workspace
-        ? findListeningLimit(channelRef, workspace.api.client, workspace.botIdentity)
-        : { reason: workspaces.notInstalledMessage };
-    },
-    async getChannelAccess(user, channelRef) {
-      const workspace = await workspaces.get(channelRef.workspaceId);
-      if (!workspace) throw new Error(workspaces.notInstalledMessage);
-      return fetchChannelAccess(user, channelRef, workspace.api.client);
-    },
-    async isWorkspaceMember({ workspaceId, id }) {
-      const workspace = await workspaces.get(workspaceId);
-      if (!workspace) throw new Error(workspaces.notInstalledMessage);
-      return (await findActiveUser(id, workspace.api.client)) !== undefined;
-    },
-    async isMemberOfAny({ workspaceId, id }, workspaceIds) {
-      const workspace = await workspaces.get(workspaceId);
-      if (!workspace) throw new Error(workspaces.notInstalledMessage);
-      const user = await findActiveUser(id, workspace.api.client);
-      return workspaceIds.some((one) => one === user?.team_id || user?.enterprise_user?.teams?.includes(one));
-    },
-    async findMember(id, { workspaceId }) {
-      const workspace = await workspaces.get(workspaceId);
-      const user = workspace && (await findActiveUser(id, workspace.api.client));
-      return user && !user.is_bot ? { id, name: getSlackDisplayName(user) ?? id } : undefined;
-    },
-    async getMessageUrl({ workspaceId, channel }, eventId) {
-      const workspace = await workspaces.get(workspaceId);
-      const message = { channel, message_ts: getMessageTimestamp(eventId) };
-      return (await workspace?.api.client.chat.getPermalink(message))?.permalink;
-    },
+    post: refuse,
+    edit: refuse,
+    delete: refuse,
+    listActions: refuse,
+    findByDedupeKey: refuse,
+    getChannelAccess: refuse,
+    isWorkspaceMember: refuse,
+    isMemberOfAny: refuse,
+    sendDirect: async () => undefined,
+    findMember: async () => undefined,
+    getMessageUrl: async () => undefined,
+    checkCanPost: async () => reason,
+    checkCanListen: async () => ({ reason }),
     // See https://docs.slack.dev/interactivity/deep-linking.
     getChannelUrl: ({ workspaceId, channel }) =>
       `https://slack.com/app_redirect?${new URLSearchParams({ team: workspaceId, channel })}`,
+  };
+}
+
+function createWorkspaceCalls({ messenger, api: { client }, botIdentity }: SlackWorkspace): SlackCalls {
+  return {
+    ...messenger,
+    checkCanListen: (channelRef) => findListeningLimit(channelRef, client, botIdentity),
+    getChannelAccess: (user, channelRef) => fetchChannelAccess(user, channelRef, client),
+    isWorkspaceMember: async ({ id }) => (await findActiveUser(id, client)) !== undefined,
+    async isMemberOfAny({ id }, workspaceIds) {
+      const user = await findActiveUser(id, client);
+      return workspaceIds.some((one) => one === user?.team_id || user?.enterprise_user?.teams?.includes(one));
+    },
+    async findMember(id) {
+      const user = await findActiveUser(id, client);
+      return user && !user.is_bot ? { id, name: getSlackDisplayName(user) ?? id } : undefined;
+    },
+    async getMessageUrl({ channel }, eventId) {
+      const message = { channel, message_ts: getMessageTimestamp(eventId) };
+      return (await client.chat.getPermalink(message)).permalink;
+    },
   };
 }

@@ -8,6 +8,7 @@ import { LRUCache } from 'lru-cache';
 import type { Allowlist, AppLogger, Messenger, WorkspaceRef } from '../chat/adapter.ts';
 import type { ChatEvent, Platform } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
+import { wrapMessenger } from '../chat/wrap-messenger.ts';
 
 /** The lookup comes before the acknowledgment, for which both platforms allow three seconds. */
 const LOOKUP_TIMEOUT_MS = 1500;
@@ -110,15 +111,12 @@ export function restrictMessenger(messenger: Messenger, allowlist: Allowlist | u
   const { isPlaceAllowed, isExcluded } = allowlist;
   const { message } = REFUSALS.workspace;
   const refuse = () => Promise.reject(new Error('the workspace is not in ALLOWED_WORKSPACES'));
-  return {
-    ...messenger,
-    post: (place, reply) => (isPlaceAllowed(place) ? messenger.post(place, reply) : refuse()),
-    edit: (posted, reply) => (isPlaceAllowed(posted.channelRef) ? messenger.edit(posted, reply) : refuse()),
-    delete: (posted) => (isPlaceAllowed(posted.channelRef) ? messenger.delete(posted) : refuse()),
-    checkCanPost: async (place) => (isPlaceAllowed(place) ? messenger.checkCanPost(place) : message),
-    sendDirect: async (user, ...rest) =>
-      (await isExcluded(user.id, { ...user, isDirect: true }))
-        ? undefined
-        : messenger.sendDirect(user, ...rest),
-  };
+  return wrapMessenger(messenger, {
+    post: (next, place, reply) => (isPlaceAllowed(place) ? next(place, reply) : refuse()),
+    edit: (next, posted, reply) => (isPlaceAllowed(posted.channelRef) ? next(posted, reply) : refuse()),
+    delete: (next, posted) => (isPlaceAllowed(posted.channelRef) ? next(posted) : refuse()),
+    checkCanPost: async (next, place) => (isPlaceAllowed(place) ? next(place) : message),
+    sendDirect: async (next, user, ...rest) =>
+      (await isExcluded(user.id, { ...user, isDirect: true })) ? undefined : next(user, ...rest),
+  });
 }

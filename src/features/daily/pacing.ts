@@ -5,55 +5,47 @@ import { getOrThrow } from '@quorum/util';
 import { limitAsync } from 'es-toolkit/promise';
 import type { Messenger } from '../../chat/adapter.ts';
 import { createRateLimiter } from '../../chat/rate-limiter.ts';
+import {
+  getCallWorkspaceId,
+  type MessengerArgs,
+  type MessengerMethod,
+  wrapMessenger,
+} from '../../chat/wrap-messenger.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
 /** The fraction of a platform's rate limit that scheduled posts may use. */
 const RATE_LIMIT_FRACTION = 0.95;
+
+/** How many API calls each method may make. Any other method makes one. */
+const API_CALL_COUNTS: { readonly [M in MessengerMethod]?: (...args: MessengerArgs[M]) => number } = {
+  post: (_channelRef, reply) => (reply.thread ? 3 : 1),
+  edit: (_posted, reply) => (reply.thread ? 4 : 2),
+  delete: () => 2,
+  sendDirect: () => 2,
+  checkCanPost: () => 3,
+  checkCanNotify: () => 3,
+  checkCanListen: () => 3,
+  getChannelAccess: () => 3,
+  isMemberOfAny: (_user, workspaceIds) => workspaceIds.length,
+};
 
 /**
  * Wraps a messenger so that it respects the platform's rate limit. Capacity is taken at the moment of the call.
  * If it were taken before an image is rendered, posts would bunch up afterward.
  */
 export function createRateLimitedMessenger(messenger: Messenger): Messenger {
-  const {
-    platform,
-    maxPostsPerSecond,
-    postLimitScope,
-    checkCanListen,
-    getChannelAccess,
-    isWorkspaceMember,
-    getChannelUrl,
-  } = messenger;
+  const { maxPostsPerSecond, postLimitScope } = messenger;
   if (maxPostsPerSecond === undefined) return messenger;
   const limiters = new Map<string, ReturnType<typeof createRateLimiter>>();
-  const waitForCapacity = ({ workspaceId }: { readonly workspaceId: string }, calls: number) => {
-    const key = postLimitScope ? workspaceId : '';
-    if (!limiters.has(key)) limiters.set(key, createRateLimiter(maxPostsPerSecond * RATE_LIMIT_FRACTION));
-    // A per-workspace limit counts messages, whereas a bot-wide limit counts every API call.
-    return getOrThrow(limiters, key)(postLimitScope ? 1 : calls);
-  };
-  return {
-    platform,
-    post: (channelRef, reply) =>
-      waitForCapacity(channelRef, reply.thread ? 3 : 1).then(() => messenger.post(channelRef, reply)),
-    edit: (posted, reply) =>
-      waitForCapacity(posted.channelRef, reply.thread ? 4 : 2).then(() => messenger.edit(posted, reply)),
-    delete: (posted) => waitForCapacity(posted.channelRef, 2).then(() => messenger.delete(posted)),
-    sendDirect: (user, ...rest) => waitForCapacity(user, 2).then(() => messenger.sendDirect(user, ...rest)),
-    findByDedupeKey: (channelRef, dedupeKey) =>
-      waitForCapacity(channelRef, 1).then(() => messenger.findByDedupeKey(channelRef, dedupeKey)),
-    checkCanPost: (channelRef) =>
-      waitForCapacity(channelRef, 3).then(() => messenger.checkCanPost(channelRef)),
-    checkCanListen:
-      checkCanListen &&
-      ((channelRef) => waitForCapacity(channelRef, 3).then(() => checkCanListen(channelRef))),
-    getChannelAccess:
-      getChannelAccess &&
-      ((user, channelRef) => waitForCapacity(channelRef, 3).then(() => getChannelAccess(user, channelRef))),
-    isWorkspaceMember:
-      isWorkspaceMember && ((user) => waitForCapacity(user, 1).then(() => isWorkspaceMember(user))),
-    getChannelUrl,
-  };
+  return wrapMessenger(messenger, {
+    async default(next, method, args) {
+      const key = postLimitScope ? getCallWorkspaceId(method, args) : '';
+      if (!limiters.has(key)) limiters.set(key, createRateLimiter(maxPostsPerSecond * RATE_LIMIT_FRACTION));
+      // A per-workspace limit counts messages, whereas a bot-wide limit counts every API call.
+      await getOrThrow(limiters, key)(postLimitScope ? 1 : (API_CALL_COUNTS[method]?.(...args) ?? 1));
+      return next(...args);
+    },
+  });
 }
 
 export interface PostWorkQueues {
