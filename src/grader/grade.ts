@@ -3,7 +3,7 @@ import type { RunConfig } from '@quorum/sim';
 import type { FailureDiagnosis } from './diagnosis.ts';
 import type { SkippedCheck } from './exercise.ts';
 import type { RepeatedActivity, SubmissionStackFrame } from './program.ts';
-import type { FailureStory, TracedRun } from './tasks.ts';
+import type { FailureExplanation, TracedRun } from './tasks.ts';
 
 export interface SubmissionGrade {
   readonly exercise: string;
@@ -77,7 +77,7 @@ export interface GradingPropertyViolation extends Partial<RenderedGradingViolati
   readonly diagnosis?: FailureDiagnosis | undefined;
 }
 
-export interface RenderedGradingViolation extends Omit<FailureStory, 'view'> {
+export interface RenderedGradingViolation extends Omit<FailureExplanation, 'view'> {
   /** A PNG timeline of the events that led to the violation. */
   readonly picture: Uint8Array;
 }

@@ -14,8 +14,8 @@ import type { RunTraceLine } from './run-trace.ts';
 import { predictSandboxProblem } from './sandbox-check.ts';
 import { GradingTrialScheduler, type GradingTrialSchedulerHooks } from './seed-scheduler.ts';
 import type {
+  FailureExplanation,
   FailureReplayRequest,
-  FailureStory,
   GradingOperation,
   GradingTaskResult,
   TracedRun,
@@ -139,8 +139,11 @@ export function createGradingService(
     ...ADMISSION_LIMITS,
     userBusyMessage: 'The previous step is still being rendered. Try again in a moment.',
   });
-  const renderFailure = async ({ view, ...story }: FailureStory): Promise<RenderedGradingViolation> => ({
-    ...story,
+  const renderFailure = async ({
+    view,
+    ...explanation
+  }: FailureExplanation): Promise<RenderedGradingViolation> => ({
+    ...explanation,
     picture: (await render(view)).bytes,
   });
 
@@ -176,12 +179,12 @@ export function createGradingService(
       async explainFailure(failed) {
         const {
           runConfig,
-          story,
+          explanation,
           isDeterministic,
           diagnosis = failed.diagnosis,
         } = await runTask({ kind: 'explain', failed, shrinkMs: limits.shrinkMs });
         const { seed, property, livelock } = failed;
-        const { detail } = story?.summary.verdicts[0] ?? failed;
+        const { detail } = explanation?.summary.verdicts[0] ?? failed;
         return {
           seed,
           property,
@@ -189,7 +192,7 @@ export function createGradingService(
           runConfig,
           isDeterministic,
           diagnosis,
-          ...(story && (await renderFailure(story).catch(ignoreRenderOverload))),
+          ...(explanation && (await renderFailure(explanation).catch(ignoreRenderOverload))),
         };
       },
     };
@@ -231,8 +234,8 @@ export function createGradingService(
       }),
     replay: (request) =>
       admitReplay(async (ticket) => {
-        const { story } = await threads.run({ ...request, kind: 'replay' }, ticket);
-        return story && renderFailure(story);
+        const { explanation } = await threads.run({ ...request, kind: 'replay' }, ticket);
+        return explanation && renderFailure(explanation);
       }),
     recordPlayback: (code, run) =>
       admitReplay(async (ticket) => (await threads.run({ ...code, kind: 'playback', run }, ticket)).playback),

@@ -15,7 +15,7 @@
  * 9. `grading.ts` is the service that commands call, `grade.ts` has its results, and `report.ts` describes them.
  * 10. `seed-scheduler.ts` schedules a submission's seeds, `threads.ts` runs them in `worker.ts`, and
  * `time-left.ts` estimates when they will be done.
- * 11. `story.ts` explains a failing run, and `presentation.ts` chooses what to draw. `run-trace.ts` and
+ * 11. `explanation.ts` explains a failing run, and `presentation.ts` chooses what to draw. `run-trace.ts` and
  * `livelock.ts` describe it in text, and `failure-playback.ts` records it for the web app.
  * 12. `javascript/` runs TypeScript and JavaScript, natively or in `sandbox/`.
  * 13. `host-pool.ts` manages submissions that are processes, with `lines/` for their protocol and `java/` for

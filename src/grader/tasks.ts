@@ -58,7 +58,7 @@ export type GradingTaskWithHeartbeat = GradingTask & {
 export type FailedSeedResult = Extract<SeedGradingResult, { verdict: 'fail' }>;
 
 /** A failing run that is ready to be drawn and narrated. */
-export interface FailureStory {
+export interface FailureExplanation {
   readonly view: TimelineView;
   readonly summary: RunSummary;
   /** One timestamped sentence for each fault up to the violation. */
@@ -75,7 +75,7 @@ export interface GradingTaskResult {
   /** The run config, shrunk to the fewest faults that still cause the violation. */
   readonly runConfig?: RunConfig;
   /** Absent if the run no longer violates the property. */
-  readonly story?: FailureStory;
+  readonly explanation?: FailureExplanation;
   readonly playback?: Playback;
   readonly diagnosis?: FailureDiagnosis | undefined;
   readonly isDeterministic?: boolean;

@@ -116,21 +116,21 @@ async function performTask(
     const { recordFailurePlayback } = await import('./failure-playback.ts');
     return { playback: recordFailurePlayback(runner, runConfig, property) };
   }
-  const { buildFailureStory, hidePrintedOutput } = await import('./story.ts');
+  const { buildFailureExplanation, hidePrintedOutput } = await import('./explanation.ts');
   if (task.kind === 'replay') {
     const replayed = runner.run(task.runConfig, true);
     const shown = task.hidesOutput ? hidePrintedOutput(runner.grader, replayed) : replayed;
-    return { story: buildFailureStory(runner.grader, shown, task.property, task.step) };
+    return { explanation: buildFailureExplanation(runner.grader, shown, task.property, task.step) };
   }
   const runConfig = runner.shrink(task.failed, () => stopwatch.hasExceeded(task.shrinkMs));
   const { property, stage } = task.failed;
   const run = runner.run(runConfig, true);
-  const story = buildFailureStory(runner.grader, run, property);
+  const explanation = buildFailureExplanation(runner.grader, run, property);
   return {
     runConfig,
-    story,
+    explanation,
     diagnosis: runner.diagnose(run, property, stage),
-    isDeterministic: story !== undefined && runner.isDeterministic(runConfig),
+    isDeterministic: explanation !== undefined && runner.isDeterministic(runConfig),
   };
 }
 

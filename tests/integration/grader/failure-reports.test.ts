@@ -2,11 +2,11 @@ import type { LiveSimulationState } from '@quorum/sim';
 import { range } from 'es-toolkit/math';
 import { describe, expect, it } from 'vitest';
 import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
+import { buildFailureExplanation } from '../../../src/grader/explanation.ts';
 import { recordFailurePlayback } from '../../../src/grader/failure-playback.ts';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { formatRunTrace } from '../../../src/grader/run-trace.ts';
-import { buildFailureStory } from '../../../src/grader/story.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { IS_FULL_SWEEP } from '../../support/runner/sweep.ts';
 
@@ -27,7 +27,7 @@ async function reportMutant(exerciseId: string, mutantId: string) {
           verdict: run.verdicts.find(({ property }) => property === breaks)!,
           trace: runner.trace(result.runConfig, breaks),
           playback: recordFailurePlayback(runner, result.runConfig, breaks),
-          view: buildFailureStory(grader, run, breaks)!.view,
+          view: buildFailureExplanation(grader, run, breaks)!.view,
         };
       }
     throw new Error(`${mutantId} was not caught`);

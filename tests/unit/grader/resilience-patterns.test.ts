@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { getMaxSubmissionNodeCount } from '../../../src/grader/exercise.ts';
+import { buildFailureExplanation } from '../../../src/grader/explanation.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
-import { buildFailureStory } from '../../../src/grader/story.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 
 async function runFirstSeed(id: string, source: string) {
@@ -51,7 +51,7 @@ it("a timeline uses the preset's title only if the preset's faults remain", asyn
   const runner = new SubmissionRunner(grader, await createSandboxedProgram(starter, 1));
   const runConfig = runner.createRunConfig('recover', 1);
   const [fullTitle, shrunkTitle] = [runConfig, { ...runConfig, interventions: [] }].map(
-    (config) => buildFailureStory(grader, runner.run(config, true), 'all or nothing')?.view.subtitle,
+    (config) => buildFailureExplanation(grader, runner.run(config, true), 'all or nothing')?.view.subtitle,
   );
   expect(fullTitle).toContain('The orchestrator crashes');
   expect(shrunkTitle).toBe('Saga · seed 1');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { buildFailureExplanation } from '../../../src/grader/explanation.ts';
 import { createNativeProgram } from '../../../src/grader/javascript/native.ts';
 import { loadExercise } from '../../../src/grader/library.ts';
-import { buildFailureStory } from '../../../src/grader/story.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 
 async function gradeMutant(id: string, stage: string, seed: number) {
@@ -13,7 +13,7 @@ async function gradeMutant(id: string, stage: string, seed: number) {
     if (result.verdict !== 'fail') throw new Error(`Expected ${id} to fail a check.`);
     return {
       ...result,
-      story: buildFailureStory(grader, runner.run(result.runConfig, true), result.property)!,
+      explanation: buildFailureExplanation(grader, runner.run(result.runConfig, true), result.property)!,
     };
   } finally {
     runner.close();
@@ -35,7 +35,7 @@ it.each([
 });
 
 it('draws the writes and commits of a write skew along with its reads', async () => {
-  const { view } = (await gradeMutant('allows-write-skew', 'serializable', 1)).story;
+  const { view } = (await gradeMutant('allows-write-skew', 'serializable', 1)).explanation;
   expect(
     view.processes.map(({ process, operations }) => [process, ...operations.map(({ labels }) => labels[0])]),
   ).toEqual([

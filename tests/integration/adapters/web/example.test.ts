@@ -10,7 +10,7 @@ import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 import { WebUser } from '../../../support/web/web-user.ts';
 
-/** The story then runs from March 8 to 15, and Seattle's clocks change on its Sunday. */
+/** The script then runs from March 8 to 15, and Seattle's clocks change on its Sunday. */
 const NOW_MS = Date.parse('2027-03-24T03:00Z');
 
 let core: Awaited<ReturnType<typeof createTestCore>>;

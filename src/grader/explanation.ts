@@ -9,7 +9,7 @@ import { buildTimelineView, type TimelineView } from '../infra/render/timeline/v
 import { getTimelineWindowUs } from '../infra/render/timeline/window.ts';
 import type { ExerciseGraderDefinition } from './exercise.ts';
 import { withSubmissionPresentation } from './presentation.ts';
-import type { FailureStory } from './tasks.ts';
+import type { FailureExplanation } from './tasks.ts';
 
 /**
  * A submission names its own states and may change them arbitrarily often, so the timeline draws only this
@@ -20,15 +20,15 @@ const MAX_BARS_PER_LANE = 300;
 const MAX_LABELED_ARROWS = 24;
 
 /**
- * Presents a run as the story of one violation. Other properties are left out, and stepping stays within the
+ * Explains one violation in a run. Other properties are left out, and stepping stays within the
  * drawn window. Returns undefined if the property holds.
  */
-export function buildFailureStory(
+export function buildFailureExplanation(
   { getLookBackMs }: ExerciseGraderDefinition,
   fullRun: SimulationRun,
   property: string,
   step?: number,
-): FailureStory | undefined {
+): FailureExplanation | undefined {
   const verdicts = fullRun.verdicts.filter((v) => v.property === property && !v.holds);
   if (verdicts.length === 0) return undefined;
   const run = withSubmissionPresentation({ ...fullRun, verdicts }, getLookBackMs?.(property));

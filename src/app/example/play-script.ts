@@ -29,14 +29,14 @@ const POST_HOUR = 9;
 const getPostTimeMs = (timezone: string, day: string): number =>
   requireDefined(localTimeToEpochMs(timezone, day, POST_HOUR * 60), 'the time of the post');
 
-/** Returns the Monday morning of the week before last, so that the browser takes none of the story's days for today. */
-export function getStoryStartMs(timezone: string, nowMs: number): number {
+/** Returns the Monday morning of the week before last, so that the browser takes none of the script's days for today. */
+export function getScriptStartMs(timezone: string, nowMs: number): number {
   const today = getLocalDate(timezone, nowMs);
   return getPostTimeMs(timezone, addDays(today, 1 - getIsoWeekday(today) - 14));
 }
 
 /** Plays from Monday to Thursday, which has the week's simulation and a full board. Returns what can happen next. */
-export async function createStory(stage: Stage) {
+export async function playScript(stage: Stage) {
   const {
     services: { store, learning, now },
     timezone,
