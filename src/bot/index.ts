@@ -285,19 +285,16 @@ async function getCompletions(
 
 /**
  * Finds or creates the event's learner. A learner without a time zone adopts the one that the platform
- * reports, or else follows their group's.
+ * reports, or else follows their group's. Every request comes through here, so a handler needs only `getLearnerTimezone`.
  */
 async function resolveLearner(
-  { kind, user, channelRef, timezone }: ChatEvent,
+  { user, channelRef, timezone }: ChatEvent,
   { store, now, followGroupTimezone }: BotServices,
 ): Promise<Learner> {
   const getReportedZone = () => (timezone === undefined ? undefined : resolveTimeZone(timezone));
   const learner = await store.learners.getOrCreate(user, now(), getReportedZone);
   const zone = learner.timezone === undefined ? getReportedZone() : undefined;
-  // Presses and messages are too frequent to spend queries on a group's zone, which rarely changes.
-  if (zone === undefined && (kind === 'command' || kind === 'submit'))
-    return followGroupTimezone?.({ learner, user, channelRef }) ?? learner;
-  if (zone === undefined) return learner;
+  if (zone === undefined) return followGroupTimezone?.({ learner, user, channelRef }) ?? learner;
   await setLearnerTimezone(learner, zone, store);
   return { ...learner, timezone: zone };
 }

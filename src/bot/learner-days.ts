@@ -2,9 +2,9 @@ import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import type { Learner, StudyDaysOffSchedule } from '../infra/db/index.ts';
 import { formatIsoDate, getIsoWeekday, localTimeToEpochMs, toLocalTimeMs } from '../lib/time/index.ts';
 
-/** Returns the date in a time zone, such as `2026-11-22`. It uses UTC if the zone is unknown. */
-export const getLocalDate = (timezone: string | undefined, at: number): string =>
-  formatIsoDate(toLocalTimeMs(timezone ?? 'UTC', at));
+/** Returns the date in a time zone, such as `2026-11-22`. For a learner, pass `getLearnerTimezone(learner)`. */
+export const getLocalDate = (timezone: string, at: number): string =>
+  formatIsoDate(toLocalTimeMs(timezone, at));
 
 export type ZonedLearner = Pick<Learner, 'timezone' | 'preferences'>;
 
@@ -73,7 +73,7 @@ export function createStudyCalendar(
 
 /** Returns the time, in epoch milliseconds, at which a date starts for spaced repetition. */
 export const getStudyDayStart = (
-  timezone: string | undefined,
+  timezone: string,
   day: string,
   rolloverMinute = DEFAULT_ROLLOVER_MINUTE,
-): number => localTimeToEpochMs(timezone ?? 'UTC', day, rolloverMinute) ?? Date.parse(day);
+): number => localTimeToEpochMs(timezone, day, rolloverMinute) ?? Date.parse(day);

@@ -5,7 +5,6 @@ import { getLearnerTimezone } from '../../bot/learner-days.ts';
 import { type Button, footnote, type MessageBlock, text } from '../../chat/index.ts';
 import { getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { dailyActions } from './actions.ts';
-import { followGroupTimezone } from './own-group.ts';
 import { startPersonalSchedule } from './personal.ts';
 import { describeReminder } from './reminder.ts';
 import type { DailyContext } from './services.ts';
@@ -29,7 +28,7 @@ export async function offerReminderOnce(
  */
 export async function acceptReminder(context: DailyContext): Promise<MessageBlock[]> {
   const { store, learner, now } = context;
-  const timezone = getLearnerTimezone(await followGroupTimezone(context, store));
+  const timezone = getLearnerTimezone(learner);
   const minuteOfDay = Math.floor(getLocalMinuteOfDay(timezone, now()) / 60) * 60;
   const existing = await store.schedules.findByOwner(learner.id, 'reminder');
   const reminder =

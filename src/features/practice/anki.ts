@@ -35,7 +35,7 @@ const CARD_STATE_NAMES = ['new', 'learning', 'review', 'relearning'] as const;
 
 export function formatAnkiExport(
   cards: readonly { readonly card: ReviewCard; readonly question: Question }[],
-  timezone: string | undefined,
+  timezone: string,
 ): string {
   const rows = cards.map(({ card, question }) =>
     [

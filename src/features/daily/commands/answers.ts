@@ -50,7 +50,6 @@ import { loadAccess, loadDiscussion } from '../discussion/discussion.ts';
 import { buildDiscussionBlocks, offerFollowUp } from '../discussion/present.ts';
 import { findOwnResult, gradeDailyAnswer } from '../grading.ts';
 import { acceptReminder, offerReminderOnce } from '../next-step.ts';
-import { followGroupTimezone } from '../own-group.ts';
 import { assertNotOpenAgain, buildClosedPost, buildOpenPost, getPostedQuestion } from '../post-content.ts';
 import {
   buildLateQuestionBlocks,
@@ -243,11 +242,7 @@ export async function recordAnswer(
   response: LearnerResponse,
   context: DailyContext,
 ): Promise<boolean> {
-  const { store, now } = context;
-  // Some members only press buttons, so no command has looked up their group's time zone.
-  const learner = context.learner.preferences?.group
-    ? context.learner
-    : await followGroupTimezone(context, store);
+  const { store, learner, now } = context;
   const at = now();
   const answer = {
     postId: post.id,

@@ -24,7 +24,7 @@ import {
 export interface Learner {
   readonly id: number;
   readonly name: string;
-  /** An IANA time zone, if known. */
+  /** Their own IANA time zone, if they have one. To find their date or time, use `getLearnerTimezone`. */
   readonly timezone?: string;
   /** Whether the learner has opted out of leaderboards. */
   readonly hidden?: boolean;

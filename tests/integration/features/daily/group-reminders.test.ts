@@ -1,6 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
+import { getLearnerTimezone } from '../../../../src/bot/learner-days.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
+import { privacyActions } from '../../../../src/features/account/actions.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion, play } from '../../../support/group/steps.ts';
 
@@ -102,4 +104,21 @@ it('moves earlier answers to the dates of the member’s first group', async () 
   expect(await group.store.answers.listByLearner(await ana.getLearnerId())).toMatchObject([
     { day: '2027-03-01' },
   ]);
+});
+
+it('dates Anki cards in the group’s time zone', async () => {
+  await mia.run('/daily post timezone=Pacific/Auckland');
+  await play(ana, '/quiz from=bank');
+  await answerQuestion(ana);
+  await group.store.cards.capDueDates(await ana.getLearnerId(), Date.parse('2027-03-01T17:11Z'));
+  await ana.run('/privacy export');
+  const file = ana.reply?.blocks.findLast((block) => block.kind === 'file');
+  expect(new TextDecoder().decode(file?.bytes)).toContain('quorum::due::2027-03-02');
+});
+
+it('follows a change of the group’s time zone for a member who only presses buttons', async () => {
+  await answerPost(ana);
+  await mia.run('/daily post timezone=Tokyo');
+  await ana.forgePress(privacyActions.export.id());
+  expect(getLearnerTimezone(await ana.loadLearner())).toBe('Asia/Tokyo');
 });

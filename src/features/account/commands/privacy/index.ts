@@ -10,6 +10,7 @@ import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../../bot/command.ts';
 import { closeConfirmation, getConfirmationToken, offerConfirmation } from '../../../../bot/confirmation.ts';
 import { clearFormDrafts } from '../../../../bot/form-drafts.ts';
+import { getLearnerTimezone } from '../../../../bot/learner-days.ts';
 import {
   buttons,
   footnote,
@@ -168,7 +169,7 @@ async function exportPersonalData(context: AccountContext): Promise<Reply> {
       {
         kind: 'file',
         name: `quorum-anki-${day}.txt`,
-        bytes: encodeUtf8(formatAnkiExport(ankiCards, learner.timezone)),
+        bytes: encodeUtf8(formatAnkiExport(ankiCards, getLearnerTimezone(learner))),
         title: `${formatCountWithNoun(ankiCards.length, 'card')} for Anki`,
       },
       footnote(
