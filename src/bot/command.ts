@@ -21,7 +21,7 @@ import type {
   SelectOption,
 } from '../chat/index.ts';
 import { UserError } from '../chat/user-error.ts';
-import type { Learner, WorkspaceIdentity } from '../infra/db/index.ts';
+import type { Learner, PlatformIdentity, WorkspaceIdentity } from '../infra/db/index.ts';
 import type { ActionParser } from './action-id.ts';
 
 /**
@@ -302,6 +302,8 @@ export interface RequestContext {
    * @param eventKeys The learner's unanswered events, some of which may not have started yet.
    */
   cancelOtherRequests(eventKeys: readonly string[]): Promise<void>;
+  /** Forgets what **Back to form** would show these accounts. Features call `clearFormDrafts`, which includes this. */
+  clearRejectedForms(identities: readonly PlatformIdentity[]): Promise<void>;
   /**
    * Builds a value for `Reply.thread`. The command receives the thread's messages through `onThreadMessage`,
    * across restarts, until `store.threads.release` is called. `threadSubject` is any string that helps the command

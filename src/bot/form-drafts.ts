@@ -16,7 +16,7 @@ import {
   toPlatformIdentity,
 } from '../infra/db/index.ts';
 import type { RequestContext } from './command.ts';
-import { echoLongText } from './forms.ts';
+import { deleteAccountEntries, echoLongText, getFormCacheKey } from './forms.ts';
 
 interface CachedText {
   readonly text: string;
@@ -30,10 +30,6 @@ const CLEARED_TOPIC = 'form drafts cleared';
 /** Any design fits. Longer code is not kept in memory, and has to be uploaded. */
 const MAX_CACHED_LENGTH = 20_000;
 const CHAT_VERSION_PREFIX = 'chat-';
-
-/** The account is part of the key, so a forged button cannot open another user's text. */
-const getKey = ({ platform, userIdScope, userId }: PlatformIdentity, name: string) =>
-  `${platform}:${userIdScope}:${userId} ${name}`;
 
 /** Identifies a text in a form's action id, whatever a platform does to its line endings and outer whitespace. */
 export const hashDraftText = (text: string): string =>
@@ -49,7 +45,7 @@ export function getFormDraft(
   user: ChatUser,
   ...names: readonly string[]
 ): { readonly text: string; readonly hash?: string } | undefined {
-  const cached = names.flatMap((name) => cache.get(getKey(toPlatformIdentity(user), name)) ?? []);
+  const cached = names.flatMap((name) => cache.get(getFormCacheKey(toPlatformIdentity(user), name)) ?? []);
   const text = maxBy(cached, ({ savedAt = 0 }) => savedAt)?.text;
   if (text === undefined) return undefined;
   return text.length <= PLATFORM_TRAITS[user.platform].maxFieldLength
@@ -77,7 +73,7 @@ export function cacheFormText(
   text: string,
   { user, cluster }: Pick<FormDraftContext, 'cluster'> & Pick<RequestContext, 'user'>,
 ): void {
-  setCached(getKey(toPlatformIdentity(user), name), { text }, cluster);
+  setCached(getFormCacheKey(toPlatformIdentity(user), name), { text }, cluster);
 }
 
 /** Works like `cacheFormText`, for every account of a learner who need not be the requester. */
@@ -88,7 +84,7 @@ export async function cacheLearnerFormText(
   { store, cluster }: FormDraftContext,
 ): Promise<void> {
   for (const identity of await store.learners.listIdentities(learner))
-    setCached(getKey(identity, name), { text }, cluster);
+    setCached(getFormCacheKey(identity, name), { text }, cluster);
 }
 
 /** Lets a form open with the newest text of one of a learner's drafts, on every platform that they have linked. */
@@ -100,26 +96,23 @@ export async function refreshFormDraft(
   const [{ text, savedAt } = {}] = await store.drafts.listVersions(learner, name);
   const entry = text && text.length <= MAX_CACHED_LENGTH ? { text, savedAt } : undefined;
   for (const identity of await store.learners.listIdentities(learner)) {
-    const key = getKey(identity, name);
+    const key = getFormCacheKey(identity, name);
     // Saving only a drawing must not take away the empty form for a sketch's notes.
     if (!text && cache.get(key)?.text === '') continue;
     if (entry || cache.has(key)) setCached(key, entry, cluster);
   }
 }
 
-function deleteCached(keyPrefixes: readonly string[]): void {
-  for (const key of [...cache.keys()])
-    if (keyPrefixes.some((prefix) => key.startsWith(prefix))) cache.delete(key);
-}
-
-/** Forgets every text of these accounts, in every process. Call it after deleting their drafts. */
+/** Forgets every text that a form of these accounts would open with, in every process. Call it after deleting their data. */
 export async function clearFormDrafts(
   identities: readonly PlatformIdentity[],
-  { cluster }: Pick<FormDraftContext, 'cluster'>,
+  {
+    cluster,
+    clearRejectedForms,
+  }: Pick<FormDraftContext, 'cluster'> & Partial<Pick<RequestContext, 'clearRejectedForms'>>,
 ): Promise<void> {
-  const keyPrefixes = identities.map((identity) => getKey(identity, ''));
-  deleteCached(keyPrefixes);
-  await cluster?.publish(CLEARED_TOPIC, keyPrefixes);
+  deleteAccountEntries(cache, identities);
+  await Promise.all([cluster?.publish(CLEARED_TOPIC, identities), clearRejectedForms?.(identities)]);
 }
 
 /**
@@ -181,5 +174,7 @@ export async function saveChatDraftOrWarn(
 /** Mirrors the cache of other processes, because the click that opens a form can reach any of them. */
 export function subscribeToFormDrafts(cluster: ClusterCoordination): void {
   cluster.subscribe<{ key: string; entry?: CachedText }>(TOPIC, ({ key, entry }) => cache.set(key, entry));
-  cluster.subscribe(CLEARED_TOPIC, deleteCached);
+  cluster.subscribe<PlatformIdentity[]>(CLEARED_TOPIC, (identities) =>
+    deleteAccountEntries(cache, identities),
+  );
 }

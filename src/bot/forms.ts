@@ -12,11 +12,11 @@ import {
   code,
   type Form,
   type FormField,
-  getAccountKey,
   getChatEventKey,
   type MessageBlock,
   text,
 } from '../chat/index.ts';
+import { type PlatformIdentity, toPlatformIdentity } from '../infra/db/index.ts';
 import type { ButtonPressEvent } from './route.ts';
 
 type SubmitEvent = Extract<ChatEvent, { readonly kind: 'submit' }>;
@@ -33,6 +33,21 @@ export interface RejectedFormRecovery {
   buildRecoveryBlocks(event: ChatEvent): readonly MessageBlock[];
   /** Returns the prefilled form behind that button, or `undefined` for another user or after a restart. */
   findRejectedForm(event: ButtonPressEvent): Form | undefined;
+  /** Forgets the opened and rejected forms of these accounts, in every process. */
+  clear(identities: readonly PlatformIdentity[]): Promise<void>;
+}
+
+/** The account is part of the key, so a forged button cannot open another user's text. */
+export const getFormCacheKey = ({ platform, userIdScope, userId }: PlatformIdentity, name: string): string =>
+  `${platform}:${userIdScope}:${userId} ${name}`;
+
+export function deleteAccountEntries<Value extends object>(
+  cache: LRUCache<string, Value>,
+  identities: readonly PlatformIdentity[],
+): void {
+  const prefixes = identities.map((identity) => getFormCacheKey(identity, ''));
+  for (const key of [...cache.keys()])
+    if (prefixes.some((prefix) => key.startsWith(prefix))) cache.delete(key);
 }
 
 /**
@@ -48,11 +63,18 @@ const FORM_CACHE_OPTIONS = { max: 500, ttl: 3_600_000 };
 function createSharedFormCache(topic: string, cluster: ClusterCoordination) {
   const forms = new LRUCache<string, Form>(FORM_CACHE_OPTIONS);
   cluster.subscribe<[string, Form]>(topic, ([key, form]) => forms.set(key, form));
+  cluster.subscribe<PlatformIdentity[]>(`${topic} cleared`, (identities) =>
+    deleteAccountEntries(forms, identities),
+  );
   return {
     get: (key: string) => forms.get(key),
     set(key: string, form: Form) {
       forms.set(key, form);
       void cluster.publish(topic, [key, form]);
+    },
+    clear(identities: readonly PlatformIdentity[]) {
+      deleteAccountEntries(forms, identities);
+      return cluster.publish(`${topic} cleared`, identities);
     },
   };
 }
@@ -60,7 +82,8 @@ function createSharedFormCache(topic: string, cluster: ClusterCoordination) {
 export function createRejectedFormRecovery(cluster: ClusterCoordination): RejectedFormRecovery {
   const openForms = createSharedFormCache('form opened', cluster);
   const rejectedForms = createSharedFormCache('form refused', cluster);
-  const toCacheKey = ({ user }: ChatEvent, action: string) => `${getAccountKey(user)}:${action}`;
+  const toCacheKey = ({ user }: ChatEvent, action: string) =>
+    getFormCacheKey(toPlatformIdentity(user), action);
   return {
     recordOpened(event, form) {
       openForms.set(toCacheKey(event, form.action), form);
@@ -79,6 +102,9 @@ export function createRejectedFormRecovery(cluster: ClusterCoordination): Reject
       return [...echoed, buttons({ action, label: 'Back to form', style: 'primary' })];
     },
     findRejectedForm: (event) => rejectedForms.get(toCacheKey(event, event.action)),
+    async clear(identities) {
+      await Promise.all([openForms.clear(identities), rejectedForms.clear(identities)]);
+    },
   };
 }
 

@@ -130,6 +130,7 @@ export function createBot<Services extends BotServices>(
       },
       cancelOtherRequests: (unansweredEventKeys) =>
         erasures.cancelRequests({ learnerId: learner.id, unansweredEventKeys, erasureEventKey: eventKey }),
+      clearRejectedForms: forms.clear,
       createThread: (title, firstMessage, subject) =>
         threads.open({ command: name, learner: learner.id }, title, firstMessage, subject),
     };

@@ -27,6 +27,11 @@ function cacheDesign(id: string, text: string | undefined, cluster: ClusterCoord
   void cluster?.publish('design', { id, text });
 }
 
+/** Drops deleted designs from memory, in every process. One that someone else also saved is loaded again when needed. */
+export function evictDesigns(ids: readonly string[], { cluster }: Pick<DesignCacheContext, 'cluster'>): void {
+  for (const id of ids) cacheDesign(id, undefined, cluster);
+}
+
 /** Saves a design's text for the current learner and returns an id that anyone can use to open it. */
 export async function saveDesign(
   text: string,

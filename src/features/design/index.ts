@@ -17,6 +17,7 @@
 export type { DesignSubmission, TranslationReview } from './api.ts';
 export { APPLY_SIZES_LABEL, CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
 export {
+  evictDesigns,
   getCachedDesign,
   saveDesign,
   subscribeToDesignCacheUpdates,

@@ -8,7 +8,7 @@ import { EMPTY_REPLY, reply, text } from '../../../src/chat/index.ts';
 import { getCurrentRequester } from '../../../src/chat/request-context.ts';
 import { storeOrphanedEvent } from '../../support/app/orphaned-event.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
-import { play } from '../../support/group/steps.ts';
+import { linkAccounts, play, startInterview } from '../../support/group/steps.ts';
 import { createErrorCollectingLog } from '../../support/runner/log.ts';
 
 let group: TestGroup;
@@ -103,4 +103,79 @@ it('posts nothing later for the interview, exam or reminders of an erased learne
   await group.advance({ hours: 2 });
   expect([posts.length, directMessages.length]).toEqual(before);
   expect([await group.store.learners.find(ana.user), group.errors]).toEqual([undefined, []]);
+});
+
+const startBot = (cluster: ClusterCoordination) =>
+  createBot(allCommands, { ...group.services, cluster }, createErrorCollectingLog(group.errors));
+
+const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
+
+/** Returns the fields of the form that a button opens, if it opens one. */
+function readForm(member: Member, action: string, bot = group.bot): string {
+  const ackMode = bot.getAckMode(member.createEvent({ kind: 'press', action }));
+  return ackMode.type === 'form' ? JSON.stringify(ackMode.form.fields) : '';
+}
+
+/** Returns the action of Back to form. */
+async function submitRefusedSettings(member: Member): Promise<string> {
+  await member.run('/plan');
+  await expect(member.fill('Set up study plan', { interview: 'canary' })).rejects.toThrow();
+  const { action } = member.findControl('Back to form');
+  expect(readForm(member, action)).toContain('canary');
+  return action;
+}
+
+it('forgets the figures in a refused form', async () => {
+  await startInterview(ana, 'problem=autocomplete level=4');
+  await play(ana, 'More', 'Next topic');
+  await expect(ana.fill('Enter my figures', { figure0: 'canary' })).rejects.toThrow('saved nothing');
+  await erase(ana);
+  await expect(ana.press('Back to form')).rejects.toThrow('expired');
+});
+
+it('forgets the refused forms of every linked account, and nobody else’s', async () => {
+  const onDiscord = group.join('Ana', {}, { platform: 'discord' });
+  await linkAccounts(ana, onDiscord);
+  const members = [onDiscord, await ana.openBrowser(), ben];
+  const actions: string[] = [];
+  for (const member of members) actions.push(await submitRefusedSettings(member));
+  await erase(ana);
+  expect(members.map((member, i) => readForm(member, actions[i]!).includes('canary'))).toEqual([
+    false,
+    false,
+    true,
+  ]);
+});
+
+it('forgets a refused form in every process', async () => {
+  const joinCluster = createCluster();
+  const [first, other] = [startBot(joinCluster()), startBot(joinCluster())];
+  group.bot = first;
+  const action = await submitRefusedSettings(ana);
+  expect(readForm(ana, action, other)).toContain('canary');
+  await erase(ana);
+  expect([readForm(ana, action), readForm(ana, action, other)]).toEqual(['', '']);
+});
+
+it('forgets a refused form when the member deletes their drafts', async () => {
+  const action = await submitRefusedSettings(ana);
+  await ana.callEndpoint('settings/delete-drafts');
+  expect(readForm(ana, action)).toBe('');
+});
+
+it('forgets the design behind an interview’s button', async () => {
+  await startInterview(ana, 'checkout');
+  await play(ana, 'Done', 'Done', 'More', 'Next topic');
+  await ana.fill('Write it down', { text: 'service canary' });
+  const { action } = ana.findControl('Edit design');
+  // This process hasn't seen the interview, so it doesn't know who may open the form.
+  const { services, store, errors } = group;
+  const other = createBot(
+    allCommands,
+    { ...services, store: { ...store } },
+    createErrorCollectingLog(errors),
+  );
+  expect(readForm(ben, action, other)).toContain('canary');
+  await erase(ana);
+  expect([readForm(ana, action), readForm(ben, action, other)]).toEqual(['', '']);
 });

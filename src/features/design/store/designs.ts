@@ -40,6 +40,9 @@ export function createDesignRepository(database: Database) {
   const selectById = prepareQuery((db) =>
     db.select({ text: designs.text }).from(designs).where(equalsPlaceholder(designs.id)).limit(1),
   );
+  const selectIds = prepareQuery((db) =>
+    db.select({ id: designs.id }).from(designs).where(equalsPlaceholder(designs.learner)),
+  );
   const getText = async (db: DatabaseConnection, id: string) =>
     (await fetchFirstRow(selectById(db, { id })))?.text;
 
@@ -52,6 +55,10 @@ export function createDesignRepository(database: Database) {
         await tx.insert(designs).values({ id, learner: learnerId, text, at: 0 }).onConflictDoNothing();
         return id;
       }),
+    async listIds(learnerId: number): Promise<string[]> {
+      const rows = await database.read((db) => selectIds(db, { learner: learnerId }));
+      return rows.map(({ id }) => id);
+    },
     get: (id: string): Promise<string | undefined> => database.read((db) => getText(db, id.toLowerCase())),
   };
 }

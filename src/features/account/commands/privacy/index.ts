@@ -21,6 +21,7 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
+import { evictDesigns } from '../../../design/index.ts';
 import { type InterviewServices, withdrawFromInterviews } from '../../../interview/index.ts';
 import { formatAnkiExport } from '../../../practice/index.ts';
 import { privacyActions } from '../../actions.ts';
@@ -213,6 +214,7 @@ async function erasePersonalData(context: AccountContext & InterviewServices): P
   await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
   const identities = await store.learners.listIdentities(learner.id);
   const webUserIds = await listWebUserIds(context);
+  const designIds = await store.designs.listIds(learner.id);
   await withdrawFromInterviews(learner.id, context);
   // The web app's data is erased first. If the process stops between the two steps, the learner still exists
   // and can ask again.
@@ -221,6 +223,7 @@ async function erasePersonalData(context: AccountContext & InterviewServices): P
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);
   await clearFormDrafts(identities, context);
+  evictDesigns(designIds, context);
   return privateReply(
     text('Your data has been erased. If you use Quorum again, you will start as a new user.'),
     ...(webUserIds.length > 0 ? [footnote(BROWSER_DRAFTS_NOTICE)] : []),
