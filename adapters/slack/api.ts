@@ -35,6 +35,9 @@ export const REJECTED_TOKEN_ERRORS: ReadonlySet<string> = new Set([
   'token_expired',
 ]);
 
+/** Slack sends this with even the smallest valid image block, so dropping an attribute would not prevent it. */
+const IMAGE_BLOCK_WARNING = 'ignored_extra_attributes_for_image_block';
+
 class MonitoredClient extends SlackWebClient {
   onRevoked: (() => void) | undefined;
 
@@ -67,7 +70,7 @@ export function createSlackApiClients(
       ...logger,
       error() {},
       warn(...parts: unknown[]) {
-        if (parts.length > 1) logger.warn(...parts);
+        if (parts.length > 1 && parts[0] !== IMAGE_BLOCK_WARNING) logger.warn(...parts);
       },
     },
     fetch,

@@ -53,6 +53,32 @@ export function findMissingArguments(spec: MethodSpec, args: SlackJson): string[
 }
 
 /**
+ * Lists the warnings that come with a successful call. See https://docs.slack.dev/reference/methods/chat.postMessage#warnings.
+ * The one about images is undocumented, and is reported to come with even the smallest valid image block.
+ */
+export function listWarnings(contentType = '', call: SlackApiCall): string[] {
+  const isForm = /form-(?:urlencoded|data)/.test(contentType);
+  const hasCharset = contentType.includes('charset=');
+  const blocks = (call.json('blocks') ??
+    (call.json('view') as SlackJson | undefined)?.blocks ??
+    []) as SlackJson[];
+  return [
+    ...(isForm && hasCharset ? ['superfluous_charset'] : []),
+    ...(contentType && !isForm && !hasCharset ? ['missing_charset'] : []),
+    ...(blocks.some(({ type }) => type === 'image') ? ['ignored_extra_attributes_for_image_block'] : []),
+  ];
+}
+
+export const addWarnings = (result: SlackJson, warnings: readonly string[]): SlackJson =>
+  warnings.length === 0
+    ? result
+    : {
+        ...result,
+        warning: warnings.join(),
+        response_metadata: { ...(result.response_metadata as SlackJson), warnings },
+      };
+
+/**
  * Validates a message, however it was sent, and returns its blocks with ids.
  *
  * @throws SlackRejectionError if Slack would reject the message.

@@ -2,10 +2,12 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
 import {
+  addWarnings,
   checkSlackMessage,
   findMissingArguments,
   getRequiredScope,
   getSlackMethodSpec,
+  listWarnings,
   SLACK_API_METHODS,
 } from './api.ts';
 import type { SlackJson } from './blockkit.ts';
@@ -193,7 +195,7 @@ export class FakeSlackServer extends SlackEventDispatcher {
         text: (name) => String(args[name] ?? ''),
         json: parseArgument,
       };
-      return { ok: true, ...run(call) };
+      return addWarnings({ ok: true, ...run(call) }, listWarnings(request.headers['content-type'], call));
     } catch (error) {
       if (error instanceof SlackRejectionError) return { ok: false, error: error.message, ...error.details };
       throw error;
