@@ -1,4 +1,4 @@
-import type { AppLogger, Bot, Messenger } from '../../src/chat/adapter.ts';
+import { type AppLogger, type Bot, MessageNotFoundError, type Messenger } from '../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../src/chat/index.ts';
 import { getCallWorkspaceId, type MessengerCalls, wrapMessenger } from '../../src/chat/wrap-messenger.ts';
 import { retry } from '../../src/lib/retry.ts';
@@ -204,6 +204,11 @@ function createUninstalledMessenger(reason: string): Messenger & SlackCalls {
 function createWorkspaceCalls({ messenger, api: { client }, botIdentity }: SlackWorkspace): SlackCalls {
   return {
     ...messenger,
+    edit: (posted, reply) =>
+      messenger.edit(posted, reply).catch((cause: unknown) => {
+        if (!/^(?:message|thread)_not_found$/.test(getSlackErrorCode(cause) ?? '')) throw cause;
+        throw new MessageNotFoundError('Slack has no such message.', { cause });
+      }),
     checkCanListen: (channelRef) => findListeningLimit(channelRef, client, botIdentity),
     getChannelAccess: (user, channelRef) => fetchChannelAccess(user, channelRef, client),
     isWorkspaceMember: async ({ id }) => (await findActiveUser(id, client)) !== undefined,

@@ -212,7 +212,7 @@ async function send<Services extends OutboxServices>(
     await content.onSent?.(sent);
   });
   // With no button to hide it in, Discord shows the key below the text. Slack would share a file again on an edit.
-  if (!known && blocks.every(({ kind }) => ['text', 'mention', 'footnote'].includes(kind)))
+  if (!known && 'channel' in to && blocks.every(({ kind }) => ['text', 'mention', 'footnote'].includes(kind)))
     await edit(posted, { blocks }, messenger).catch(() => undefined);
 }
 

@@ -4,7 +4,7 @@ import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby } from '../store/lobbies.ts';
 import { isLobbyOpen, isOpenStage, listPeople } from './lifecycle.ts';
 import { isSharedPlace } from './places.ts';
-import { findPartner } from './turns.ts';
+import { isCandidate, isInterviewer } from './turns.ts';
 
 export const createExpiredError = () =>
   new UserError('This card has expired. Use `/mock start` to open a new one.');
@@ -37,17 +37,11 @@ const definePolicy = (
 export const NOT_CANDIDATE_TEXT =
   'Only the candidate can change or start this interview. If they aren’t here, press *Propose a time*, or use `/mock start` for your own.';
 
-/** Only a candidate may start, because a mention seats the others without asking them. In a pair, both are candidates. */
-export const lobbyCandidatePolicy = definePolicy(
-  'the candidate',
-  (lobby, learner) => lobby.learner === learner || findPartner(lobby) === learner,
-  NOT_CANDIDATE_TEXT,
-);
+export const lobbyCandidatePolicy = definePolicy('the candidate', isCandidate, NOT_CANDIDATE_TEXT);
 
 export const lobbyInterviewerPolicy = definePolicy(
   'the interviewers',
-  (lobby, learner) =>
-    lobby.interviewers.includes(learner) || (lobby.learner === learner && findPartner(lobby) !== undefined),
+  isInterviewer,
   'This is only for interviewers. Anyone but the candidate can press *Join* to become one.',
 );
 

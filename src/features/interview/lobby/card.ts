@@ -23,7 +23,7 @@ import { canBookIn, isSharedPlace } from './places.ts';
 import { buildProblemNotes, listProblemButtons } from './problem-blocks.ts';
 import type { RoundKind } from './rounds.ts';
 import { ROUND_OPTIONS, ROUNDS } from './rounds.ts';
-import { findPartner, putFirst } from './turns.ts';
+import { canAcceptTime, isCandidate, isInterviewer, putFirst } from './turns.ts';
 
 export const countSeats = (round: RoundKind): number => (round === 'behavioral' ? 1 : MAX_INTERVIEWERS);
 
@@ -92,23 +92,16 @@ export async function buildLobbyCard(
   ];
 }
 
-/** `member` is on the card. */
-function canUse({ action }: Button, lobby: Lobby, member: number): boolean {
-  const side = member === lobby.learner ? 'candidate' : 'interviewer';
-  const partner = findPartner(lobby);
-  switch (splitActionId(action).name) {
-    case 'lobby-join':
-      return false;
-    case 'lobby-time':
-      return true;
-    case 'lobby-accept':
-      return side !== lobby.proposedBy;
-    case 'lobby-sheet':
-      return side === 'interviewer' || partner !== undefined;
-    default:
-      return side === 'candidate' || member === partner;
-  }
-}
+/** Who on a card can use each of its buttons. Any other is the candidate's. */
+const BUTTON_USERS: Readonly<Record<string, typeof isCandidate>> = {
+  'lobby-join': () => false,
+  'lobby-time': () => true,
+  'lobby-accept': canAcceptTime,
+  'lobby-sheet': isInterviewer,
+};
+
+const canUse = ({ action }: Button, lobby: Lobby, member: number): boolean =>
+  (BUTTON_USERS[splitActionId(action).name] ?? isCandidate)(lobby, member);
 
 function describeSeats(lobby: Lobby, [candidate, ...interviewers]: readonly string[]): string[] {
   const { setup, startsAt, channelRef } = lobby;

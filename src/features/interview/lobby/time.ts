@@ -17,21 +17,18 @@ import {
 } from '../../../lib/time/index.ts';
 import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { Lobby, LobbySide } from '../store/lobbies.ts';
+import type { Lobby } from '../store/lobbies.ts';
 import { loadLobby } from './access.ts';
 import { lobbyActions } from './actions.ts';
 import { changeLobby, lockOpenLobby } from './change.ts';
 import { announce, bookTime, needsProblem } from './lifecycle.ts';
 import { canBookIn } from './places.ts';
-import { findPartner } from './turns.ts';
+import { canAcceptTime, findPartner, getSide } from './turns.ts';
 
 type Proposal = ActionInteraction<{ readonly lobbyId: number; readonly timezone: string }>;
 
 /** The range starts today, and is as long as a select menu can be on every platform. */
 const SELECTABLE_DAYS = 25;
-
-const getSide = (lobby: Lobby, { learner }: InterviewContext): LobbySide =>
-  lobby.learner === learner.id ? 'candidate' : 'interviewer';
 
 /** Checks that the bot can call people there, before anyone is promised that. */
 async function assertCanBook(lobby: Lobby, context: InterviewContext): Promise<void> {
@@ -112,7 +109,7 @@ export async function proposeTime(proposal: Proposal, context: InterviewContext)
     lobbyId,
     async (lobby) => {
       await assertCanBook(lobby, context);
-      const side = getSide(lobby, context);
+      const side = getSide(lobby, context.learner.id);
       const isAlone = lobby.interviewers.length === 0;
       if (at === lobby.startsAt) return { proposedAt: null, proposedBy: null };
       if (at === lobby.proposedAt && side === lobby.proposedBy) return {};
@@ -139,7 +136,7 @@ export const acceptTime = (lobbyId: number, at: number, context: InterviewContex
       if (at === lobby.startsAt) return {};
       if (at !== lobby.proposedAt || at <= context.now())
         throw new UserError('That time is no longer proposed. The card shows the current one.');
-      if (getSide(lobby, context) === lobby.proposedBy)
+      if (!canAcceptTime(lobby, context.learner.id))
         throw new UserError(
           `${findPartner(lobby) ? 'Your partner' : lobby.proposedBy === 'candidate' ? 'An interviewer' : 'The candidate'} has to accept this time.`,
         );

@@ -7,13 +7,28 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import { getTargetLevel } from '../preparation/level.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyChange, Turn } from '../store/lobbies.ts';
+import type { Lobby, LobbyChange, LobbySide, Turn } from '../store/lobbies.ts';
 import { drawProblem } from './choose-problem.ts';
 import { listPeople } from './lifecycle.ts';
 
 /** Returns the learner ID of the interviewer who has the next turn, if there is one. */
 export const findPartner = ({ setup, interviewers }: Lobby): number | undefined =>
   setup.isMutual && interviewers[0];
+
+/** Only a candidate may change or start a round, because a mention seats the others without asking them. In a pair, both are. */
+export const isCandidate = (lobby: Lobby, learner: number): boolean =>
+  lobby.learner === learner || findPartner(lobby) === learner;
+
+/** In a pair, both are interviewers. */
+export const isInterviewer = (lobby: Lobby, learner: number): boolean =>
+  lobby.interviewers.includes(learner) || (lobby.learner === learner && findPartner(lobby) !== undefined);
+
+export const getSide = (lobby: Lobby, learner: number): LobbySide =>
+  lobby.learner === learner ? 'candidate' : 'interviewer';
+
+/** A time is accepted by the side that didn't propose it. */
+export const canAcceptTime = (lobby: Lobby, learner: number): boolean =>
+  getSide(lobby, learner) !== lobby.proposedBy;
 
 /** Returns the columns that make an interviewer the candidate, with a turn of their own. */
 function exchangeSeats(lobby: Lobby, candidate: number, turn: Turn) {

@@ -153,7 +153,12 @@ describe('/daily', () => {
     await hidden.run('/settings public=off');
 
     await tickAt(NOON + DAY_MS + HOUR_MS);
-    expect(platform.posts.map(({ reply }) => reply.dedupeKey?.[0])).toEqual(['d', 't', 'a', 'd']);
+    expect(platform.posts.map(({ channelRef }) => channelRef.thread !== undefined)).toEqual([
+      false,
+      true,
+      false,
+      false,
+    ]);
     const board = platform.posts[2]!;
     expect(toPlainText(board.blocks)).toMatch(inOrder('3 played', 'Ana', 'Be\\*n', 'Cy'));
     // The bank has one question, so yesterday's answer is also today's.

@@ -243,11 +243,11 @@ it('survives failed edits, and replaces a card that was deleted', async () => {
   await group.join('Cho').press('Join');
   for (let i = 0; i < 4; i++) await group.advance({ minutes: 1 });
   edit.mockRestore();
-  await group.advance({ minutes: 1 });
+  group.errors.length = 0;
+  await group.advance({ minutes: 8 });
   expect(read(listCards())).toEqual([expect.stringContaining('Cho')]);
   group.chat.delete(listCards()[0]!);
   await ana.choose(/^Level/, 'SDE II');
-  for (let i = 0; i < 3; i++) await group.advance({ minutes: 1 });
   expect(read(listCards())).toEqual([expect.stringMatching(inOrder('SDE II', 'Start'))]);
 });
 

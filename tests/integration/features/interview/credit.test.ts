@@ -271,7 +271,8 @@ describe('a round with stories', () => {
     await hearTwoStories(group, ben, 6);
     await group.advance({ days: 4 });
     expect(ben.read().join('\n')).not.toContain('is interviewing');
-    expect(ben.read().filter((one) => one.includes('end of the behavioral round'))).toEqual([
+    expect(ben.read().filter((one) => /end of the behavioral round|leave feedback/.test(one))).toEqual([
+      'That’s the end of the behavioral round.',
       expect.stringContaining('Please leave feedback'),
     ]);
     await expectCredit(TEAM, ana, ben);

@@ -110,7 +110,7 @@ it('reminds once, and closes after a day with what there is', async () => {
   );
   expect(await eva.forgePress('mock:feedback:1')).not.toContain(ADVICE);
   expect(await ana.press('My debrief')).toContain(ADVICE);
-  expect(await group.store.interviews.listDueFollowUps(group.now + DAY_MS)).toEqual([]);
+  expect(await group.store.outbox.listDue(['feedback-follow-up'], group.now + DAY_MS)).toEqual([]);
 });
 
 it('offers the trace of a bug that the partner marked as missed but never showed', async () => {

@@ -85,12 +85,12 @@ it('opens one interview when Start is pressed again after the disk filled up hal
 
 it('starts in the card’s thread if the disk filled up just after the card was posted', async () => {
   const { group, ana } = await openGroup();
-  const { update } = group.store.lobbies;
-  vi.spyOn(group.store.lobbies, 'update').mockImplementationOnce(update).mockRejectedValueOnce(DISK_FULL);
+  vi.spyOn(group.store.lobbies, 'update').mockRejectedValueOnce(DISK_FULL);
   expect(await ana.run('/mock start')).toContain('in a minute');
   await ana.press('Start');
   const { card } = (await group.store.lobbies.get(1))!;
-  expect(card).toMatchObject({ postCount: 1, thread: (await loadOwnInterview(ana)).channelRef });
+  expect(card).toMatchObject({ thread: (await loadOwnInterview(ana)).channelRef });
+  expect(group.chat.posts.filter(({ channelRef }) => !channelRef.thread)).toHaveLength(1);
 });
 
 it('posts the opening if the disk fills up just after the interview was saved', async () => {

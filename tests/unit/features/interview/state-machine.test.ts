@@ -249,7 +249,7 @@ it('stops the timer during a pause and allows extensions', () => {
   const resumed = applyInterviewMove(paused, problem, { type: 'resume' }, 500 * MINUTE_MS).interview;
   const { clock } = play(resumed, { type: 'extend' }).interview;
   expect(getTimeLeft(clock, 501 * MINUTE_MS)).toEqual({ sectionMs: 8 * MINUTE_MS, totalMs: 48 * MINUTE_MS });
-  expect(tickClock(clock, 'clarify', 502 * MINUTE_MS).announcement).toBeUndefined();
+  expect(tickClock(clock, 'clarify', 502 * MINUTE_MS).call).toBeUndefined();
 });
 
 it('answers every press, revises no estimate and never skips the central question, whatever the candidate does', {
