@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createRandomStream } from '@quorum/sim';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
+import { DAY_MS, HOUR_MS, MINUTE_MS, requireDefined } from '@quorum/util';
 import { onTestFinished } from 'vitest';
 import type { AppCore, AppCoreOptions } from '../../../src/app/create-core.ts';
 import type { FeatureServices } from '../../../src/app/services.ts';
@@ -66,6 +66,8 @@ export class TestGroup {
   /** The chat of the group's own platform. */
   readonly chat: FakePlatform;
   store!: Store;
+  /** Holds the database if the group is on disk. */
+  readonly folder: string | undefined;
   readonly workers = createFakeWorkers(allScenarios);
   /** The internal errors that were logged. Any that a test leaves here fails it. */
   readonly errors = createErrorList();
@@ -75,7 +77,6 @@ export class TestGroup {
   services!: AppCore['services'];
   #scheduler!: DailyScheduler;
   #options: AppCoreOptions & GroupOptions;
-  readonly #folder: string | undefined;
   #eventCount = 0;
   #eventCountAtTick = -1;
 
@@ -89,7 +90,7 @@ export class TestGroup {
         {},
       );
       await Promise.all([group.services.grading.close(), group.store.close()]);
-      if (group.#folder) rmSync(group.#folder, { recursive: true });
+      if (group.folder) rmSync(group.folder, { recursive: true });
     });
     await group.restart();
     return group;
@@ -100,7 +101,7 @@ export class TestGroup {
     const open = (name: Platform) => new FakePlatform(now, name);
     this.now = Date.parse(startsAt ?? '2027-03-01T08:00:00Z');
     this.timezone = timezone ?? 'UTC';
-    this.#folder = options.isOnDisk ? mkdtempSync(join(tmpdir(), 'quorum-group-')) : undefined;
+    this.folder = options.isOnDisk ? mkdtempSync(join(tmpdir(), 'quorum-group-')) : undefined;
     this.chats = { discord: open('discord'), slack: open('slack'), page: open('page'), mcp: open('mcp') };
     this.chat = this.chats[platform ?? 'discord'];
     this.#options = {
@@ -117,19 +118,25 @@ export class TestGroup {
     };
   }
 
+  get databaseUrl(): string {
+    return `file:${join(requireDefined(this.folder, 'a group on disk'), 'quorum.db')}`;
+  }
+
   /** Starts the bot again on the same database and chat, with any changes to its configuration. */
   async restart(changes: Partial<AppCoreOptions> = {}): Promise<void> {
     await this.services?.grading.close();
     this.#options = { ...this.#options, ...changes };
-    if (this.#folder) {
+    if (this.folder) {
       await this.store?.close();
-      this.store = await openStore(`file:${join(this.#folder, 'quorum.db')}`);
+      this.store = await openStore(this.databaseUrl);
     } else this.store ??= this.#options.store ?? (await openStore('file::memory:'));
     const core = await createTestCore({ store: this.store, ...this.#options }, this.errors);
     this.bot = core.bot;
     this.services = core.services;
     this.#scheduler = core.createScheduler(() =>
-      Object.values(this.chats).flatMap(({ platform, users }) => (users.length > 0 ? platform : [])),
+      Object.values(this.chats).flatMap(({ platform, users }) =>
+        users.length > 0 || platform === this.chat.platform ? platform : [],
+      ),
     );
   }
 

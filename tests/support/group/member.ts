@@ -104,6 +104,14 @@ export class Member {
     return this.messages.map(({ blocks }) => toPlainText(blocks));
   }
 
+  /** Returns the text of the latest reply's file whose name ends like this. */
+  readFile(extension: string): string {
+    const file = this.reply?.blocks
+      .filter((block) => block.kind === 'file')
+      .find(({ name }) => name.endsWith(extension));
+    return new TextDecoder().decode(requireDefined(file, `a ${extension} file in ${this.replyText}`).bytes);
+  }
+
   /** @param within Text that the control's message must contain. */
   findControl(query: ControlQuery, within = ''): Control {
     if (typeof query === 'object' && 'action' in query) return query;
@@ -182,7 +190,9 @@ export class Member {
 
   /** Calls one of the web app's endpoints. From Discord or Slack, the first call opens the browser. */
   async callEndpoint<Output>(endpoint: string, input: object = {}): Promise<Output> {
-    this.#browser ??= this.user.platform === 'page' ? this.openDirectMessages() : this.openBrowser();
+    this.#browser ??= ['page', 'mcp'].includes(this.user.platform)
+      ? this.openDirectMessages()
+      : this.openBrowser();
     const result = await this.group.bot.callEndpoint({
       ...(await this.#browser).createEvent({}),
       endpoint,

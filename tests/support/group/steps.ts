@@ -85,7 +85,9 @@ export const answerAndFinish = (candidate: Member, answer = VAGUE_ANSWER): Promi
 export async function skipToTopic(member: Member, topic: string, candidate = member): Promise<string> {
   let shown = '';
   while ((await loadOwnInterview(candidate)).state.topic !== topic) {
-    if (!member.controls.some(({ label }) => label === 'Next topic')) await member.press('More');
+    // The button on an older message is for a topic that the interview has left.
+    if (!listControls(member.controls[0]!.message).some(({ label }) => label === 'Next topic'))
+      await member.press('More');
     shown = await member.press('Next topic');
   }
   return shown;
