@@ -9,32 +9,46 @@ import {
   getCredentialDetails,
 } from '../../../../src/features/exam/certificate/credential.ts';
 import { createCertificateHttpHandler } from '../../../../src/features/exam/certificate/http.ts';
-import { layoutCertificate } from '../../../../src/features/exam/certificate/image.ts';
+import { type CertificateView, layoutCertificate } from '../../../../src/features/exam/certificate/image.ts';
 import { openCertificateKeyStore } from '../../../../src/features/exam/certificate/keys.ts';
 import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/certificate/publication.ts';
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
+import { examImageJob } from '../../../../src/features/exam/jobs.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/render.ts';
 import { PIXEL_PNG } from '../../../contracts/echo.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { qualifyForCertificate } from '../../../support/exam/exam.ts';
-import { createExamFixture } from '../../../support/exam/examinees.ts';
+import { openExamGroup } from '../../../support/exam/examinees.ts';
+import type { GroupOptions } from '../../../support/group/index.ts';
+import { play } from '../../../support/group/steps.ts';
 import { getQuorumMain } from '../../../support/processes/process.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 import { verifyCredentialIndependently } from './independent-verifier.ts';
 
-async function awardCertificate() {
-  const hall = await createExamFixture();
-  const [ana, stranger] = [hall.createExaminee('ana-1987'), hall.createExaminee('Ben')];
-  await ana.runCommand('/assess');
-  await qualifyForCertificate(hall.store, (await ana.learner()).id, 'page:page');
-  const submitName = (name: string) =>
-    ana.sendEvent({ kind: 'submit', action: 'assess:name', fields: { name } });
+async function awardCertificate(options?: GroupOptions) {
+  const group = await openExamGroup(options);
+  const { store } = group;
+  const issuer = group.services.issuer!;
+  const views: CertificateView[] = [];
+  group.workers.stub(examImageJob, (view) => {
+    views.push(view);
+    return PIXEL_PICTURE;
+  });
+  const [ana, stranger] = [group.join('ana-1987'), group.join('Ben')];
+  await qualifyForCertificate(store, await ana.getLearnerId(), 'page:page');
+  await ana.run('/assess certificate');
+  const enterName = ana.findControl('Enter name');
+  const submitName = (name: string) => ana.fill(enterName, { name });
   await submitName('Zoë O’Neil');
-  const json = ana.file('.json');
+  const json = ana.readFile('.json');
   const png = ana.reply!.blocks.find((block) => block.kind === 'image')!.bytes;
-  const serve = createCertificateHttpHandler(hall.issuer, hall.store.certificates, () => hall.clock.now);
+  const serve = createCertificateHttpHandler(issuer, store.certificates, () => group.now);
   return {
-    ...hall,
+    group,
+    store,
+    issuer,
+    views,
     ana,
     stranger,
     submitName,
@@ -48,11 +62,8 @@ async function awardCertificate() {
     verifyExternally: (text: string) =>
       verifyCredentialIndependently(JSON.parse(text), (url) => serve(new Request(url))!),
     verifyFile: (content: string | Uint8Array, name = 'c.json') =>
-      stranger.sendEvent({
-        kind: 'command',
-        name: 'assess',
-        argumentText: 'verify',
-        files: { file: [{ name, size: 0, read: async () => Buffer.from(content) }] },
+      stranger.run('/assess verify', {
+        file: [{ name, sizeBytes: content.length, read: async () => Buffer.from(content) }],
       }),
   };
 }
@@ -64,7 +75,7 @@ it('verifies a certificate by code, file, image and an independent verifier, eve
   for (const response of [
     await verifyFile(json),
     await verifyFile(png, 'c.png'),
-    await stranger.runCommand(`/assess verify ${code.toUpperCase()}`),
+    await stranger.run(`/assess verify ${code.toUpperCase()}`),
   ])
     expect(response).toMatch(/^Valid.*Zoë O’Neil.*2026-03-02/);
   expect(await verifyExternally(json)).toBe('valid');
@@ -72,21 +83,21 @@ it('verifies a certificate by code, file, image and an independent verifier, eve
 });
 
 it('still verifies a certificate after its secret is lost, and never hides a later revocation', async () => {
-  const { json, code, store, issuer, clock, tools, verifyFile } = await awardCertificate();
+  const { json, code, store, issuer, group, verifyFile } = await awardCertificate();
   await openCertificateKeyStore(store.certificateKeys, { secretKey: 'old' }).encryptKeys();
   const successor = openCertificateKeyStore(store.certificateKeys, {
     url: issuer.url,
     secretKey: 'new',
     fallbackKey: 'lost',
   });
-  Object.assign(tools, { issuer: successor });
+  Object.assign(group.services, { issuer: successor });
   expect(json).not.toContain((await successor.getCurrentKey()).did);
-  const serve = createCertificateHttpHandler(successor, store.certificates, () => clock.now);
+  const serve = createCertificateHttpHandler(successor, store.certificates, () => group.now);
   const verifyExternally = () =>
     verifyCredentialIndependently(JSON.parse(json), (url) => serve(new Request(url))!);
   expect(await verifyFile(json)).toMatch(/^Valid/);
   expect(await verifyExternally()).toBe('valid');
-  await store.certificates.revoke(code, clock.now, true);
+  await store.certificates.revoke(code, group.now, true);
   expect(await verifyFile(json)).toContain('was revoked');
   expect(await verifyExternally()).not.toBe('valid');
 });
@@ -103,7 +114,11 @@ it('rejects a certificate with one byte altered or signed by another issuer [IDE
   expect(await verifyFile(json.replace('Neil', 'Nail'))).toContain('modified after it was signed');
   expect(
     await verifyFile(
-      await buildSignedCredentialJson('Mal', { code, serial: 1, at: 0 }, (await createExamFixture()).issuer),
+      await buildSignedCredentialJson(
+        'Mal',
+        { code, serial: 1, at: 0 },
+        (await openExamGroup()).services.issuer!,
+      ),
     ),
   ).toContain('doesn’t belong to this issuer');
 });
@@ -111,56 +126,39 @@ it('rejects a certificate with one byte altered or signed by another issuer [IDE
 it('reports the revocation date of a revoked certificate, even after its holder is erased [IDENT-5]', {
   tags: 'slow',
 }, async () => {
-  const {
-    ana,
-    stranger,
-    createExaminee,
-    json,
-    code,
-    verifyFile,
-    verifyExternally,
-    clock,
-    store,
-    submitName,
-    issuer,
-  } = await awardCertificate();
+  const { group, store, issuer, ana, stranger, json, code, verifyFile, verifyExternally, submitName } =
+    await awardCertificate();
   expect(await verifyExternally(json)).toBe('valid');
-  expect(await stranger.sendEvent({ kind: 'press', action: `assess:revoke:${code}` })).toContain(
-    'Only the certificate holder',
-  );
-  clock.now += 86_400_000;
-  await ana.runCommand(`/assess revoke ${code}`);
-  await ana.press('Revoke');
+  expect(await stranger.forgePress(`assess:revoke:${code}`)).toContain('Only the certificate holder');
+  group.now += 86_400_000;
+  await play(ana, `/assess revoke ${code}`, 'Revoke');
   await issuer.rotateKey();
   await submitName('Zoë Smith');
-  const second = ana.file('.json');
+  const second = ana.readFile('.json');
   expect([await verifyExternally(json), await verifyExternally(second)]).toEqual(['revoked', 'valid']);
 
-  const dee = createExaminee('Dee', { isManager: true });
-  const press = { kind: 'press', action: `assess:revoke:${getCredentialDetails(JSON.parse(second)).code}` };
-  expect(
-    await dee.sendEvent({
-      ...press,
-      channelRef: { platform: 'page', workspaceId: 'elsewhere', channel: 'c' },
-    }),
-  ).toContain('Only the certificate holder');
-  await dee.sendEvent(press);
+  const dee = group.join('Dee', { isManager: true });
+  const secondCode = getCredentialDetails(JSON.parse(second)).code;
+  const revoke = `assess:revoke:${secondCode}`;
+  expect(await dee.visit({ workspaceId: 'elsewhere' }).forgePress(revoke)).toContain(
+    'Only the certificate holder',
+  );
+  await dee.forgePress(revoke);
   expectRejection(dee.reply, 'expired');
-  await dee.runCommand(`/assess revoke ${getCredentialDetails(JSON.parse(second)).code}`);
-  await dee.press('Revoke');
-  expect(await submitName('Zoë')).toContain('pass the knowledge exam again');
-  await store.learners.erase((await ana.learner()).id);
+  await play(dee, `/assess revoke ${secondCode}`, 'Revoke');
+  await expect(submitName('Zoë')).rejects.toThrow('pass the knowledge exam again');
+  await store.learners.erase(await ana.getLearnerId());
   expect(await verifyFile(json)).toContain('revoked on 2026-03-03');
   expect(await store.certificates.get(code)).toMatchObject({ learner: null, credential: null });
 });
 
 it('explains what is wrong with an invalid name or verification input', async () => {
   const { submitName, stranger, verifyFile, png } = await awardCertificate();
-  expect(await submitName('a'.repeat(500))).toMatch(inOrder(60, 500));
+  await expect(submitName('a'.repeat(500))).rejects.toThrow(inOrder(60, 500));
   for (const name of ['<b>Ana</b>', '**Ana**', '@everyone', ' '])
-    expect(await submitName(name)).toContain('Markup, links and emoji aren’t allowed');
-  expect(await stranger.runCommand('/assess verify rubbish')).toContain('looks like');
-  expect(await stranger.runCommand('/assess verify 0000-0000-0000-0000')).toContain(
+    await expect(submitName(name)).rejects.toThrow('Markup, links and emoji aren’t allowed');
+  await expect(stranger.run('/assess verify rubbish')).rejects.toThrow('looks like');
+  await expect(stranger.run('/assess verify 0000-0000-0000-0000')).rejects.toThrow(
     'hasn’t issued a certificate',
   );
   for (const garbage of ['', 'null', '{"a":1}', png.subarray(0, 200)])
@@ -172,14 +170,15 @@ it("verifies a certificate on the command line using only the issuer's published
   tags: 'slow',
 }, async ({ skip }) => {
   skip(process.env.TEST_ENGINE === 'postgres', 'passes the file’s URL to the command');
-  const { folder, database, png, code } = await awardCertificate();
+  const { group, png, code } = await awardCertificate({ isOnDisk: true });
+  const folder = group.folder!;
   const runCli = (line: string, env = {}) =>
     spawnSync(process.execPath, [getQuorumMain(), 'certificate', ...line.split(' ')], {
       cwd: folder,
       env,
       encoding: 'utf8',
     });
-  const issuerEnv = { DATABASE_URL: database };
+  const issuerEnv = { DATABASE_URL: group.databaseUrl };
   writeFileSync(join(folder, 'c.png'), png);
   writeFileSync(join(folder, 'issuer.json'), runCli('issuer', issuerEnv).stdout);
   expect(runCli('verify c.png --issuer issuer.json')).toMatchObject({
@@ -230,20 +229,19 @@ it('draws a QR code that can be scanned from a compressed preview at chat size',
 });
 
 it('says that there is no verification page when the bot has no public address', async () => {
-  const { ana, tools, store, views } = await awardCertificate();
-  Object.assign(tools, { issuer: openCertificateKeyStore(store.certificateKeys) });
-  expect(await ana.runCommand('/assess certificate')).toContain('it has no public address');
+  const { ana, group, store, views } = await awardCertificate();
+  Object.assign(group.services, { issuer: openCertificateKeyStore(store.certificateKeys) });
+  expect(await ana.run('/assess certificate')).toContain('it has no public address');
   expect(JSON.stringify(layoutCertificate(views.at(-1)!).texts)).not.toContain('http');
 });
 
 it('shows on a public page whether a certificate is valid, revoked or unknown', async () => {
-  const { openPage, code, store, issuer, ana, stranger, clock } = await awardCertificate();
+  const { openPage, code, store, issuer, ana, stranger, group } = await awardCertificate();
   expect(await openPage(code.toUpperCase())).toMatch(/^200.*Valid certificate.*Zoë O’Neil.*Unproctored/s);
   for (const unknown of ['0000-0000-0000-0000', '<script>', ''])
     expect(await openPage(unknown)).toMatch(/^404(?!.*script).*Unknown certificate/s);
 
-  await stranger.runCommand('/assess');
-  const other = await store.certificates.reserve((await stranger.learner()).id, {
+  const other = await store.certificates.reserve(await stranger.getLearnerId(), {
     code: 'aaaa-0000-0000-0000',
     scope: 'page:page',
     at: 0,
@@ -253,11 +251,11 @@ it('shows on a public page whether a certificate is valid, revoked or unknown', 
     await buildSignedCredentialJson('<img src=x>', other, issuer),
   );
   expect(await openPage(other.code)).toContain('<bdi>&lt;img src=x&gt;</bdi>');
-  await store.certificates.revoke(other.code, clock.now, false);
+  await store.certificates.revoke(other.code, group.now, false);
   expect(await openPage(other.code)).toMatch(/^200(?!.*img).*Revoked certificate.*revoked on 2026-03-02/s);
 
   await store.certificateKeys.delete((await issuer.getCurrentKey()).did);
   expect(await openPage(code)).toMatch(/can’t be confirmed.*doesn’t match any key/s);
-  await store.learners.erase((await ana.learner()).id);
+  await store.learners.erase(await ana.getLearnerId());
   expect(await openPage(code)).toMatch(/^200(?!.*Zoë).*name isn’t stored here/s);
 });

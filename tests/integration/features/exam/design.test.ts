@@ -1,91 +1,82 @@
 import { DAY_MS } from '@quorum/util';
 import { sql } from 'drizzle-orm';
-import { expect, it } from 'vitest';
-import { sequenceRenderJob } from '../../../../src/features/design/jobs.ts';
+import { beforeEach, expect, it } from 'vitest';
 import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
 import { examBudgetJob, examJudgeJob } from '../../../../src/features/exam/jobs.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { DESIGN_EXAM_DRAFT_NAME } from '../../../../src/lib/drafts.ts';
-import { type FakeWorkers, PIXEL_PICTURE } from '../../../support/app/workers.ts';
+import { expectRejection } from '../../../support/app/replies.ts';
 import { resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
 import { createTask, setInstances, solveVariant } from '../../../support/exam/design-exam.ts';
-import { createExamFixture } from '../../../support/exam/examinees.ts';
+import { beginDesignExam, openExamGroup } from '../../../support/exam/examinees.ts';
+import type { Member, TestGroup } from '../../../support/group/index.ts';
 
-async function createFixture() {
-  const fixture = await createExamFixture();
-  const workers = fixture.tools.workers as FakeWorkers;
-  workers.stub(sequenceRenderJob, () => PIXEL_PICTURE);
+// The judge's outputs for this variant are recorded.
+const random = () => 47.5 / DESIGN_VARIANTS.length;
+const getIndex = (attemptIndex: number): number =>
+  chooseVariantIndex(attemptIndex > 0 ? getIndex(attemptIndex - 1) : undefined, random);
+const getVariant = (attemptIndex: number) => DESIGN_VARIANTS[getIndex(attemptIndex)]!;
+
+let group: TestGroup;
+let ana: Member;
+beforeEach(async () => {
+  group = await openExamGroup({ random, isOnDisk: true });
   // The real pool caches this job too.
-  workers.stub(
+  group.workers.stub(
     examBudgetJob,
     ({ votesPerSecond }) =>
       createTask(DESIGN_VARIANTS.find((one) => one.votesPerSecond === votesPerSecond)!).monthlyBudget,
   );
-  const ana = fixture.createExaminee('Ana');
-  await ana.runCommand('/assess');
-  const { id } = await ana.learner();
-  // The judge's outputs for this variant are recorded.
-  const random = () => 47.5 / DESIGN_VARIANTS.length;
-  Object.assign(fixture.tools, { random });
-  const getIndex = (attemptIndex: number): number =>
-    chooseVariantIndex(attemptIndex > 0 ? getIndex(attemptIndex - 1) : undefined, random);
-  const getVariant = (attemptIndex: number) => DESIGN_VARIANTS[getIndex(attemptIndex)]!;
-  const submit = (design: string, attemptIndex = 0) =>
-    ana.sendEvent({
-      kind: 'submit',
-      action: `assess:solve:${getIndex(attemptIndex)}`,
-      fields: { design },
-    });
-  return { ...fixture, workers, ana, id, getVariant, submit };
-}
+  ana = group.join('Ana');
+});
+
+const submit = (design: string) => ana.fill(/^(Write|Edit) design$/, { design });
 
 it('grades one design per attempt, and gives a new task a day after a failure', {
   tags: 'slow',
 }, async () => {
-  const { ana, clock, getVariant, submit } = await createFixture();
-  const task = await ana.beginDesignExam();
+  const task = await beginDesignExam(ana);
   expect(task).toContain(`budget is $${createTask(getVariant(0)).monthlyBudget.toLocaleString('en-US')}`);
   const solution = solveVariant(getVariant(0));
+  const firstTask = ana.findControl('Write design');
   const racy = solution.replace(' and counted = 0', '');
-  expect(await ana.fill('Write design', { design: racy })).toMatch(
+  expect(await submit(racy)).toMatch(
     /Design exam: not passed\nRejected: wrong answer.*new task after 2026-03-03/s,
   );
-  expect(await submit(racy)).toContain('Design exam: not passed');
-  expect(await submit(solution)).toContain('That attempt has ended');
-  expect(await ana.runCommand('/assess design')).toContain('Design exam: not passed');
+  expect(await ana.fill(firstTask, { design: racy })).toContain('Design exam: not passed');
+  await expect(ana.fill(firstTask, { design: solution })).rejects.toThrow('That attempt has ended');
+  expect(await ana.run('/assess design')).toContain('Design exam: not passed');
 
-  clock.now += DAY_MS;
-  expect(await ana.beginDesignExam()).not.toBe(task);
-  expect(await submit(solution)).toContain('That attempt has ended');
-  await ana.runCommand('/assess design');
+  group.now += DAY_MS;
+  expect(await beginDesignExam(ana)).not.toBe(task);
+  await expect(ana.fill(firstTask, { design: solution })).rejects.toThrow('That attempt has ended');
+  await ana.run('/assess design');
   expect(await ana.fill('Edit design', { design: solveVariant(getVariant(1)) })).toContain(
     'Design exam: passed',
   );
-  expect(await ana.runCommand('/assess')).toContain('✓ Pass the design exam');
+  expect(await ana.run('/assess')).toContain('✓ Pass the design exam');
 });
 
 it('returns the starter, a notation mistake and a design that times out ungraded', {
   tags: 'slow',
 }, async () => {
-  const { ana, workers, getVariant, submit } = await createFixture();
-  await ana.beginDesignExam();
+  await beginDesignExam(ana);
   expect(await ana.fill('Write design', {})).toMatch(/Rejected by the Paths test.*didn’t use up/s);
   expect(await submit('users -> api')).toMatch(/the text has mistakes.*didn’t use up/s);
   const solution = solveVariant(getVariant(0));
   expect(await submit(solution.replace(/api: .*/, ''))).toMatch(
     /size every service yourself.*didn’t use up/s,
   );
-  workers.stub(examJudgeJob, () => Promise.reject(new JobTimeoutError(1000)));
+  group.workers.stub(examJudgeJob, () => Promise.reject(new JobTimeoutError(1000)));
   for (let i = 0; i < 3; i++) expect(await submit(solution)).toMatch(/ran out of time.*didn’t use up/s);
-  expect(await ana.runCommand('/assess design')).toContain('Speeds and prices');
+  expect(await ana.run('/assess design')).toContain('Speeds and prices');
 });
 
 it('allows only two guesses at the sizes with a design that the judge cannot decide, and reveals no figures', {
   tags: 'slow',
 }, async () => {
-  const { ana, getVariant, submit } = await createFixture();
-  await ana.beginDesignExam();
+  await beginDesignExam(ana);
   // The table holds more than a copy, so the judge can't derive its hit rate.
   const withHandWrittenCache = setInstances(solveVariant(getVariant(0)), 2).replace(
     /on total:.*/s,
@@ -110,12 +101,11 @@ it.each([
 ])(
   'keeps an open task, and keeps it passable, after prices have %s',
   async (_name, budgetNow, budgetThen) => {
-    const { ana, workers, getVariant, submit } = await createFixture();
     const { monthlyBudget } = createTask(getVariant(0));
-    workers.stub(examBudgetJob, () => budgetThen ?? monthlyBudget);
-    const task = await ana.beginDesignExam();
-    workers.stub(examBudgetJob, () => budgetNow ?? monthlyBudget);
-    expect(await ana.runCommand('/assess design')).toBe(task);
+    group.workers.stub(examBudgetJob, () => budgetThen ?? monthlyBudget);
+    const task = await beginDesignExam(ana);
+    group.workers.stub(examBudgetJob, () => budgetNow ?? monthlyBudget);
+    expect(await ana.run('/assess design')).toBe(task);
     expect(await submit(solveVariant(getVariant(0)))).toContain('Design exam: passed');
   },
 );
@@ -127,49 +117,49 @@ it.each([
   'honors the %s from before the judge graded the exam',
   { tags: 'slow' },
   async (_name, passed, expected) => {
-    const { ana, id, clock, database } = await createFixture();
-    const earlier = await openDatabase(await resolveTestDatabaseUrl(database), async () => {});
+    const learner = await ana.getLearnerId();
+    const earlier = await openDatabase(await resolveTestDatabaseUrl(group.databaseUrl), async () => {});
     await earlier.write((db) =>
       db.execute(sql`insert into exam_design_submissions (learner, at, text, seed, passed)
-      values (${id}, ${clock.now}, 'buyers -> shop', 123456, ${passed})`),
+      values (${learner}, ${group.now}, 'buyers -> shop', 123456, ${passed})`),
     );
     await earlier.close();
-    expect(await ana.runCommand('/assess design')).toMatch(expected);
-    expect((await ana.runCommand('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
+    expect(await ana.run('/assess design')).toMatch(expected);
+    expect((await ana.run('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
   },
 );
 
 it('starts and locks nothing until the learner presses Start, and then draws a random task', async () => {
-  const { ana, id, store, clock, tools, workers, createExaminee } = await createFixture();
-  workers.stub(examBudgetJob, () => 1000);
-  expect(await ana.runCommand('/assess design')).not.toContain('Speeds and prices');
-  expect(await store.exams.listDesignAttempts(id)).toEqual([]);
-  expect(await store.exams.isTakingExam(id, clock.now)).toBe(false);
+  const id = await ana.getLearnerId();
+  group.workers.stub(examBudgetJob, () => 1000);
+  expect(await ana.run('/assess design')).not.toContain('Speeds and prices');
+  expect(await group.store.exams.listDesignAttempts(id)).toEqual([]);
+  expect(await group.store.exams.isTakingExam(id, group.now)).toBe(false);
   const task = await ana.press('Start design exam');
-  expect(await store.exams.isTakingExam(id, clock.now)).toBe(true);
-  Object.assign(tools, { random: () => 0 });
-  expect(await ana.sendEvent({ kind: 'press', action: 'assess:begin-design' })).toBe(task);
-  expect(await createExaminee('Ben').beginDesignExam()).toContain('1,000');
+  expect(await group.store.exams.isTakingExam(id, group.now)).toBe(true);
+  Object.assign(group.services, { random: () => 0 });
+  expect(await ana.forgePress('assess:begin-design')).toBe(task);
+  expect(await beginDesignExam(group.join('Ben'))).toContain('1,000');
 });
 
 it('keeps an open task that an earlier version chose by the learner’s ID', async () => {
-  const { ana, id, store, clock, tools, getVariant, submit } = await createFixture();
-  await store.exams.startDesignAttempt({
-    learner: id,
-    at: clock.now,
+  await group.store.exams.startDesignAttempt({
+    learner: await ana.getLearnerId(),
+    at: group.now,
     task: createTask(getVariant(0)),
     seed: 47,
   });
-  Object.assign(tools, { random: () => 0 });
-  expect(await ana.runCommand('/assess design')).toContain('4,290');
+  Object.assign(group.services, { random: () => 0 });
+  expect(await ana.run('/assess design')).toContain('4,290');
   expect(await submit(solveVariant(getVariant(0)))).toContain('Design exam: passed');
 });
 
 it('takes no design from an assistant', async () => {
-  const assistant = (await createFixture()).createExaminee('Ben', {}, 'mcp');
-  expect(await assistant.runCommand('/assess design')).toContain('takes no design from an assistant');
+  const assistant = group.join('Ben', {}, { platform: 'mcp' });
+  await expect(assistant.run('/assess design')).rejects.toThrow('takes no design from an assistant');
   const submission = { kind: 'submit', action: 'assess:solve:0', fields: { design: 'db: postgres' } };
-  expect(await assistant.sendEvent(submission)).toContain('takes no design from an assistant');
-  const { id } = await assistant.learner();
-  expect(await assistant.site().store.drafts.listVersions(id, DESIGN_EXAM_DRAFT_NAME)).toEqual([]);
+  expectRejection(await assistant.forge(submission), 'takes no design from an assistant');
+  expect(
+    await group.store.drafts.listVersions(await assistant.getLearnerId(), DESIGN_EXAM_DRAFT_NAME),
+  ).toEqual([]);
 });

@@ -1,5 +1,4 @@
-import { expect, it } from 'vitest';
-import { getOptionKeys } from '../../../../src/content/questions/index.ts';
+import { beforeEach, expect, it } from 'vitest';
 import type {
   CertificateProgress,
   DesignExam,
@@ -11,58 +10,54 @@ import { DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.t
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
 import { solveVariant } from '../../../support/exam/design-exam.ts';
 import { qualifyForCertificate } from '../../../support/exam/exam.ts';
-import { createExamFixture } from '../../../support/exam/examinees.ts';
+import {
+  answerExamQuestion,
+  beginExam,
+  loadAttempt,
+  loadOpenQuestion,
+  openExamGroup,
+} from '../../../support/exam/examinees.ts';
+import type { Member, TestGroup } from '../../../support/group/index.ts';
 
-async function createApiFixture() {
-  const fixture = await createExamFixture();
-  const ana = fixture.createExaminee('Ana');
-  let requestCount = 0;
-  async function call<Output = KnowledgeExam>(name: string, input: object = {}, userId = 'Ana') {
-    const place = { platform: 'page', workspaceId: ana.space } as const;
-    const result = await fixture.bot.callEndpoint({
-      endpoint: `assess/${name}`,
-      input,
-      id: `r${++requestCount}`,
-      user: { ...place, id: userId, name: userId },
-      channelRef: { ...place, channel: `@${userId}`, isDirect: true },
-    });
-    return ('output' in result ? result.output : result) as Output;
-  }
-  const answer = ({ attemptId, questionNumber }: RunningExam, response: object, userId?: string) =>
-    call('answer', { attemptId, questionNumber, response }, userId);
-  return { ...fixture, ana, call, answer };
-}
+let group: TestGroup;
+let store: TestGroup['store'];
+let ana: Member;
+let ben: Member;
+beforeEach(async () => {
+  group = await openExamGroup();
+  ({ store } = group);
+  [ana, ben] = [group.join('Ana'), group.join('Ben')];
+});
+
+const call = <Output = KnowledgeExam>(name: string, input: object = {}, member = ana) =>
+  member.callEndpoint<Output>(`assess/${name}`, input);
+const answer = ({ attemptId, questionNumber }: RunningExam, response: object, member = ana) =>
+  call('answer', { attemptId, questionNumber, response }, member);
 
 it('grades every kind of question without sending its id or solution, and then applies the waiting period', async () => {
-  const { ana, createExaminee, call, answer, clock, tools } = await createApiFixture();
-  const { bank, generators } = tools.learning;
   const kinds = new Set<string>();
   // One exam may not have every kind of question.
   for (const name of ['Ana', 'Ben', 'Cy', 'Di', 'Ed']) {
     if (kinds.size === 3) break;
-    const candidate = name === 'Ana' ? ana : createExaminee(name);
-    let exam = await call('begin', {}, name);
+    const candidate = group.join(name);
+    let exam = await call('begin', {}, candidate);
     while (exam.running) {
-      const { instanceId } = (await candidate.getAttempt()).items.at(-1)!;
-      const question = bank.get(instanceId) ?? (await generators.getQuestion(instanceId))!;
+      const { item, question, keys } = await loadOpenQuestion(candidate);
       expect(JSON.stringify(exam)).not.toMatch(/"(isCorrect|explanation|solution|right|answer|id|seed)"/);
-      expect(JSON.stringify(exam)).not.toContain(instanceId);
+      expect(JSON.stringify(exam)).not.toContain(item.instanceId);
       kinds.add(question.kind);
-      clock.now += 40_000;
-      const keys = getOptionKeys(question).filter(
-        (_, i) => 'options' in question && question.options[i]!.isCorrect,
-      );
+      group.now += 40_000;
       exam = await answer(
         exam.running,
         question.kind === 'number'
           ? { type: 'text', text: String(question.answer.value) }
           : { type: 'options', keys },
-        name,
+        candidate,
       );
     }
   }
   expect([...kinds].sort()).toEqual(['choice', 'multi', 'number']);
-  expect((await ana.getAttempt()).items.every((item) => item.answer?.right)).toBe(true);
+  expect((await loadAttempt(ana)).items.every((item) => item.answer?.right)).toBe(true);
   expect(await call('begin')).toMatchObject({ canStart: false, report: { title: 'Knowledge exam: passed' } });
   const { requirements, isEarned } = await call<CertificateProgress>('progress');
   expect(isEarned).toBe(false);
@@ -73,87 +68,79 @@ it('grades every kind of question without sending its id or solution, and then a
 });
 
 it('shares the attempt with chat, and counts only the candidate’s first answer before the deadline', async () => {
-  const { ana, call, answer, passMinutes } = await createApiFixture();
   const skip = { type: 'skip' };
-  await ana.beginExam();
+  await beginExam(ana);
   const first = (await call('begin')).running!;
   expect((await answer(first, skip)).notice).toContain('double tap');
-  await passMinutes(10);
+  await group.advance({ minutes: 10 });
   expect((await call('exam')).running).toEqual({ ...first, timeLeftMs: EXAM_RULES.timeLimitMs - 600_000 });
-  expect(await answer(first, skip, 'Ben')).toMatchObject({
-    message: expect.stringContaining('someone else'),
-  });
-  expect(await answer(first, { type: 'reveal' })).toMatchObject({ failure: 'invalid' });
+  await expect(answer(first, skip, ben)).rejects.toThrow('someone else');
+  await expect(answer(first, { type: 'reveal' })).rejects.toThrow('doesn’t fit this question');
   const second = (await answer(first, skip)).running!;
   expect((await answer(first, skip)).notice).toContain('already answered question 1');
-  await passMinutes(50);
+  await group.advance({ minutes: 50 });
   const late = await answer(second, skip);
   expect(late.notice).toContain('Time ran out');
   expect(late.report?.markdown).toContain('You answered 1 question');
 });
 
 it('counts one of two simultaneous answers, and tells the sender of the other', async () => {
-  const { ana, call, answer, clock, store } = await createApiFixture();
   const first = (await call('begin')).running!;
-  clock.now += 40_000;
+  group.now += 40_000;
   // The chat's answer arrives after the web's request has read the attempt, and before it has written.
   const { updateAttempt } = store.exams;
-  await ana.runCommand('/assess start');
+  await ana.run('/assess start');
   store.exams.updateAttempt = async (id, decide) => {
-    if (!decide(await ana.getAttempt())?.items) return updateAttempt(id, decide);
+    if (!decide(await loadAttempt(ana))?.items) return updateAttempt(id, decide);
     store.exams.updateAttempt = updateAttempt;
-    await ana.answerQuestion(5, 1);
+    await answerExamQuestion(ana, 5, 1);
     return updateAttempt(id, decide);
   };
   expect(await answer(first, { type: 'skip' })).toMatchObject({
     running: { questionNumber: 2 },
     notice: expect.stringContaining('already answered question 1'),
   });
-  expect((await ana.getAttempt()).items.map(({ answer }) => answer?.right)).toEqual([true, undefined]);
+  expect((await loadAttempt(ana)).items.map(({ answer }) => answer?.right)).toEqual([true, undefined]);
 });
 
 it('shares the design attempt with chat, and sends no scenario or solution', { tags: 'slow' }, async () => {
-  const { ana, call, tools } = await createApiFixture();
   // The judge's outputs for this variant are recorded.
-  Object.assign(tools, { random: () => 47.5 / DESIGN_VARIANTS.length });
+  Object.assign(group.services, { random: () => 47.5 / DESIGN_VARIANTS.length });
   expect(await call('design')).toEqual({ status: 'not-started', introduction: expect.any(String) });
   const { task } = await call<DesignExam>('begin-design');
   expect(JSON.stringify(task)).not.toMatch(/scenarios|on conflict/);
-  const submit = (text: string, userId?: string) =>
-    call<DesignExam>('submit-design', { taskId: task!.id, text }, userId);
+  const submit = (text: string, member = ana) =>
+    call<DesignExam>('submit-design', { taskId: task!.id, text }, member);
   expect(await submit(task!.starter)).toMatchObject({
     status: 'open',
     submission: { verdict: { test: 'Paths' } },
   });
   const solution = solveVariant(DESIGN_VARIANTS[task!.id]!);
-  expect(JSON.stringify(await submit(solution, 'Ben'))).toContain('nothing was graded');
+  await expect(submit(solution, ben)).rejects.toThrow('nothing was graded');
   expect(await submit(solution)).toMatchObject({ status: 'passed' });
-  expect(await ana.runCommand('/assess design')).toContain('Design exam: passed');
+  expect(await ana.run('/assess design')).toContain('Design exam: passed');
 });
 
 it('says who can verify a certificate before any part is done', async () => {
-  const { ana, call, tools, issuer } = await createApiFixture();
   expect((await call<CertificateProgress>('progress')).verifiers).toMatch(/^Anyone can verify/);
-  Object.assign(tools, { issuer: { ...issuer, url: undefined } });
+  Object.assign(group.services, { issuer: { ...group.services.issuer, url: undefined } });
   const { verifiers } = await call<CertificateProgress>('progress');
   expect(verifiers).toMatch(/^Only people who can reach/);
-  for (const command of ['/assess', '/assess start'])
-    expect(await ana.runCommand(command)).toContain(verifiers);
+  for (const command of ['/assess', '/assess start']) expect(await ana.run(command)).toContain(verifiers);
 });
 
 it('issues a certificate only once it is earned, and lets only its holder revoke it', async () => {
-  const { ana, call, store } = await createApiFixture();
   const issue = (name: string) => call<{ certificate: IssuedCertificate }>('issue-certificate', { name });
-  expect(JSON.stringify(await issue('Ana'))).toContain('you still need to complete');
-  await qualifyForCertificate(store, (await ana.learner()).id, 'page:page');
+  await expect(issue('Ana')).rejects.toThrow('you still need to complete');
+  await qualifyForCertificate(store, await ana.getLearnerId(), 'page:page');
   expect(await call('certificate')).toEqual({});
-  expect(JSON.stringify(await issue('<b>Ana</b>'))).toContain('must contain letters');
+  await expect(issue('<b>Ana</b>')).rejects.toThrow('must contain letters');
   const { certificate } = await issue('Ana');
   const { code } = certificate;
   expect(await issue('Someone Else')).toEqual({ certificate });
-  expect(await ana.runCommand('/assess certificate')).toContain(code);
-  expect(JSON.stringify(await call('revoke-certificate', { code }, 'Ben'))).toContain('isn’t yours');
+  expect(await ana.run('/assess certificate')).toContain(code);
+  await expect(call('revoke-certificate', { code }, ben)).rejects.toThrow('isn’t yours');
   expect(await call('certificate')).toEqual({ certificate });
   await call('revoke-certificate', { code });
-  expect(await ana.runCommand('/assess')).toContain(`You revoked your certificate \`${code}\``);
+  expect(await ana.run('/assess')).toContain(`You revoked your certificate \`${code}\``);
 });

@@ -1,36 +1,30 @@
 import { expect, it } from 'vitest';
 import { listExamAnswers, listMissedLessons } from '../../../../src/features/exam/answers.ts';
-import { saveStudyGoal } from '../../../../src/features/plan/index.ts';
 import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
 import type { PlanContext } from '../../../../src/features/plan/services.ts';
 import { setTaskSkipped, tradeBasics } from '../../../../src/features/plan/skip.ts';
 import { isProblemTask } from '../../../../src/features/plan/task.ts';
 import { describeTrade } from '../../../../src/features/plan/views.ts';
-import { addDays, formatIsoDate } from '../../../../src/lib/time/index.ts';
-import { createExamFixture } from '../../../support/exam/examinees.ts';
+import { openExamGroup, takeExam } from '../../../support/exam/examinees.ts';
 
 it('names the lessons behind missed questions, and adds no reviews or points', async () => {
-  const { createExaminee, tools, store } = await createExamFixture();
-  const ana = createExaminee('Ana');
-  const missed = listMissedLessons(listExamAnswers([await ana.takeExam(0)], tools));
+  const group = await openExamGroup();
+  const { services, store } = group;
+  const ana = group.join('Ana');
+  const missed = listMissedLessons(listExamAnswers([await takeExam(ana, 0)], services));
   expect(missed.length).toBeGreaterThan(5);
   for (const { lesson } of missed) expect(ana.replyText).toContain(lesson.id);
-  const { id } = await ana.learner();
+  const id = await ana.getLearnerId();
   expect(await store.cards.listByLearner(id)).toEqual([]);
   expect(await store.answers.listByLearner(id)).toEqual([]);
 });
 
 it('lets a plan trade its lessons and readings for problems, but only after a pass', async () => {
-  const { createExaminee, tools, store, clock } = await createExamFixture();
-  const ana = createExaminee('Ana');
-  await ana.runCommand('/assess status');
-  await saveStudyGoal(
-    await ana.learner(),
-    { interviewDate: addDays(formatIsoDate(clock.now), 28) },
-    store,
-    clock.now,
-  );
-  const getContext = async () => ({ ...tools, learner: await ana.learner() }) as unknown as PlanContext;
+  const group = await openExamGroup();
+  const ana = group.join('Ana');
+  await ana.run('/settings interview=in 4 weeks');
+  const getContext = async () =>
+    ({ ...group.services, learner: await ana.loadLearner() }) as unknown as PlanContext;
   async function readPlan() {
     const plan = (await loadStudyPlan(await getContext()))!;
     const tasks = plan.days.flatMap((day) => day.tasks);
@@ -41,7 +35,7 @@ it('lets a plan trade its lessons and readings for problems, but only after a pa
   await tradeBasics(await getContext());
   expect(await readPlan()).toEqual({ ...before, offer: undefined });
 
-  await ana.takeExam(5);
+  await takeExam(ana, 5);
   expect((await readPlan()).offer).toContain('more problems');
   await tradeBasics(await getContext());
   const after = await readPlan();
