@@ -4,17 +4,14 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createMcpHttpAdapter } from '../../../../adapters/mcp/http.ts';
 import { MCP_LIMITS } from '../../../../adapters/mcp/limits.ts';
 import { MAX_ENDPOINT_BODY_BYTES, USER_EVENT_RATE_LIMIT } from '../../../../adapters/web/limits.ts';
-import { createBot } from '../../../../src/bot/index.ts';
-import type { Bot, ChannelAccess, Messenger } from '../../../../src/chat/adapter.ts';
+import type { Bot, Messenger } from '../../../../src/chat/adapter.ts';
 import { type AssistantTokens, toAssistantUser } from '../../../../src/chat/assistant-tokens.ts';
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { reply, text } from '../../../../src/chat/index.ts';
-import privacy from '../../../../src/features/account/commands/privacy/index.ts';
-import settings from '../../../../src/features/account/commands/settings/index.ts';
 import { createAssistantTokens } from '../../../../src/features/account/index.ts';
-import assess from '../../../../src/features/exam/commands/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { linkAccounts, play } from '../../../support/group/steps.ts';
 import {
   connectAssistant,
   createHttpTransport,
@@ -22,24 +19,22 @@ import {
   getResultText,
   MCP_REVISIONS,
 } from '../../../support/platforms/mcp-client.ts';
-import { createErrorCollectingLog, silentLog } from '../../../support/runner/log.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 import { WebUser } from '../../../support/web/web-user.ts';
 
 const TOKEN_PATTERN = /quorum-[0-9a-f]{64}/;
 const LIST_TOOLS = { jsonrpc: '2.0', id: 1, method: 'tools/list' };
 
-let now: number;
-let access: ChannelAccess;
-let site: TestApp;
+let group: TestGroup;
 let tokens: AssistantTokens;
 let url: string;
 let messenger: Messenger;
-let ana: TestUser;
-let ben: TestUser;
+let ana: Member;
+let ben: Member;
 
 async function startServer({
-  bot = site.bot,
+  bot = group.bot,
   token,
   timeoutMs,
 }: {
@@ -58,8 +53,8 @@ async function startServer({
     bot,
     token,
     assistants: { tokens, serve: mcp.serve },
-    store: site.store.webChat,
-    now: () => now,
+    store: group.store.webChat,
+    now: () => group.now,
   });
   onTestFinished(web.close);
   url = web.url;
@@ -67,32 +62,18 @@ async function startServer({
 }
 
 beforeEach(async () => {
-  now = Date.UTC(2027, 0, 4);
-  access = 'granted';
-  const slack = { getChannelAccess: async () => access } as unknown as Messenger;
-  const app = await createTestApp(
-    'file::memory:',
-    [],
-    () => now,
-    () => slack,
-  );
-  onTestFinished(async () => {
-    await app.store.close();
-    expect(app.errors).toEqual([]);
+  group = await openSampleGroup({
+    localUrl: 'http://localhost',
+    publicUrl: 'https://quorum.test/',
+    platform: 'discord',
   });
-  tokens = createAssistantTokens({ url: 'https://quorum.test/' }, app.services);
-  const services = { ...app.services, assistantTokens: tokens };
-  site = {
-    ...app,
-    bot: createBot([settings, privacy, assess], services, createErrorCollectingLog(app.errors)),
-  };
-  ana = new TestUser(() => site, 'Ana', 'slack');
-  ben = new TestUser(() => site, 'Ben', 'discord');
+  tokens = group.services.assistantTokens!;
+  [ana, ben] = [group.join('Ana'), group.join('Ben')];
   await startServer();
 });
 
 async function createToken(user = ana): Promise<string> {
-  await user.runCommand('/settings assistant');
+  await user.run('/settings assistant');
   return TOKEN_PATTERN.exec(await user.press(user.buttons[0]!.label))![0];
 }
 
@@ -120,7 +101,7 @@ const post = (token?: string, extraHeaders: object = {}, body: unknown = LIST_TO
 
 describe.each(MCP_REVISIONS)('an assistant on revision %s', (revision) => {
   it('shares its member’s learner, and gets nothing of another member’s [TOKEN-2]', async () => {
-    await ana.runCommand('/settings timezone=Europe/Lisbon');
+    await ana.run('/settings timezone=Europe/Lisbon');
     const token = await createToken();
     const [mine, theirs] = [await connect(token, revision), await connect(await createToken(ben), revision)];
     const shown = await mine.call('command', { line: '/settings' });
@@ -133,8 +114,8 @@ describe.each(MCP_REVISIONS)('an assistant on revision %s', (revision) => {
       'For Ana',
     );
     await mine.run('/settings timezone=Asia/Tokyo');
-    expect(await ana.learner()).toMatchObject({ timezone: 'Asia/Tokyo', hidden: false, name: 'Ana' });
-    expect((await ben.learner()).timezone).toBeUndefined();
+    expect(await ana.loadLearner()).toMatchObject({ timezone: 'Asia/Tokyo', hidden: false, name: 'Ana' });
+    expect((await ben.loadLearner()).timezone).toBeUndefined();
     await ana.press('Revoke token');
     await expect(mine.run('/settings')).rejects.toThrow();
   });
@@ -155,32 +136,31 @@ describe('an assistant’s token', () => {
     expect(ana.reply?.private).toBe(true);
     expect(ana.buttons.map(({ label }) => label)).toEqual(['Revoke token']);
     expect(ana.replyText).toContain(`https://quorum.test/mcp --header "Authorization: Bearer ${token}"`);
-    const row = await site.store.assistantTokens.findByLearner((await ana.learner()).id);
-    await ana.runCommand('/privacy export');
-    expect(JSON.parse(ana.file('.json')).tables.assistantTokens).toMatchObject([{ createdAt: now }]);
-    expect(ana.file('.json') + JSON.stringify(row)).not.toContain(token.slice(-64));
-    expect(ana.file('.json')).not.toContain(row!.tokenHash);
+    const row = await group.store.assistantTokens.findByLearner(await ana.getLearnerId());
+    await ana.run('/privacy export');
+    expect(JSON.parse(ana.readFile('.json')).tables.assistantTokens).toMatchObject([
+      { createdAt: group.now },
+    ]);
+    expect(ana.readFile('.json') + JSON.stringify(row)).not.toContain(token.slice(-64));
+    expect(ana.readFile('.json')).not.toContain(row!.tokenHash);
     expect(await post(row!.tokenHash)).toBe(401);
-    expect(
-      await new TestUser(() => site, 'Cy').sendEvent({ kind: 'press', action: 'settings:token' }),
-    ).not.toMatch(TOKEN_PATTERN);
+    expect(await group.join('Cy', {}, { platform: 'page' }).forgePress('settings:token')).not.toMatch(
+      TOKEN_PATTERN,
+    );
   });
 
   it.each<[string, () => Promise<unknown>]>([
     ['revokes it', () => ana.press('Revoke token')],
-    ['revokes it in the web app', () => ana.callEndpoint('settings/revoke-token', {})],
+    ['revokes it in the web app', () => ana.callEndpoint('settings/revoke-token')],
     ['replaces it', () => createToken()],
-    ['erases their data', () => ana.runCommand('/privacy erase').then(() => ana.press('Erase everything'))],
-    [
-      'links another account',
-      async () => ana.linkAccount(/\w{4}-\w{4}/.exec(await ben.runCommand('/settings link'))![0]),
-    ],
-    ['removes the bot', () => site.bot.workspaces!.onRemoved({ platform: 'slack', workspaceId: ana.space })],
+    ['erases their data', () => play(ana, '/privacy erase', 'Erase everything')],
+    ['links another account', () => linkAccounts(ben, ana)],
+    ['removes the bot', () => group.bot.workspaces!.onRemoved({ platform: 'discord', workspaceId: 'T1' })],
     [
       'leaves the workspace',
       async () => {
-        access = 'departed';
-        now += HOUR_MS;
+        group.chat.getChannelAccess = async () => 'departed';
+        group.now += HOUR_MS;
       },
     ],
   ])('stops working when its member %s', async (_, end) => {
@@ -191,31 +171,31 @@ describe('an assistant’s token', () => {
   });
 
   it('stops working when the access token changes', async () => {
-    const rotated = createAssistantTokens({ url, accessToken: 'new' }, site.services);
+    const rotated = createAssistantTokens({ url, accessToken: 'new' }, group.services);
     expect(await rotated.findAssistant(await createToken())).toBeUndefined();
   });
 
   it('can’t change what others see of its member [TOKEN-3]', async () => {
-    await ana.runCommand('/settings public=off');
+    await ana.run('/settings public=off');
     const token = await createToken();
     const { run, call, follow } = await connect(token);
     const shown = getResultMessages(await call('command', { line: '/settings' }));
-    const forger = new TestUser(() => site, (await tokens.findAssistant(token))!.id, 'mcp');
+    const forger = group.join((await tokens.findAssistant(token))!.id, {}, { platform: 'mcp' });
     for (const answer of [
       await run('/settings public=on'),
       await run('/settings set timezone=Asia/Tokyo public=true'),
       getResultText(await call('say', { text: 'settings public=on' })),
       getResultText(await follow(shown, 'Show on leaderboards')),
-      await forger.sendEvent({ kind: 'press', action: 'reply:share:1' }),
+      await forger.forgePress('reply:share:1'),
     ])
       expect(answer).toContain('An assistant can’t do this');
-    const { hidden, timezone } = await ana.learner();
+    const { hidden, timezone } = await ana.loadLearner();
     expect([hidden, timezone]).toEqual([true, undefined]);
   });
 
   it('can’t create credentials, link accounts, export, erase or administer [TOKEN-3]', async () => {
     const admin = await WebUser.join(url, 'Dee');
-    await site.store.webChat.setAdministrator(admin.session.id, true);
+    await group.store.webChat.setAdministrator(admin.session.id, true);
     const { token } = (await admin.call('settings/create-token', {})) as { token: string };
     const { run } = await connect(token);
     for (const line of ['/settings link', '/settings link 7KQ2-M9XA', '/privacy export', '/privacy erase'])
@@ -225,14 +205,12 @@ describe('an assistant’s token', () => {
     expect(await run('/assess design')).toContain('counts toward a certificate');
     expect(await run('/assess flags')).toContain('only for administrators');
     const { id } = (await tokens.findAssistant(token))!;
-    await expect(
-      new TestUser(() => site, id, 'mcp').callEndpoint('assess/issue-certificate', { name: 'Eve' }),
-    ).rejects.toThrow('in the web app');
-    for (const user of [
-      new TestUser(() => site, id, 'mcp'),
-      new TestUser(() => site, 'guest-0123456789abcdef'),
-    ]) {
-      expect(await user.sendEvent({ kind: 'press', action: 'settings:token' })).not.toMatch(TOKEN_PATTERN);
+    const assistant = group.join(id, {}, { platform: 'mcp' });
+    await expect(assistant.callEndpoint('assess/issue-certificate', { name: 'Eve' })).rejects.toThrow(
+      'in the web app',
+    );
+    for (const user of [assistant, group.join('guest-0123456789abcdef', {}, { platform: 'page' })]) {
+      expect(await user.forgePress('settings:token')).not.toMatch(TOKEN_PATTERN);
       await expect(user.callEndpoint('settings/create-token', {})).rejects.toThrow('instead');
     }
   });
@@ -279,10 +257,10 @@ describe('the MCP endpoint', () => {
         handledCount++;
         finish = () => resolve(undefined);
       });
-    await startServer({ bot: { ...site.bot, handle }, timeoutMs: 1 });
+    await startServer({ bot: { ...group.bot, handle }, timeoutMs: 1 });
     const token = await createToken();
     const { run } = await connect(token);
-    for (let i = 0; i < MCP_LIMITS.unfinishedCalls; i++, now += 1000) await run('/settings');
+    for (let i = 0; i < MCP_LIMITS.unfinishedCalls; i++, group.now += 1000) await run('/settings');
     expect(await run('/settings')).toContain('your earlier requests');
     await ana.press('Revoke token');
     finish();

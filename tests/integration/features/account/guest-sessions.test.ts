@@ -8,76 +8,52 @@ import {
   MAX_EVENT_BODY_BYTES,
   NETWORK_EVENT_RATE_LIMIT,
 } from '../../../../adapters/web/limits.ts';
-import { createBot } from '../../../../src/bot/index.ts';
-import type { ChannelAccess } from '../../../../src/chat/adapter.ts';
-import type { ChatEvent } from '../../../../src/chat/index.ts';
-import privacy from '../../../../src/features/account/commands/privacy/index.ts';
-import settings from '../../../../src/features/account/commands/settings/index.ts';
-import { createGuestSessions } from '../../../../src/features/account/index.ts';
-import design from '../../../../src/features/design/commands/index.ts';
-import assess from '../../../../src/features/exam/commands/index.ts';
-import exercise from '../../../../src/features/exercises/commands/index.ts';
-import help from '../../../../src/features/help/commands/index.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
-import leaderboard from '../../../../src/features/leaderboard/commands/index.ts';
-import plan from '../../../../src/features/plan/commands/plan/index.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import { skipToTopic, startMockInterview, startTeamInterview } from '../../../support/app/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
-import { createErrorCollectingLog } from '../../../support/runner/log.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { earnPoints, linkAccounts, play, skipToTopic, startInterview } from '../../../support/group/steps.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 const WEB_TOKEN = 'the-access-token';
-const COMMANDS = [settings, privacy, design, exercise, help, mock, plan, quiz, leaderboard, assess];
 
-let now: number;
-let access: ChannelAccess;
-/** What the bot has posted to Discord or Slack on its own initiative. */
-let posts: FakePlatform['posts'];
-/** The bot without `PUBLIC_URL` and `WEB_TOKEN`. */
-let unconfigured: TestApp;
-let site: TestApp;
+let group: TestGroup;
 let url: string;
-let ana: TestUser;
+let ana: Member;
+let ben: Member;
 
-/** Starts another process on the same database. */
-async function startProcess(accessToken: string) {
-  const { services, store, errors } = unconfigured;
-  const guestSessions = createGuestSessions({ publicUrl: 'https://quorum.test/', accessToken }, services);
-  const bot = createBot(COMMANDS, { ...services, guestSessions }, createErrorCollectingLog(errors));
+async function startWebApp(token = WEB_TOKEN): Promise<void> {
+  const {
+    bot,
+    store,
+    services: { guestSessions },
+  } = group;
   const web = await startTestWebApp({
     bot,
     guestSessions,
     store: store.webChat,
-    token: accessToken,
-    now: () => now,
+    token,
+    now: () => group.now,
   });
   onTestFinished(web.close);
-  return { site: { ...unconfigured, bot }, url: web.url };
+  ({ url } = web);
 }
 
+/** Starts another process on the same database. */
+const startProcess = (accessToken: string) =>
+  group.restart({ accessToken }).then(() => startWebApp(accessToken));
+
 beforeEach(async () => {
-  now = 1_800_000_000_000;
-  access = 'granted';
-  const messenger = Object.assign(new FakePlatform(() => now, 'discord'), {
-    getChannelAccess: async () => access,
+  group = await openSampleGroup({
+    platform: 'discord',
+    publicUrl: 'https://quorum.test/',
+    accessToken: WEB_TOKEN,
   });
-  ({ posts } = messenger);
-  unconfigured = await createTestApp(
-    'file::memory:',
-    COMMANDS,
-    () => now,
-    (platform) => (platform === 'page' ? undefined : messenger),
-  );
-  ({ site, url } = await startProcess(WEB_TOKEN));
-  ana = new TestUser(() => site, 'Ana', 'discord');
-  return () => unconfigured.store.close();
+  [ana, ben] = [group.join('Ana'), group.join('Ben', {}, { platform: 'slack' })];
+  await startWebApp();
 });
-afterEach(() => {
-  vi.useRealTimers();
-  expect(site.errors).toEqual([]);
-});
+afterEach(() => void vi.useRealTimers());
+
+const leaveServer = () => {
+  group.chat.getChannelAccess = async () => 'departed';
+};
 
 /** A browser's cookies and requests. */
 class Visitor {
@@ -117,7 +93,7 @@ class Visitor {
 }
 
 const readToken = (reply: string) => /\(https:\/\/quorum\.test\/open#([0-9a-f]{64})\)/.exec(reply)![1]!;
-const createLink = async (user = ana) => readToken(await user.runCommand('/settings browser'));
+const createLink = async (user = ana) => readToken(await user.run('/settings browser'));
 
 async function signInAsGuest(user = ana, visitor = new Visitor()): Promise<Visitor> {
   expect(await visitor.signIn(await createLink(user))).toBe(200);
@@ -133,11 +109,10 @@ async function joinAsMember(name: string): Promise<Visitor> {
 
 describe('a sign-in link', () => {
   it('is private, and opens its page as whoever pressed the button [LINK-1]', async () => {
-    await ana.runCommand('/design submit payments');
-    const ben = new TestUser(() => site, 'Ben', 'slack');
-    const token = readToken(
-      await ben.sendEvent({ kind: 'press', action: ana.button('Open in browser').action }),
-    );
+    await ana.run('/design submit payments');
+    // A newcomer's first reply would also have the welcome's buttons.
+    await ben.run('/help');
+    const token = readToken(await ben.forgePress(ana.findControl('Open in browser').action));
     expect(ben.reply?.private).toBe(true);
     expect(ben.buttons.map(({ label }) => label)).toEqual(['Sign out of all browsers']);
     const visitor = new Visitor();
@@ -149,39 +124,36 @@ describe('a sign-in link', () => {
       replaces: [],
       text: 'mine',
     });
-    expect(await site.store.drafts.listVersions((await ben.learner()).id, 'design/scratch')).toHaveLength(1);
-    expect(await ben.runCommand('/settings')).toContain('Linked platforms: **Slack**');
+    expect(await group.store.drafts.listVersions(await ben.getLearnerId(), 'design/scratch')).toHaveLength(1);
+    expect(await ben.run('/settings')).toContain('Linked platforms: **Slack**');
   });
 
   it('opens the room from the status of an interview or a behavioral round', { tags: 'slow' }, async () => {
     const visitor = new Visitor();
     const followLink = async () => {
-      await ana.runCommand('/mock status');
-      const token = readToken(await ana.press('Open in browser'));
+      const token = readToken(await play(ana, '/mock status', 'Open in browser'));
       return (await visitor.read('/api/sign-in', { token })).path;
     };
-    await startMockInterview(ana, 'behavioral');
+    await startInterview(ana, 'behavioral');
     expect(await followLink()).toBe('interviews/behavioral-1');
     expect(await visitor.call('mock/behavioral-room', { roundId: 1 })).toMatchObject({ isOver: false });
-    await ana.runCommand('/mock end');
-    ana.thread = undefined;
-    await startMockInterview(ana, 'payments');
+    await ana.run('/mock end');
+    await startInterview(ana, 'payments');
     expect(await followLink()).toBe('interviews/1');
   });
 
   it('is offered only if it can work', { tags: 'slow' }, async () => {
     const others = [
-      new TestUser(() => unconfigured, 'Ben', 'discord'),
-      new TestUser(() => site, 'Cy', 'mcp'),
+      (await openSampleGroup({ platform: 'discord', publicUrl: undefined })).join('Ben'),
+      group.join('Cy', {}, { platform: 'mcp' }),
     ];
-    for (const user of [ana, ...others]) await user.runCommand('/settings interview=2027-03-14');
+    for (const user of [ana, ...others]) await user.run('/settings interview=2027-03-14');
     for (const line of ['/plan', '/design submit payments', '/exercise show leader-election', '/settings']) {
-      expect(await ana.runCommand(line)).toMatch(/Open in browser|settings browser/);
-      for (const user of others)
-        expect(await user.runCommand(line)).not.toMatch(/Open in browser|settings browser/);
+      expect(await ana.run(line)).toMatch(/Open in browser|settings browser/);
+      for (const user of others) expect(await user.run(line)).not.toMatch(/Open in browser|settings browser/);
     }
-    expect(await others[0]!.runCommand('/settings browser')).toContain('aren’t set up');
-    expect(await others[1]!.runCommand('/settings browser')).toContain('only in Discord or Slack');
+    expect(await others[0]!.run('/settings browser')).toContain('aren’t set up');
+    expect(await others[1]!.run('/settings browser')).toContain('only in Discord or Slack');
   });
 
   it('survives a preview and a request from another site [LINK-2]', async () => {
@@ -201,7 +173,7 @@ describe('a sign-in link', () => {
 
   it('works once in any process, and not when it is forwarded, expired, replaced or forged [LINK-1]', async () => {
     const used = await createLink();
-    ({ url } = await startProcess(WEB_TOKEN));
+    await startProcess(WEB_TOKEN);
     const statuses = await Promise.all([1, 2, 3].map(() => new Visitor().signIn(used)));
     expect(statuses.sort()).toEqual([200, 403, 403]);
     const sessionToken = (await signInAsGuest()).cookies.get('quorum_guest')!;
@@ -212,7 +184,7 @@ describe('a sign-in link', () => {
       expect(await stranger.signIn(token)).toBe(403);
     stranger.cookies.set('quorum_guest', latest);
     expect(await stranger.getStatus('/api/start')).toBe(403);
-    now += 5 * MINUTE_MS;
+    group.now += 5 * MINUTE_MS;
     expect(await stranger.signIn(latest)).toBe(403);
   });
 
@@ -224,13 +196,13 @@ describe('a sign-in link', () => {
     for (const token of [used, replaced, guest.cookies.get('quorum_guest')!])
       expect(await preview(token)).toBe(403);
     expect(await preview(latest)).toBe(200);
-    now += 5 * MINUTE_MS;
+    group.now += 5 * MINUTE_MS;
     expect(await preview(latest)).toBe(403);
   });
 
   it('refuses a malformed request, and leaves the link and the browser’s session as they were', async () => {
     const guest = await signInAsGuest();
-    const token = await createLink(new TestUser(() => site, 'Ben', 'slack'));
+    const token = await createLink(ben);
     const wrongTokens = [undefined, null, 1, [token], { token }, token.toUpperCase(), `${token}\0`];
     for (const path of ['/api/sign-in', '/api/sign-in/preview']) {
       for (const wrong of wrongTokens) expect(await guest.getStatus(path, { token: wrong })).toBe(403);
@@ -252,26 +224,26 @@ describe('a sign-in link', () => {
 
   it('cannot lead to another site [LINK-4]', async () => {
     for (const path of ['//evil.test', '/evil.test', '../x', 'plan/../..', 'plan\\evil.test'])
-      expect(await ana.sendEvent({ kind: 'press', action: `settings:browser:${path}` })).toContain('invalid');
+      expect(await ana.forgePress(`settings:browser:${path}`)).toContain('invalid');
   });
 
   it('leaves the browser’s other account as it was, and refuses that account’s open tabs [LINK-3]', async () => {
     const visitor = await joinAsMember('Ben');
-    const ben = await visitor.getMe();
+    const owner = await visitor.getMe();
     const token = await createLink();
     expect(await visitor.read('/api/sign-in/preview', { token })).toMatchObject({ otherName: 'Ben' });
     await visitor.signIn(token);
     const call = { id: randomUUID(), input: { name: 'design/scratch' } };
-    expect(await visitor.getStatus('/api/call/settings/draft', call, { 'x-user-id': ben.id })).toBe(403);
+    expect(await visitor.getStatus('/api/call/settings/draft', call, { 'x-user-id': owner.id })).toBe(403);
     await visitor.request('/api/sign-out', {});
-    expect(await visitor.getMe()).toEqual(ben);
+    expect(await visitor.getMe()).toEqual(owner);
   });
 });
 
 describe('a guest session', () => {
   it('cannot be started, ended or probed by another site, even in a browser that sends only Origin', async () => {
     const guest = await signInAsGuest();
-    const token = await createLink(new TestUser(() => site, 'Ben', 'slack'));
+    const token = await createLink(ben);
     const origins = [{ origin: 'https://evil.test' }, { origin: 'null' }, { 'sec-fetch-site': 'same-site' }];
     for (const path of ['/api/sign-in', '/api/sign-in/preview', '/api/sign-out'])
       for (const headers of origins) expect(await guest.getStatus(path, { token }, headers)).toBe(403);
@@ -283,13 +255,13 @@ describe('a guest session', () => {
   it('ends when its browser signs in as someone else', async () => {
     const guest = await signInAsGuest();
     const sessionToken = guest.cookies.get('quorum_guest')!;
-    await signInAsGuest(new TestUser(() => site, 'Ben', 'slack'), guest);
+    await signInAsGuest(ben, guest);
     guest.cookies.set('quorum_guest', sessionToken);
     expect(await guest.getStatus('/api/start')).toBe(403);
   });
 
   it('gives a stranger no way to write to the database by signing out', async () => {
-    const deleteSession = vi.spyOn(site.store.guestSessions, 'delete');
+    const deleteSession = vi.spyOn(group.store.guestSessions, 'delete');
     const stranger = new Visitor();
     for (const cookie of ['f'.repeat(64), '%', await createLink()]) {
       stranger.cookies.set('quorum_guest', cookie);
@@ -301,10 +273,7 @@ describe('a guest session', () => {
   });
 
   it('reads no other guest’s private channel or files', async () => {
-    const [owner, other] = [
-      await signInAsGuest(),
-      await signInAsGuest(new TestUser(() => site, 'Ben', 'slack')),
-    ];
+    const [owner, other] = [await signInAsGuest(), await signInAsGuest(ben)];
     const channel = `@${(await owner.getMe()).id}`;
     const [file] = /images\/[\w.-]+/.exec(await owner.runCommand('/exercise show leader-election'))!;
     const call = { id: randomUUID(), input: {}, conversation: { channel } };
@@ -320,12 +289,12 @@ describe('a guest session', () => {
 
   it('reaches no shared channel, leaderboard or interview of other people [LINK-5]', async () => {
     const member = await joinAsMember('Cy');
-    const [ben, dee] = [new TestUser(() => site, 'Ben', 'discord'), new TestUser(() => site, 'Dee')];
-    for (const user of [ben, dee]) {
-      await user.answerQuiz(true);
-      await startTeamInterview(user, 'payments', new TestUser(() => site, 'Eli', user.platform));
+    for (const platform of ['discord', 'page'] as const) {
+      const dee = group.join('Dee', {}, { platform });
+      await earnPoints(dee);
+      await startInterview(dee, '', group.join('Eli', {}, { platform }));
     }
-    await startMockInterview(ana, 'payments');
+    await startInterview(ana, 'payments');
     const guest = await signInAsGuest();
     const stream = (await guest.request('/api/stream')).body!.pipeThrough(new TextDecoderStream());
     const write = { kind: 'write', id: randomUUID(), channel: 'general', text: 'secret' };
@@ -355,9 +324,9 @@ describe('a guest session', () => {
 
   it('has no administrator rights and no token, and cannot link or erase the account [LINK-6] [LINK-7]', async () => {
     const visitor = await joinAsMember('Ana');
-    await site.store.webChat.setAdministrator((await visitor.getMe()).id, true);
+    await group.store.webChat.setAdministrator((await visitor.getMe()).id, true);
     await signInAsGuest(ana, visitor);
-    const handle = vi.spyOn(site.bot, 'handle');
+    const handle = vi.spyOn(group.bot, 'handle');
     for (const line of ['/settings link', '/settings link 7KQ2-M9XA', '/privacy erase'])
       expect(await visitor.runCommand(line)).toContain('in Discord or Slack instead');
     for (const name of ['create-link-code', 'preview-link', 'link'])
@@ -370,14 +339,14 @@ describe('a guest session', () => {
     const guest = await signInAsGuest();
     expect([...guest.cookies.keys()]).toEqual(['quorum_guest']);
     for (const path of ['/metrics', '/%6detrics']) expect(await guest.getStatus(path)).toBe(403);
-    await ana.runCommand('/privacy export');
-    expect(JSON.parse(ana.file('.json')).tables.guestSessions).toHaveLength(2);
-    expect(ana.file('.json')).not.toMatch(/[0-9a-f]{64}/);
+    await ana.run('/privacy export');
+    expect(JSON.parse(ana.readFile('.json')).tables.guestSessions).toHaveLength(2);
+    expect(ana.readFile('.json')).not.toMatch(/[0-9a-f]{64}/);
   });
 
   it('cannot export the account, which would reveal its owner’s link code [LINK-7]', async () => {
     const guest = await signInAsGuest();
-    await ana.runCommand('/settings link');
+    await ana.run('/settings link');
     expect(await guest.runCommand('/privacy export')).toContain('in Discord or Slack instead');
   });
 
@@ -387,56 +356,38 @@ describe('a guest session', () => {
   });
 
   it('takes an exam under the oversight of the owner’s server, with the extra time that it granted [LINK-8]', async () => {
-    await ana.answerQuiz(true);
-    const user = { platform: 'discord', workspaceId: ana.space, id: 'Ben', name: 'Ben', isManager: true };
-    const runAsAdministrator = (argumentText: string) =>
-      new TestUser(() => site, 'Ben', 'discord').sendEvent({
-        kind: 'command',
-        name: 'assess',
-        argumentText,
-        user,
-      });
-    await runAsAdministrator('extend Ana 30');
+    await earnPoints(ana);
+    const admin = group.join('Dee', { isManager: true });
+    await admin.run('/assess extend Ana 30');
     await (await signInAsGuest()).call('assess/begin');
-    expect(await runAsAdministrator('reset Ana')).toContain('Reset the exam');
-    expect(await site.store.exams.listByLearner((await ana.learner()).id)).toMatchObject([
+    expect(await admin.run('/assess reset Ana')).toContain('Reset the exam');
+    expect(await group.store.exams.listByLearner(await ana.getLearnerId())).toMatchObject([
       { extraMs: 30 * MINUTE_MS },
     ]);
   });
 
   it('posts nothing in the thread of a server that its owner has left [LINK-9]', async () => {
-    await startMockInterview(ana, 'payments');
+    await startInterview(ana, 'payments');
     await skipToTopic(ana, 'design');
+    const { posts } = group.chat;
     const postCount = posts.length;
     const guest = await signInAsGuest();
     const submit = (text: string) => guest.call('mock/submit-design', { interviewId: 1, text });
     await submit('As a member');
     expect(posts).toHaveLength(postCount + 1);
-    access = 'departed';
+    leaveServer();
     expect(await submit('As a former member')).toHaveProperty('message');
     expect(posts).toHaveLength(postCount + 1);
   });
 
   it.each<[string, (guest: Visitor) => unknown]>([
-    ['seven days pass', () => (now += 7 * DAY_MS)],
+    ['seven days pass', () => (group.now += 7 * DAY_MS)],
     ['the guest signs out', (guest) => guest.request('/api/sign-out', {})],
     ['the owner signs out of all browsers', () => ana.press('Sign out of all browsers')],
-    [
-      'the owner erases their data',
-      () => ana.runCommand('/privacy erase').then(() => ana.press('Erase everything')),
-    ],
-    ['WEB_TOKEN changes', async () => ({ url } = await startProcess('another-token'))],
-    [
-      'the bot is removed',
-      () => site.bot.workspaces!.onRemoved({ platform: 'discord', workspaceId: ana.space }),
-    ],
-    [
-      'the owner links another account',
-      async () =>
-        ana.linkAccount(
-          /\w{4}-\w{4}/.exec(await new TestUser(() => site, 'Ana', 'slack').runCommand('/settings link'))![0],
-        ),
-    ],
+    ['the owner erases their data', () => play(ana, '/privacy erase', 'Erase everything')],
+    ['WEB_TOKEN changes', () => startProcess('another-token')],
+    ['the bot is removed', () => group.bot.workspaces!.onRemoved({ platform: 'discord', workspaceId: 'T1' })],
+    ['the owner links another account', () => linkAccounts(ben, ana)],
   ])('ends when %s [LINK-7]', async (_reason, end) => {
     const guest = await signInAsGuest();
     const sessionToken = guest.cookies.get('quorum_guest')!;
@@ -450,34 +401,32 @@ describe('a guest session', () => {
     const token = await createLink();
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     const stream = await guest.request('/api/stream');
-    access = 'departed';
+    leaveServer();
     expect(await new Visitor().signIn(token)).toBe(403);
-    now += HOUR_MS;
+    group.now += HOUR_MS;
     vi.advanceTimersByTime(GUEST_STREAM_CHECK_INTERVAL_MS);
     await stream.text().catch(() => '');
     expect(await guest.getStatus('/api/start')).toBe(403);
   });
 
   it('changes the time of a reminder without moving it out of chat', async () => {
-    ana.direct = true;
-    await ana.runCommand('/settings remind=08:00');
+    await ana.openDirectMessages().run('/settings remind=08:00');
     await (await signInAsGuest()).runCommand('/settings remind=09:00');
-    expect(await site.store.schedules.findByOwner((await ana.learner()).id, 'reminder')).toMatchObject({
+    expect(await group.store.schedules.findByOwner(await ana.getLearnerId(), 'reminder')).toMatchObject({
       minuteOfDay: 9 * 60,
       channelRef: { platform: 'discord' },
     });
   });
 
   it('does not keep the data of a Slack workspace from expiring', async () => {
-    const ben = new TestUser(() => site, 'Ben', 'slack');
     const guest = await signInAsGuest(ben);
     await guest.runCommand('/help');
-    const [guestId, learnerId] = [(await guest.getMe()).id, (await ben.learner()).id];
-    const workspace = { platform: 'slack', workspaceId: ben.space } as const;
-    await site.store.workspaces.markRemoved(workspace, now);
-    await site.store.workspaces.deleteExpired(workspace, now);
-    expect(await site.store.learners.get(learnerId)).toBeUndefined();
-    expect(await site.store.webChat.exportUserMessages(guestId)).toEqual([]);
+    const [guestId, learnerId] = [(await guest.getMe()).id, await ben.getLearnerId()];
+    const workspace = { platform: 'slack', workspaceId: 'T1' } as const;
+    await group.store.workspaces.markRemoved(workspace, group.now);
+    await group.store.workspaces.deleteExpired(workspace, group.now);
+    expect(await group.store.learners.get(learnerId)).toBeUndefined();
+    expect(await group.store.webChat.exportUserMessages(guestId)).toEqual([]);
   });
 });
 
@@ -493,19 +442,19 @@ it.each([
       (await guest.call('settings/draft', { name })).versions.map(({ text }: { text: string }) => text);
     const saveInBrowser = (text: string) =>
       guest.call('settings/save-draft', { name, version: 'web', replaces: [], text });
-    const getFormText = () => ana.form(label).fields.find((one) => one.name === field)?.value;
+    const openForm = () =>
+      ana.press(label).then(() => ana.form.fields.find((one) => one.name === field)?.value);
     await saveInBrowser('// First');
-    await ana.runCommand(line);
+    await ana.run(line);
     await saveInBrowser('// From the browser');
-    expect(getFormText()).toBe('// From the browser');
-    await ana.fill(label, { [field]: '// From chat' });
+    expect(await openForm()).toBe('// From the browser');
+    await ana.submit({ [field]: '// From chat' });
     expect(await listTexts()).toEqual(['// From chat']);
 
-    await ana.runCommand(line);
-    expect(getFormText()).toBe('// From chat');
-    const { action } = ana.form(label);
+    await ana.run(line);
+    expect(await openForm()).toBe('// From chat');
     await saveInBrowser('// Meanwhile');
-    await ana.sendEvent({ kind: 'submit', action, fields: { [field]: '// From chat again' } });
+    await ana.submit({ [field]: '// From chat again' });
     expect(await listTexts()).toEqual(['// From chat again', '// Meanwhile']);
   },
 );
@@ -514,9 +463,9 @@ it('keeps the browser’s draft when chat sends it unchanged, and then sends som
   const guest = await signInAsGuest();
   const name = 'judge/payments';
   await guest.call('settings/save-draft', { name, version: 'web', replaces: [], text: '// Mine\n' });
-  await ana.runCommand('/design submit payments');
+  await ana.run('/design submit payments');
   await ana.fill('Edit design', { design: '// Mine' });
-  await ana.runCommand('/design submit payments\n// Another');
+  await ana.run('/design submit payments\n// Another');
   expect((await guest.call('settings/draft', { name })).versions).toMatchObject([
     { text: '// Another' },
     { text: '// Mine\n' },
@@ -524,27 +473,25 @@ it('keeps the browser’s draft when chat sends it unchanged, and then sends som
 });
 
 it.each<[string, (guest: Visitor) => Promise<unknown>]>([
-  ['erased', () => ana.runCommand('/privacy erase').then(() => ana.press('Erase everything'))],
+  ['erased', () => play(ana, '/privacy erase', 'Erase everything')],
   ['deleted', (guest) => guest.call('settings/delete-drafts')],
 ])('opens no form with a draft that was %s', async (_description, remove) => {
   const guest = await signInAsGuest();
   const save = { name: 'judge/payments', version: 'web', replaces: [], text: '// Secret' };
   await guest.call('settings/save-draft', save);
-  await ana.runCommand('/design submit payments');
-  const press = { ...ana.lastEvent, kind: 'press', action: ana.button('Edit design').action } as ChatEvent;
-  const openForm = () => JSON.stringify(site.bot.getAckMode(press));
+  await ana.run('/design submit payments');
+  const edit = ana.findControl('Edit design');
+  const openForm = () =>
+    JSON.stringify(group.bot.getAckMode(ana.createEvent({ kind: 'press', action: edit.action })));
   expect(openForm()).toContain('Secret');
   await remove(guest);
   expect(openForm()).not.toContain('Secret');
 });
 
 it('shows the name that a member has in this server on its leaderboard', async () => {
-  await ana.answerQuiz(true);
-  await site.store.learners.getOrCreate(
-    { platform: 'discord', workspaceId: 'g2', id: 'Ana', name: 'Elsewhere' },
-    now,
-  );
-  const ben = new TestUser(() => site, 'Ben', 'discord');
+  await earnPoints(ana);
+  await group.join('Ana', { name: 'Elsewhere' }, { workspaceId: 'T2' }).run('/help');
+  const cy = group.join('Cy');
   for (const line of ['/leaderboard', '/leaderboard of=channel'])
-    expect(await ben.runCommand(line)).toMatch(/^Ana · \d+ points$/m);
+    expect(await cy.run(line)).toMatch(/^Ana · \d+ points$/m);
 });

@@ -1,61 +1,35 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { sql } from 'drizzle-orm';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { getWebEventIdPrefix } from '../../../../src/chat/web-store.ts';
-import privacy, {
-  createDataExportFileBlock,
-} from '../../../../src/features/account/commands/privacy/index.ts';
-import settings from '../../../../src/features/account/commands/settings/index.ts';
-import leaderboard from '../../../../src/features/leaderboard/commands/index.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
+import { createDataExportFileBlock } from '../../../../src/features/account/commands/privacy/index.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { listTableNames } from '../../../../src/infra/db/sql/migrations.ts';
 import { storeOrphanedEvent } from '../../../support/app/orphaned-event.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
-import { openStore, resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
-import { startTestWebApp } from '../../../support/web/web-server.ts';
+import { resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { earnPoints, linkAccounts, play } from '../../../support/group/steps.ts';
 
-const NOON = Date.UTC(2026, 10, 22, 12);
 /** These ids have the format that the web app assigns. */
 const [ANA, BEN] = ['a'.repeat(16), 'b'.repeat(16)];
 /** A Discord id. It is long, because a short one can occur by chance in a stored hash. */
 const DEE = '4'.repeat(18);
 
-let folder: string;
-let site: TestApp;
-let page: PlatformAdapter;
-
+let group: TestGroup;
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'quorum-privacy-'));
-  site = await createTestApp(
-    `file:${join(folder, 'q.db')}`,
-    [quiz, settings, leaderboard, privacy],
-    () => NOON,
-    // There is no adapter, as in an MCP server process, which does not serve the web app.
-    () => undefined,
-  );
-  page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
+  // There is no adapter, as in an MCP server process, which does not serve the web app.
+  group = await openSampleGroup({
+    platform: 'page',
+    startsAt: '2026-11-22T12:00Z',
+    timezone: 'UTC',
+    isOnDisk: true,
+    messenger: () => undefined,
+  });
 });
-afterEach(async () => {
-  await page.close();
-  await site.store.close();
-  rmSync(folder, { recursive: true, force: true });
-  expect(site.errors).toEqual([]);
-});
-
-const createUser = (id: string, platform: 'page' | 'discord' = 'page') =>
-  new TestUser(() => site, id, platform);
 
 /** Returns every table with a row that refers to the learner or contains one of the strings. */
 async function findTablesMentioning(learner: number, needles: readonly string[]): Promise<string[]> {
-  const engine = await openDatabase(
-    await resolveTestDatabaseUrl(`file:${join(folder, 'q.db')}`),
-    async () => {},
-  );
+  const engine = await openDatabase(await resolveTestDatabaseUrl(group.databaseUrl), async () => {});
   const tables = await engine.read(listTableNames);
   const rows = await engine.read((db) =>
     Promise.all(
@@ -74,30 +48,26 @@ async function findTablesMentioning(learner: number, needles: readonly string[])
   return found;
 }
 
-async function createActiveUser(id: string): Promise<TestUser> {
-  const user = createUser(id);
-  await site.store.deliveries.markHandled(`page:${getWebEventIdPrefix(id)}1`, NOON);
-  await user.runCommand('/settings timezone=Europe/Lisbon interview=2027-03-14');
-  user.channel = `@${id}`;
-  user.direct = true;
-  await user.runCommand('/settings remind=08:00 daily=9:00');
-  user.channel = 'general';
-  user.direct = false;
-  await user.answerQuiz(true);
-  await user.runCommand('/quiz clocks level=5 count=1');
+async function createActiveUser(id: string): Promise<Member> {
+  const user = group.join(id);
+  await group.store.deliveries.markHandled(`page:${getWebEventIdPrefix(id)}1`, group.now);
+  await user.run('/settings timezone=Europe/Lisbon interview=2027-03-14');
+  await user.openDirectMessages().run('/settings remind=08:00 daily=9:00');
+  await earnPoints(user);
+  await user.run('/quiz clocks level=5 count=1');
   await user.fill('Answer', { words: `my secret thought, says ${id}` });
-  await user.runCommand('/settings link');
-  await site.store.webChat.append({
+  await user.run('/settings link');
+  await group.store.webChat.append({
     channel: 'general',
     from: { id, name: id },
-    at: NOON,
+    at: group.now,
     blocks: [{ kind: 'text', html: 'hello' }] as never,
   });
-  await site.store.webChat.append({
+  await group.store.webChat.append({
     channel: 'general',
     from: { id: 'quorum', name: 'Quorum' },
     to: id,
-    at: NOON,
+    at: group.now,
     blocks: [],
   });
   return user;
@@ -121,9 +91,9 @@ describe('/privacy export', () => {
   it('privately sends all data as JSON and the cards in Anki format', async () => {
     const ana = await createActiveUser(ANA);
     await createActiveUser(BEN);
-    await ana.runCommand('/privacy export');
+    await ana.run('/privacy export');
     expect(ana.reply?.private).toBe(true);
-    const exported = JSON.parse(ana.file('.json'));
+    const exported = JSON.parse(ana.readFile('.json'));
     expect(Object.keys(exported.tables).sort()).toEqual([
       'activity',
       'cards',
@@ -141,8 +111,8 @@ describe('/privacy export', () => {
       { timezone: 'Europe/Lisbon', interviewDate: '2027-03-14' },
     ]);
     expect(exported.page).toHaveLength(2);
-    expect(ana.file('.json')).not.toContain(BEN);
-    const anki = ana.file('.txt').trimEnd().split('\n');
+    expect(ana.readFile('.json')).not.toContain(BEN);
+    const anki = ana.readFile('.txt').trimEnd().split('\n');
     const headerLines = anki.slice(0, -1);
     // Anki localizes its field names, so a column that names a field is lost in a German installation.
     expect(headerLines.filter((line) => !line.startsWith('#notetype:'))).toEqual([
@@ -166,31 +136,26 @@ describe('/privacy erase', () => {
   it('asks for confirmation, then leaves no trace in any table, leaderboard or web app history [DATA-12]', async () => {
     const ana = await createActiveUser(ANA);
     const ben = await createActiveUser(BEN);
-    const { id } = await ana.learner();
-    await ana.runCommand('/privacy erase');
-    expect(ana.replyText).toContain('This can’t be undone.');
-    await ana.press('Cancel');
-    expect(ana.replyText).toBe('Nothing was erased.');
+    const id = await ana.getLearnerId();
+    expect(await ana.run('/privacy erase')).toContain('This can’t be undone.');
+    expect(await ana.press('Cancel')).toBe('Nothing was erased.');
     expect(await findTablesMentioning(id, [ANA])).toContain('reviews');
-    await ana.runCommand('/privacy erase');
-    await ana.press('Erase everything');
-    expect(ana.replyText).toContain('Your data has been erased.');
+    expect(await play(ana, '/privacy erase', 'Erase everything')).toContain('Your data has been erased.');
     expect(await findTablesMentioning(id, [ANA, `personal ${id}`, 'says aaa'])).toEqual([]);
-    expect(await site.store.webChat.exportUserMessages(ANA)).toEqual([]);
-    expect(await site.store.webChat.exportUserMessages(BEN)).toHaveLength(2);
-    expect(await ben.runCommand('/leaderboard all')).not.toContain(ANA);
+    expect(await group.store.webChat.exportUserMessages(ANA)).toEqual([]);
+    expect(await group.store.webChat.exportUserMessages(BEN)).toHaveLength(2);
+    expect(await ben.run('/leaderboard all')).not.toContain(ANA);
     expect(ben.replyText).toContain('1 learner with points');
     const remaining = {
-      board: await site.store.leaderboards.list({ scope: 'page:page' }),
+      board: await group.store.leaderboards.list({ scope: 'page:page' }),
     };
-    await site.store.answers.rebuildActivity();
-    expect(await site.store.leaderboards.list({ scope: 'page:page' })).toEqual(remaining.board);
-    expect(await site.store.leaderboards.list({ scope: 'page:page' })).toHaveLength(1);
+    await group.store.answers.rebuildActivity();
+    expect(await group.store.leaderboards.list({ scope: 'page:page' })).toEqual(remaining.board);
+    expect(await group.store.leaderboards.list({ scope: 'page:page' })).toHaveLength(1);
     // A user who writes again starts as a new learner.
-    await ana.runCommand('/settings');
-    expect(ana.replyText).toContain('Time zone: **UTC**');
-    await ana.runCommand('/privacy export');
-    expect(Object.keys(JSON.parse(ana.file('.json')).tables)).toEqual([
+    expect(await ana.run('/settings')).toContain('Time zone: **UTC**');
+    await ana.run('/privacy export');
+    expect(Object.keys(JSON.parse(ana.readFile('.json')).tables)).toEqual([
       'learners',
       'identities',
       'nicknames',
@@ -199,14 +164,12 @@ describe('/privacy erase', () => {
 
   it('erases every linked identity', async () => {
     const ana = await createActiveUser(ANA);
-    const dee = createUser(DEE, 'discord');
-    const code = /\*\*([0-9A-Z-]{9})\*\*/.exec(await ana.runCommand('/settings link'))![1];
-    await dee.linkAccount(code!);
-    const { id } = await ana.learner();
-    await dee.runCommand('/privacy erase');
-    await dee.press('Erase everything');
+    const dee = group.join(DEE, {}, { platform: 'discord' });
+    await linkAccounts(ana, dee);
+    const id = await ana.getLearnerId();
+    await play(dee, '/privacy erase', 'Erase everything');
     expect(await findTablesMentioning(id, [ANA, DEE])).toEqual([]);
-    expect(await site.store.webChat.exportUserMessages(ANA)).toEqual([]);
+    expect(await group.store.webChat.exportUserMessages(ANA)).toEqual([]);
   });
 });
 
@@ -215,7 +178,7 @@ it.each([
   ['discord', false],
   ['slack', false],
 ] as const)('exports the files but not the tokens of pending events on %s', async (platform, exported) => {
-  const store = await openStore('file::memory:');
+  const { store } = group;
   const user = { platform, workspaceId: 's', id: 'a', name: 'Ana' };
   const { id } = await store.learners.getOrCreate(user, 0);
   const way = { files: 'a file or its address', token: 'a token' };
@@ -231,7 +194,6 @@ it.each([
     way,
   );
   const { inbox } = await store.learners.exportData(id);
-  await store.close();
   expect(inbox).toHaveLength(1);
   expect(JSON.stringify(inbox).includes(way.files)).toBe(exported);
   expect(JSON.stringify(inbox)).not.toContain(way.token);

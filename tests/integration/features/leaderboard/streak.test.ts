@@ -1,26 +1,16 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Platform } from '../../../../src/chat/index.ts';
-import settings from '../../../../src/features/account/commands/settings/index.ts';
+import { describe, expect, it } from 'vitest';
 import { computeStreak, loadCurrentStreak } from '../../../../src/features/leaderboard/streak.ts';
-import progress from '../../../../src/features/plan/commands/progress/index.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import review from '../../../../src/features/practice/commands/review/index.ts';
 import { addDays } from '../../../../src/lib/time/index.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { type Member, openSampleGroup } from '../../../support/group/index.ts';
+import { earnPoints } from '../../../support/group/steps.ts';
 
-const NOON = Date.UTC(2026, 10, 22, 12);
+async function joinGroup() {
+  const group = await openSampleGroup({ platform: 'discord', startsAt: '2026-11-15T12:00Z' });
+  return { group, ana: group.join('Ana') };
+}
 
-let site: TestApp;
-let now: number;
-beforeEach(async () => {
-  now = NOON;
-  site = await createTestApp('file::memory:', [quiz, review, progress, settings], () => now);
-});
-afterEach(async () => {
-  await site.store.close();
-  expect(site.errors).toEqual([]);
-});
-const createUser = (name: string, platform?: Platform) => new TestUser(() => site, name, platform);
+const loadStreakDays = async (member: Member) =>
+  (await loadCurrentStreak(member.group.store, await member.loadLearner(), member.group.now)).lengthDays;
 
 describe('a streak', () => {
   /**
@@ -72,61 +62,57 @@ describe('a streak', () => {
       ['23T21:00-08:00', LA, 4],
     ],
   ] as const)('follows a learner who travels %s', async (_trip, ...stops) => {
-    const ana = createUser('Ana');
+    const { group, ana } = await joinGroup();
     for (const [time, zone, length] of stops) {
-      now = Date.parse(`2026-11-${time}`);
-      await ana.runCommand(`/settings timezone=${zone}`);
-      await ana.answerQuiz(true);
-      expect([time, (await loadCurrentStreak(site.store, await ana.learner(), now)).lengthDays]).toEqual([
-        time,
-        length,
-      ]);
+      group.now = Date.parse(`2026-11-${time}`);
+      await ana.run(`/settings timezone=${zone}`);
+      await earnPoints(ana);
+      expect(await loadStreakDays(ana), `${time}`).toBe(length);
     }
   });
 
   it('is not broken by an unknown time zone and is recounted once the zone is chosen', async () => {
-    const ana = createUser('Ana', 'discord');
+    const { group, ana } = await joinGroup();
     const days = ['16T15:00', '17T18:00', '18T15:00', '19T18:00'];
     for (const [i, time] of days.entries()) {
-      now = Date.parse(`2026-11-${time}-08:00`);
-      await ana.answerQuiz(true);
+      group.now = Date.parse(`2026-11-${time}-08:00`);
+      await earnPoints(ana);
       expect(ana.replyText.includes('What time is it where you are?')).toBe(i === 0);
-      expect(await ana.runCommand('/progress')).toContain(`${i + 1}-day streak`);
+      expect(await ana.run('/progress')).toContain(`${i + 1}-day streak`);
     }
     await ana.press('Details');
-    const select = ana.reply!.blocks.find((b) => b.kind === 'select')!;
-    const matchingOption = select.options.find((o) => o.label === '18:00 Thu')!;
-    expect(matchingOption.description).toBe('Same time as Los Angeles');
-    await ana.sendEvent({ kind: 'choose', action: select.action, values: [matchingOption.value] });
+    const menu = ana.controls.find(({ options }) => options)!;
+    expect(menu.options).toContainEqual(
+      expect.objectContaining({ label: '18:00 Thu', description: 'Same time as Los Angeles' }),
+    );
+    await ana.choose(menu, '18:00 Thu');
     expect(ana.replyText).toContain('Time zone: **America/Los_Angeles** (currently 18:00)');
-    expect((await site.store.answers.listByLearner((await ana.learner()).id)).map((r) => r.day)).toEqual(
+    expect((await group.store.answers.listByLearner(await ana.getLearnerId())).map((r) => r.day)).toEqual(
       days.map((time) => `2026-11-${time.slice(0, 2)}`),
     );
-    expect(await ana.runCommand('/progress')).toContain('4-day streak');
+    expect(await ana.run('/progress')).toContain('4-day streak');
     expect(await ana.press('Details')).not.toContain('What time is it');
   });
 
   it('counts a sitting once while the time zone is unknown', async () => {
-    const ana = createUser('Ana', 'discord');
+    const { group, ana } = await joinGroup();
     const lengths: number[] = [];
     for (const time of ['16T10:58', '16T11:02', '17T10:58', '17T11:02']) {
-      now = Date.parse(`2026-11-${time}Z`);
-      await ana.answerQuiz(true);
-      lengths.push((await loadCurrentStreak(site.store, await ana.learner(), now)).lengthDays);
+      group.now = Date.parse(`2026-11-${time}Z`);
+      await earnPoints(ana);
+      lengths.push(await loadStreakDays(ana));
     }
     expect(lengths).toEqual([1, 1, 2, 2]);
   });
 
   it("rolls over at midnight in the learner's time zone", async () => {
-    const ana = createUser('Ana');
-    await ana.runCommand('/progress');
-    const { id } = await ana.learner();
-    await site.store.learners.setTimezone(id, 'Pacific/Auckland');
+    const { group, ana } = await joinGroup();
+    await ana.run('/settings timezone=Pacific/Auckland');
     // 10:00 and 11:30 UTC on one date are two dates in Auckland, which is 13 hours ahead.
-    now = Date.UTC(2026, 10, 22, 10);
-    await ana.answerQuiz(true);
-    now = Date.UTC(2026, 10, 22, 11, 30);
-    await ana.answerQuiz(true);
-    expect(await loadCurrentStreak(site.store, await ana.learner(), now)).toMatchObject({ lengthDays: 2 });
+    group.now = Date.UTC(2026, 10, 22, 10);
+    await earnPoints(ana);
+    group.now = Date.UTC(2026, 10, 22, 11, 30);
+    await earnPoints(ana);
+    expect(await loadStreakDays(ana)).toBe(2);
   });
 });
