@@ -1,16 +1,9 @@
 // @module-tag slow
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { DAY_MS } from '@quorum/util';
 import { expect, it, onTestFinished } from 'vitest';
 import { listPuzzles } from '../../../src/content/puzzles.ts';
-import { createDailyScheduler } from '../../../src/features/daily/index.ts';
 import type { TestChat } from '../../contracts/adapter.ts';
-import { createRecordingLog } from '../../support/app/daily.ts';
-import { createTestApp } from '../../support/app/test-app.ts';
-import { allCommands } from '../../support/group/index.ts';
+import { openSampleGroup } from '../../support/group/index.ts';
 import { getMoveButton, getPuzzleSolution } from '../../support/judge/daily-puzzles.ts';
 import { listMessages, press, waitForChange } from '../../support/platforms/guest-bot.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
@@ -18,40 +11,24 @@ import { platformStarters } from '../../support/platforms/platforms.ts';
 it.each(['Discord', 'Slack'])(
   'runs a group’s week on %s, with a restart during an attack',
   async (platform) => {
-    const folder = mkdtempSync(join(tmpdir(), 'quorum-puzzles-'));
-    const log = createRecordingLog();
-    let now = Date.parse('2027-01-04T08:00:00Z');
-    const start = () =>
-      createTestApp(
-        `file:${join(folder, 'quorum.db')}`,
-        allCommands,
-        () => now,
-        () => chat.adapter,
-      );
-    let app = await start();
+    const group = await openSampleGroup({
+      platform: platform === 'Discord' ? 'discord' : 'slack',
+      startsAt: '2027-01-04T08:00Z',
+      isOnDisk: true,
+      messenger: () => chat.adapter,
+    });
     let restartCount = 0;
     // The connection outlives the restart, but the bot, its services and its database handle don't.
     const chat: TestChat = await platformStarters[platform]!({
-      commands: app.bot.commands,
-      getAckMode: (event) => app.bot.getAckMode(event),
-      isListening: (thread) => app.bot.isListening(thread),
-      callEndpoint: (request) => app.bot.callEndpoint(request),
-      complete: (request) => app.bot.complete(request),
+      commands: group.bot.commands,
+      getAckMode: (event) => group.bot.getAckMode(event),
+      isListening: (thread) => group.bot.isListening(thread),
+      callEndpoint: (request) => group.bot.callEndpoint(request),
+      complete: (request) => group.bot.complete(request),
       handle: (event) =>
-        app.bot.handle({ ...event, user: { ...event.user, isManager: event.user.name === 'Ana' } }),
+        group.bot.handle({ ...event, user: { ...event.user, isManager: event.user.name === 'Ana' } }),
     });
-    onTestFinished(async () => {
-      await chat.close();
-      await app.store.close();
-      rmSync(folder, { recursive: true });
-    });
-    const tick = () =>
-      createDailyScheduler({
-        ...app.services,
-        cluster: undefined,
-        log,
-        getPlatforms: () => [chat.adapter.platform],
-      }).tick();
+    onTestFinished(() => chat.close());
     const [ana, ben] = [chat.person('Ana'), chat.person('Ben')];
     await waitForChange(ana, /alternating puzzles and questions/, () =>
       ana.command('/daily post at=09:00 timezone=UTC level=2 runs=0 close=8h content=alternate'),
@@ -60,12 +37,10 @@ it.each(['Discord', 'Slack'])(
     const titles = new Set<string>();
     let questionPoints = 0;
     for (let day = 0; day < 7; day++) {
-      now = Date.parse('2027-01-04T09:00:00Z') + day * DAY_MS;
-      const post = await waitForChange(ana, /Play privately · closes/, tick);
-      const close = () => {
-        now += DAY_MS / 3;
-        return waitForChange(ben, /Closed · \d played/, tick);
-      };
+      const post = await waitForChange(ana, /Play privately · closes/, () =>
+        group.advance({ hours: day === 0 ? 1 : 16 }),
+      );
+      const close = () => waitForChange(ben, /Closed · \d played/, () => group.advance({ hours: 8 }));
       if (day % 2 === 1) {
         expect(post.text).not.toContain('Ana');
         const verdict = await press(ana, post, 'A', /streak is/);
@@ -81,10 +56,7 @@ it.each(['Discord', 'Slack'])(
       for (const [count, move] of moves.entries()) {
         if (count === 1) {
           restartCount++;
-          const stopped = app;
-          app = await start();
-          await stopped.store.close();
-          expect(stopped.errors).toEqual([]);
+          await group.restart();
         }
         turn = await press(ana, turn, getMoveButton(turn, move), /Break it/);
       }
@@ -114,6 +86,5 @@ it.each(['Discord', 'Slack'])(
     expect(board.text).toMatch(
       new RegExp(`1\\W*Ana\\W*${4 * 20 + questionPoints}\\W*7 days.*2 learners with`, 's'),
     );
-    expect([...app.errors, ...log.errors, ...log.warnings]).toEqual([]);
   },
 );

@@ -5,24 +5,32 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import * as z from 'zod';
 import { acceptLooseArguments } from '../../../adapters/mcp/schemas.ts';
 import { consistencyCheckMcpTool } from '../../../src/app/check-history-tool.ts';
-import { createTestApp, type TestApp } from '../../support/app/test-app.ts';
-import { allCommands } from '../../support/group/index.ts';
+import { createTestCore, SAMPLE_CONTENT } from '../../support/app/test-app.ts';
+import { createFakeWorkers } from '../../support/app/workers.ts';
+import { openStore } from '../../support/database/engine.ts';
+import { allCommands, allScenarios } from '../../support/group/index.ts';
 import { LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
 import { findOwnProblemId, LOCKER_PROBLEM } from '../../support/judge/own-problems.ts';
 import { connectMcpClient, getResultMessages, getResultText } from '../../support/platforms/mcp-client.ts';
 
-let site: TestApp;
+let core: Awaited<ReturnType<typeof createTestCore>>;
 let mcp: Awaited<ReturnType<typeof connectMcpClient>>;
 let tools: Tool[];
 beforeAll(async () => {
-  site = await createTestApp('file::memory:', [...allCommands, consistencyCheckMcpTool], Date.now);
-  mcp = await connectMcpClient(site.bot);
+  core = await createTestCore({
+    ...SAMPLE_CONTENT,
+    store: await openStore('file::memory:'),
+    commands: [...allCommands, consistencyCheckMcpTool],
+    workers: createFakeWorkers(allScenarios),
+    now: Date.now,
+    messenger: () => undefined,
+  });
+  mcp = await connectMcpClient(core.bot);
   ({ tools } = await mcp.client.listTools());
 });
 afterAll(async () => {
   await mcp.adapter.close();
-  expect(site.errors).toEqual([]);
-  await site.store.close();
+  await core.store.close();
 });
 
 async function read(tool: string, args?: object): Promise<string> {

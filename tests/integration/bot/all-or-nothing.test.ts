@@ -6,17 +6,14 @@ import { isDeepStrictEqual } from 'node:util';
 import SqliteClient from 'better-sqlite3';
 import { omit } from 'es-toolkit';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { Bot } from '../../../src/chat/adapter.ts';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
 import { publishedSolutionJob } from '../../../src/features/exercises/jobs.ts';
 import { loadExercise } from '../../../src/grader/index.ts';
 import { isInSharedTransaction } from '../../../src/infra/db/sql/shared-transaction.ts';
 import type { WorkerPool } from '../../../src/infra/workers/pool.ts';
-import { loadOwnInterview, skipToTopic, startMockInterview } from '../../support/app/interviews.ts';
-import { createTestApp, TestUser } from '../../support/app/test-app.ts';
-import { TEST_NOON_MS } from '../../support/database/store.ts';
 import { createUnpublishedSolution } from '../../support/grader/grading.ts';
-import { allCommands } from '../../support/group/index.ts';
+import { type Member, openSampleGroup } from '../../support/group/index.ts';
+import { earnPoints, loadOwnInterview, skipToTopic } from '../../support/group/steps.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/judge/own-problems.ts';
 
@@ -36,13 +33,13 @@ for (const method of ['run', 'all']) {
 }
 
 /** Prepares a learner, and returns the action to interrupt. */
-type Flow = (ana: TestUser) => Promise<() => Promise<unknown>>;
+type Flow = (ana: Member) => Promise<() => Promise<unknown>>;
 
 const PAYMENTS = { problem: 'payments', followUp: 0 };
 const DESIGN = createUnlistedDesign(4);
 const FIRST_ITEM = { sessionId: 1, position: 0 };
 
-const saveProblem = (ana: TestUser) =>
+const saveProblem = (ana: Member) =>
   ana.callEndpoint<{ id: string }>('design/save-problem', { text: LOCKER_PROBLEM });
 
 const finishPuzzle: Flow = async (ana) => {
@@ -63,9 +60,9 @@ const WEB_FLOWS: Readonly<Record<string, Flow>> = {
     return () => ana.callEndpoint('design/submit', { ...PAYMENTS, text: LOST_CHARGE_DESIGN });
   },
   async 'confirming a translation'(ana) {
-    const id = await ana
-      .site()
-      .store.designTranslations.replace((await ana.learner()).id, PAYMENTS, { design: DESIGN });
+    const id = await ana.group.store.designTranslations.replace(await ana.getLearnerId(), PAYMENTS, {
+      design: DESIGN,
+    });
     return () => ana.callEndpoint('design/confirm', { id });
   },
   'saving a problem': async (ana) => () => saveProblem(ana),
@@ -76,12 +73,12 @@ const WEB_FLOWS: Readonly<Record<string, Flow>> = {
   },
   'finishing a puzzle': finishPuzzle,
   async 'submitting a wrong design in an interview'(ana) {
-    await startMockInterview(ana, 'payments');
+    await ana.run('/mock start payments');
     await skipToTopic(ana, 'design');
     return () => ana.callEndpoint('mock/submit-design', { interviewId: 1, text: LOST_CHARGE_DESIGN });
   },
   async 'repairing a design in an interview'(ana) {
-    await startMockInterview(ana, 'payments');
+    await ana.run('/mock start payments');
     await skipToTopic(ana, 'design');
     await ana.fill('Write it down', { text: LOST_CHARGE_DESIGN });
     await ana.press('Done');
@@ -92,11 +89,11 @@ const WEB_FLOWS: Readonly<Record<string, Flow>> = {
     return () => ana.callEndpoint('quiz/answer', { ...FIRST_ITEM, response: { type: 'skip' } });
   },
   async 'undoing an answer'(ana) {
-    await ana.answerQuiz(true);
+    await earnPoints(ana);
     return () => ana.callEndpoint('quiz/undo', FIRST_ITEM);
   },
   async 'passing the stages of an exercise'(ana) {
-    const { services, workers } = ana.site();
+    const { services, workers } = ana.group;
     const { id, stages } = await loadExercise('vector-clock');
     const grade = { verdict: 'pass', done: stages.map((stage) => stage.id), stages: [], passed: 1, seeds: 1 };
     Object.assign(services.grading, { grade: async () => grade });
@@ -105,21 +102,21 @@ const WEB_FLOWS: Readonly<Record<string, Flow>> = {
     return () => ana.callEndpoint('exercise/submit', { exercise: id, language: 'typescript', source });
   },
   async 'saving a plan'(ana) {
-    await ana.answerQuiz(true);
+    await earnPoints(ana);
     return () => ana.callEndpoint('plan/save', { interviewDate: 'tomorrow', level: 4, hoursPerWeek: 5 });
   },
 };
 
-const conduct = (ana: TestUser, action: string, input = {}) =>
+const conduct = (ana: Member, action: string, input = {}) =>
   ana.callEndpoint('mock/interviewer', { action, ...input });
 
 const ASSISTANT_FLOWS: Readonly<Record<string, Flow>> = {
   async 'solving a problem'(ana) {
-    return () => ana.runCommand(`/design submit payments\n${DESIGN}`);
+    return () => ana.run(`/design submit payments\n${DESIGN}`);
   },
   'finishing a puzzle': finishPuzzle,
-  'starting a quiz': async (ana) => () => ana.runCommand('/quiz'),
-  'starting an interview': async (ana) => () => ana.runCommand('/mock start payments'),
+  'starting a quiz': async (ana) => () => ana.run('/quiz'),
+  'starting an interview': async (ana) => () => ana.run('/mock start payments'),
   async 'relaying a message'(ana) {
     await conduct(ana, 'start', { problem: 'payments' });
     return () =>
@@ -129,22 +126,21 @@ const ASSISTANT_FLOWS: Readonly<Record<string, Flow>> = {
       });
   },
   async 'ending an interview whose verdict is held'(ana) {
-    await startMockInterview(ana, 'payments');
+    await ana.run('/mock start payments');
     await skipToTopic(ana, 'design');
     await ana.fill('Write it down', { text: LOST_CHARGE_DESIGN });
     expect((await loadOwnInterview(ana)).state.design.awaiting.kind).toBe('prediction');
-    return () => ana.runCommand('/mock end');
+    return () => ana.run('/mock end');
   },
   async 'ending an interview with a missed deep dive'(ana) {
-    await startMockInterview(ana, 'payments');
+    await ana.run('/mock start payments');
     await skipToTopic(ana, (await loadOwnInterview(ana)).state.deepDives[0]!);
     await ana.fill('Answer', { words: 'Not sure.' });
-    return () => ana.runCommand('/mock end');
+    return () => ana.run('/mock end');
   },
   async 'changing several settings'(ana) {
-    await ana.answerQuiz(true);
-    return () =>
-      ana.runCommand('/settings timezone=Pacific/Auckland interview=tomorrow easy=sun remind=19:00');
+    await earnPoints(ana);
+    return () => ana.run('/settings timezone=Pacific/Auckland interview=tomorrow easy=sun remind=19:00');
   },
 };
 
@@ -152,40 +148,37 @@ const ASSISTANT_FLOWS: Readonly<Record<string, Flow>> = {
 const jobOutputs = new Map<string, Promise<unknown>>();
 
 async function prepare(flow: Flow, platform: 'page' | 'mcp') {
-  const site = await createTestApp('file::memory:', allCommands, () => TEST_NOON_MS);
-  const run: WorkerPool['run'] = site.workers.run.bind(site.workers);
-  Object.assign(site.workers, {
+  const group = await openSampleGroup({ platform });
+  const run: WorkerPool['run'] = group.workers.run.bind(group.workers);
+  Object.assign(group.workers, {
     run(...call: Parameters<typeof run>) {
       expect(isInSharedTransaction()).toBe(false);
       const key = JSON.stringify(call);
       return jobOutputs.get(key) ?? jobOutputs.set(key, run(...call)).get(key);
     },
   });
-  let requestCount = 0;
-  let actionId: string | undefined;
   let hasFailed = false;
-  const getId = () => actionId ?? `request-${requestCount++}`;
-  const bot: Bot = {
-    ...site.bot,
-    // A chat event that has failed runs again only if the inbox recovers it.
-    handle: (event) => site.bot.handle({ ...event, id: getId(), crashedAttemptCount: Number(hasFailed) }),
-    callEndpoint: (request) => site.bot.callEndpoint({ ...request, id: getId() }),
+  const { handle } = group.bot;
+  // A chat event that has failed runs again only if the inbox recovers it.
+  group.bot = {
+    ...group.bot,
+    handle: (event) => handle({ ...event, crashedAttemptCount: Number(hasFailed) }),
   };
-  const ana = new TestUser(() => ({ ...site, bot }), 'Ana', platform);
-  ana.direct = platform === 'mcp';
-  await ana.runCommand('/help');
+  const ana = platform === 'mcp' ? group.join('Ana').openDirectMessages() : group.join('Ana');
+  await ana.run('/help');
   const action = await flow(ana);
-  const { id } = await ana.learner();
-  actionId = 'action';
+  const id = await ana.getLearnerId();
+  // Every attempt at the action is the same request.
+  group.createEventId = () => 'action';
   return {
-    site,
+    group,
     /** Resolves with the reply or the error's message. */
     async act() {
       const reply = await action().catch((error: Error) => error.message);
       hasFailed = disk.writesLeft < 0;
       return reply;
     },
-    readTables: () => site.store.learners.exportData(id),
+    readTables: () => group.store.learners.exportData(id),
   };
 }
 
@@ -207,20 +200,19 @@ async function expectAllOrNothing(flow: Flow, platform: 'page' | 'mcp'): Promise
   expect(everything).not.toEqual(nothing);
   await reference.act();
   expect(describeEffects(await reference.readTables())).toEqual(everything);
-  expect(reference.site.errors).toEqual([]);
-  await reference.site.store.close();
+  expect(reference.group.errors).toEqual([]);
 
   let subject: typeof reference | undefined;
   for (let allowedWrites = 0, hasFailed = true; hasFailed; allowedWrites++) {
     subject ??= await prepare(flow, platform);
-    const { site, act, readTables } = subject;
+    const { group, act, readTables } = subject;
     const before = await readTables();
     disk.writesLeft = allowedWrites;
     const reply = await act();
     hasFailed = disk.writesLeft < 0;
     disk.writesLeft = Number.POSITIVE_INFINITY;
     // The failed write is logged.
-    if (hasFailed) site.errors.splice(0);
+    if (hasFailed) group.errors.splice(0);
 
     const after = await readTables();
     if (isDeepStrictEqual(describeEffects(after), describeEffects(before))) {
@@ -230,7 +222,6 @@ async function expectAllOrNothing(flow: Flow, platform: 'page' | 'mcp'): Promise
       await act();
     }
     expect(describeEffects(await readTables()), `after ${allowedWrites} writes`).toEqual(everything);
-    await site.store.close();
     subject = undefined;
   }
 }

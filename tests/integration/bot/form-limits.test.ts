@@ -1,26 +1,17 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { encodeDiscordForm } from '../../../adapters/discord/form.ts';
 import { encodeSlackModal } from '../../../adapters/slack/form.ts';
 import { assertFieldsAreComplete, fitFormToPlatform } from '../../../src/bot/form-limits.ts';
 import type { ChatEvent, Form, Platform } from '../../../src/chat/index.ts';
-import { TestUser } from '../../support/app/test-app.ts';
-import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grader/grading.ts';
-
-let site: GradingTestApp;
-beforeAll(async () => {
-  site = await createGradingAppWithStubImages({ seeds: 7, threads: 1 });
-});
-afterAll(async () => {
-  await site.close();
-  expect(site.errors).toEqual([]);
-});
+import { openSampleGroup } from '../../support/group/index.ts';
+import { play } from '../../support/group/steps.ts';
 
 /** Returns code whose only error is on its last line, so the reply shows whether all of it arrived. */
 const createCode = (length: number) => `//${'x'.repeat(length - 4)}\n)`;
 
 async function openSubmissionForm(platform: Platform) {
-  const user = new TestUser(() => site, 'Ana', platform);
-  await user.runCommand('/exercise submit leader-election');
+  const user = (await openSampleGroup({ platform })).join('Ana');
+  await play(user, '/exercise submit leader-election', 'Submit');
   return user;
 }
 
@@ -31,23 +22,23 @@ it.each([
   '%s states its limit, and code that fills the box is returned instead of graded',
   async (platform, limit, limitText, encode) => {
     const user = await openSubmissionForm(platform);
-    const payload = JSON.stringify(encode(user.form('Submit')));
+    const payload = JSON.stringify(encode(user.form));
     expect(payload).toContain(`"max_length":${limit}`);
     expect(payload).toContain(`Up to ${limitText} characters. For anything longer, upload a file.`);
 
-    const refusal = await user.fill('Submit', { source: createCode(limit) });
+    const refusal = await user.submit({ source: createCode(limit) }).catch((error: Error) => error.message);
     expect(refusal).toMatch(
       new RegExp(`limit of ${limitText} characters, so its end was probably cut off.*upload`),
     );
     expect(refusal).toContain(createCode(limit));
-    expect(await site.store.exerciseAttempts.listByLearner((await user.learner()).id)).toEqual([]);
+    expect(await user.group.store.exerciseAttempts.listByLearner(await user.getLearnerId())).toEqual([]);
     expect(await user.fill('Back to form', { source: createCode(limit - 1) })).toContain('Line 2: ');
   },
 );
 
 it('the web app takes a long solution whole', async () => {
   const user = await openSubmissionForm('page');
-  expect(await user.fill('Submit', { source: createCode(100_000) })).toContain('Line 2: ');
+  expect(await user.submit({ source: createCode(100_000) })).toContain('Line 2: ');
 });
 
 const createForm = (value?: string): Form => ({

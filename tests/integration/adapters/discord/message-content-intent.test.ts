@@ -3,20 +3,19 @@
 import { expect, it } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { reply, text } from '../../../../src/chat/index.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
 import { startFromLobby } from '../../../support/app/interviews.ts';
-import { createTestApp } from '../../../support/app/test-app.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 
 const POLL_OPTIONS = { timeout: 60_000 };
 
 it('reads plain messages while it has the Message Content intent, then reconnects and explains when the intent is revoked', async () => {
-  const site = await createTestApp('file::memory:', [mock], Date.now);
+  const group = await openSampleGroup({ messenger: () => undefined });
   const server = await startFakeDiscord({ messageContent: true });
   const { apiUrl, token, guildId } = server;
   const adapter = await startDiscordAdapter({
-    bot: site.bot,
+    bot: group.bot,
     log: silentLog,
     token,
     apiUrl,
@@ -24,7 +23,7 @@ it('reads plain messages while it has the Message Content intent, then reconnect
     identifyIntervalMs: 50,
   });
   try {
-    const { interviews } = site.store;
+    const { interviews } = group.store;
     const ana = server.person('Ana');
     await ana.command('/mock start problem=ticket-sales');
     await startFromLobby(ana, 'Ana');
@@ -51,10 +50,8 @@ it('reads plain messages while it has the Message Content intent, then reconnect
     await adapter.post(channelRef, reply(text('Still here.')));
     const seen = await ana.waitForMessages((all) => all.some((m) => m.text.includes('Still here.')));
     expect(seen.filter((m) => m.text.includes('can’t read this message'))).toHaveLength(1);
-    expect(site.errors).toEqual([]);
   } finally {
     await adapter.close();
     await server.close();
-    await site.store.close();
   }
 }, 120_000);

@@ -1,12 +1,12 @@
 /** Tests the JSON API over HTTP, with a command whose endpoints exercise every outcome. */
 import { once } from 'node:events';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import * as z from 'zod';
 import { ENDPOINT_RATE_LIMIT, NETWORK_ENDPOINT_RATE_LIMIT } from '../../../../adapters/web/limits.ts';
 import { allowAll, type Command, PermissionError } from '../../../../src/bot/command.ts';
 import { defineEndpoints } from '../../../../src/bot/endpoints.ts';
 import { getCurrentRequester } from '../../../../src/chat/request-context.ts';
-import { createTestApp, type TestApp } from '../../../support/app/test-app.ts';
+import { openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 type ProbeApi = {
@@ -57,21 +57,13 @@ const probeCommand: Command = {
   }),
 };
 
-/** The web app's clock stands still, so its rate limits do not depend on how fast the tests run. */
-const now = Date.now();
-let app: TestApp;
+let group: TestGroup;
 let server: Awaited<ReturnType<typeof startTestWebApp>>;
-beforeAll(async () => {
-  app = await createTestApp('file::memory:', [probeCommand], Date.now);
-  server = await startTestWebApp({
-    bot: app.bot,
-    store: app.store.webChat,
-    now: () => now,
-  });
-});
-afterAll(async () => {
-  await server.close();
-  await app.store.close();
+beforeEach(async () => {
+  group = await openSampleGroup({ commands: [probeCommand] });
+  // The clock stands still, so the rate limits do not depend on how fast the tests run.
+  server = await startTestWebApp({ bot: group.bot, store: group.store.webChat, now: () => group.now });
+  return () => server.close();
 });
 
 async function join(name: string) {
@@ -126,7 +118,7 @@ it('explains bad requests and hides the details of internal errors [API-6]', asy
   const failure = await describeResponse(await call('probe/fail'));
   expect(failure).toMatch(/^500 .*incident/);
   expect(failure).not.toContain('an internal detail');
-  expect(app.errors.splice(0)).toEqual([expect.stringContaining('an internal detail')]);
+  expect(group.errors.splice(0)).toEqual([expect.stringContaining('an internal detail')]);
 });
 
 it('streams progress, limits one user without blocking another, and cancels work when the browser leaves [API-6]', async () => {
@@ -156,7 +148,6 @@ it('refuses a body with too many values before parsing it [API-6]', async () => 
   expect(await response.json()).toEqual({ error: expect.stringContaining('up to 1000 values') });
 });
 
-// This uses up the address's allowance, so it comes last.
 it('limits all the users at one address together [API-6]', { tags: 'slow' }, async () => {
   const statuses = new Set<number>();
   for (let sent = 0; sent <= NETWORK_ENDPOINT_RATE_LIMIT.count; sent += ENDPOINT_RATE_LIMIT.count) {

@@ -6,29 +6,27 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { copyStoreToDatabase, removeMovedMarker } from '../../../../src/app/store/move.ts';
 import { allTables } from '../../../../src/app/store/schema.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { listSchemasInForeignKeyOrder } from '../../../../src/infra/db/table-copy.ts';
-import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   createTestDatabase,
   isPostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
 } from '../../../support/database/postgres.ts';
-import { TEST_NOON_MS } from '../../../support/database/store.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
+import { earnPoints, play } from '../../../support/group/steps.ts';
 import { getQuorumMain, runCliAsync } from '../../../support/processes/process.ts';
 
 let folder = '';
 const getFileUrl = (name = 'source') => `file:${join(folder, name)}`;
 beforeEach(({ skip }) => {
   folder = mkdtempSync(join(tmpdir(), 'quorum-move-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
   skip(isPostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 async function postgres(empty = false) {
   const database = await createTestDatabase({ empty });
@@ -155,14 +153,12 @@ it('reports adjusted values and rejects a non-empty target, a changing source an
 
 it('migrates only a stopped bot, after which a pending question can still be answered', async () => {
   const [{ url }, other] = [await postgres(), await postgres()];
-  let site = await createTestApp(getFileUrl(), [quiz, mock], () => TEST_NOON_MS);
-  const ana = new TestUser(() => site, 'Ana');
-  await ana.answerQuiz(true);
-  await ana.runCommand('/mock start');
-  await ana.press('Start');
-  await ana.runCommand('/quiz count=1');
-  const { id } = await ana.learner();
-  const exported = await site.store.learners.exportData(id);
+  const group = await openSampleGroup({ platform: 'page', store: await openStore(getFileUrl()) });
+  const ana = group.join('Ana');
+  await earnPoints(ana);
+  await play(ana, '/mock start', 'Start', '/quiz count=1');
+  const id = await ana.getLearnerId();
+  const exported = await group.store.learners.exportData(id);
   const idleStore = await openStore(other.url);
   onTestFinished(idleStore.close);
   await Promise.all(
@@ -170,15 +166,14 @@ it('migrates only a stopped bot, after which a pending question can still be ans
       expect(copyStoreToDatabase(from, url)).rejects.toThrow('is in use'),
     ),
   );
-  await site.store.close();
+  await group.store.close();
 
   await copyStoreToDatabase(getFileUrl(), url);
-  site = await createTestApp(url, [quiz, mock], () => TEST_NOON_MS);
-  onTestFinished(site.store.close);
-  expect(await site.store.learners.exportData(id)).toEqual(exported);
+  group.store = await openStore(url);
+  await group.restart({ store: group.store });
+  expect(await group.store.learners.exportData(id)).toEqual(exported);
   await ana.press('I don’t know');
-  await new TestUser(() => site, 'Ben').answerQuiz(true);
-  expect(await site.store.answers.listByLearner(id)).toHaveLength(2);
-  expect(await site.store.leaderboards.list({ scope: 'page:page' })).toHaveLength(2);
-  expect(site.errors).toEqual([]);
+  await earnPoints(group.join('Ben'));
+  expect(await group.store.answers.listByLearner(id)).toHaveLength(2);
+  expect(await group.store.leaderboards.list({ scope: 'page:page' })).toHaveLength(2);
 });

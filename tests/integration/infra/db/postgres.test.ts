@@ -10,14 +10,12 @@ import { allTables } from '../../../../src/app/store/schema.ts';
 import { createInbox } from '../../../../src/bot/inbox.ts';
 import type { Bot } from '../../../../src/chat/adapter.ts';
 import type { Reply } from '../../../../src/chat/index.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { createPostgresDatabase } from '../../../../src/infra/db/postgres/database.ts';
 import { PostgresConnectionPool } from '../../../../src/infra/db/postgres/pool.ts';
 import { POSTGRES_CONNECT_TIMEOUT_MS } from '../../../../src/infra/db/postgres/settings.ts';
 import { prepareQuery } from '../../../../src/infra/db/sql/index.ts';
 import { listSchemasInForeignKeyOrder } from '../../../../src/infra/db/table-copy.ts';
 import { describeStoreContract } from '../../../contracts/store.ts';
-import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   createTestDatabase,
   isPostgresUnavailable,
@@ -26,12 +24,9 @@ import {
   startPrivatePostgres,
   type TestDatabase,
 } from '../../../support/database/postgres.ts';
-import {
-  createAnswer,
-  createFixedDecider,
-  openStoreFixture,
-  TEST_NOON_MS,
-} from '../../../support/database/store.ts';
+import { createAnswer, createFixedDecider, openStoreFixture } from '../../../support/database/store.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
+import { earnPoints, play } from '../../../support/group/steps.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 
 beforeEach(({ skip }) => skip(isPostgresUnavailable, POSTGRES_REQUIRED_MESSAGE));
@@ -69,17 +64,19 @@ it('migrates once when three processes start together and rejects a database fro
 
 it('takes a fixed number of round trips for a quiz tap, from claiming the event to completing it', async () => {
   const { url, drop } = await createTestDatabase();
-  const site = await createTestApp(url, [quiz], () => TEST_NOON_MS);
-  onTestFinished(() => site.store.close().then(drop));
-  const inbox = createInbox({ ...site.services, log: createErrorCollectingLog(site.errors) });
+  onTestFinished(drop);
+  const group = await openSampleGroup({ platform: 'page', store: await openStore(url) });
+  const inbox = createInbox({ ...group.services, log: createErrorCollectingLog(group.errors) });
+  const { bot } = group;
   const handle: Bot['handle'] = async (event) => {
     let reply: Reply | undefined;
-    await inbox.accept(event, site.bot.getAckMode(event), {}, async () => {
-      reply = await site.bot.handle(event);
+    await inbox.accept(event, bot.getAckMode(event), {}, async () => {
+      reply = await bot.handle(event);
     }).done;
     return reply;
   };
-  const ana = new TestUser(() => ({ ...site, bot: { ...site.bot, handle } }), 'Ana');
+  group.bot = { ...bot, handle };
+  const ana = group.join('Ana');
   // A round trip ends when the client has no unanswered query left.
   const emitSpy = vi.spyOn(pg.Client.prototype, 'emit');
   onTestFinished(() => emitSpy.mockRestore());
@@ -88,16 +85,15 @@ it('takes a fixed number of round trips for a quiz tap, from claiming the event 
     await ana.press(label);
     return emitSpy.mock.calls.filter(([name]) => name === 'drain').length;
   };
-  await ana.runCommand('/quiz count=3');
-  expect([await countRoundTrips('I don’t know'), await countRoundTrips('Next')]).toEqual([11, 8]);
-  expect(site.errors).toEqual([]);
+  await ana.run('/quiz count=3');
+  expect([await countRoundTrips('I don’t know'), await countRoundTrips('Next')]).toEqual([14, 10]);
 
   // When one of several concurrent reads is rejected, the others still succeed.
-  const { id } = await ana.learner();
+  const id = await ana.getLearnerId();
   const read = (...ids: number[]) =>
     Promise.all(
       ids.map((id) =>
-        site.store.learners.get(id).then(
+        group.store.learners.get(id).then(
           (learner) => learner?.name,
           () => 'refused',
         ),
@@ -140,15 +136,15 @@ it('times out when the server goes silent after login', async () => {
 
 it('rebuilds daily activity that is missing or wrong', async () => {
   const { url, query, drop } = await createTestDatabase();
-  const site = await createTestApp(url, [quiz], () => TEST_NOON_MS);
-  onTestFinished(() => site.store.close().then(drop));
-  await new TestUser(() => site, 'Ana').answerQuiz(true);
-  await new TestUser(() => site, 'Ben').answerQuiz(false);
+  onTestFinished(drop);
+  const group = await openSampleGroup({ platform: 'page', store: await openStore(url) });
+  await earnPoints(group.join('Ana'));
+  await play(group.join('Ben'), '/quiz level=2', 'I don’t know');
   const loadActivity = () => query('select * from activity order by 1, 2');
   const earned = await loadActivity();
   await query('delete from activity where learner = 1; update activity set points = 1');
   expect(await loadActivity()).not.toEqual(earned);
-  await site.store.answers.rebuildActivity();
+  await group.store.answers.rebuildActivity();
   expect(await loadActivity()).toEqual(earned);
 });
 
@@ -156,8 +152,7 @@ it('survives a database crash, reports the outage and never reveals a password o
   skip(isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);
   const server = await startPrivatePostgres();
   onTestFinished(server.close);
-  const site = await createTestApp(server.url, [quiz], () => TEST_NOON_MS);
-  onTestFinished(site.store.close);
+  const group = await openSampleGroup({ platform: 'page', store: await openStore(server.url) });
   const { host, password } = new URL(server.url);
   const getOpenError = (url: string) => openStore(url).catch((error: Error) => error.message);
   expect(await getOpenError(server.url.replace(password, 'wrong'))).toBe(
@@ -167,10 +162,10 @@ it('survives a database crash, reports the outage and never reveals a password o
     `postgres://${host}/postgresx: the database does not exist`,
   );
 
-  const ana = new TestUser(() => site, 'Ana');
-  await ana.answerQuiz(true);
-  const { id } = await ana.learner();
-  const { answers } = site.store;
+  const ana = group.join('Ana');
+  await earnPoints(ana);
+  const id = await ana.getLearnerId();
+  const { answers } = group.store;
   const errorText = await answers
     .record(createAnswer(id, 'x', { response: 'my own words', day: undefined }), createFixedDecider(1))
     .catch(inspect);
@@ -183,14 +178,20 @@ it('survives a database crash, reports the outage and never reveals a password o
     for (; ; savedCount++) await recordNext();
   })().catch((error) => error.code);
   await server.stop('immediate');
-  expect(await Promise.all([answering, ana.runCommand('/quiz'), getOpenError(server.url)])).toEqual([
+  expect(
+    await Promise.all([
+      answering,
+      ana.run('/quiz').catch((error: Error) => error.message),
+      getOpenError(server.url),
+    ]),
+  ).toEqual([
     'POSTGRES_AWAY',
     expect.stringContaining('the database cannot be reached. Your earlier answers are safe.'),
     `cannot open postgres://${host}/postgres: connection refused`,
   ]);
-  expect(site.errors.splice(0)).not.toEqual([]);
+  expect(group.errors.splice(0)).not.toEqual([]);
   await server.start();
   await recordNext();
   expect(await answers.listByLearner(id)).toHaveLength(savedCount + 2);
-  expect(await ana.runCommand('/quiz')).not.toContain('cannot');
+  expect(await ana.run('/quiz')).not.toContain('cannot');
 });

@@ -1,10 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { createLanguageModelClient } from '../../../../src/infra/llm/index.ts';
 import { requestLlmFeedback } from '../../../../src/infra/llm/opinion.ts';
 import { UNLIMITED_BUDGET } from '../../../../src/infra/llm/token-budget.ts';
-import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import {
   createFakeLlmClient,
   type FakeLlmServer,
@@ -61,17 +60,16 @@ describe('language model client', () => {
 });
 
 it('gives an opinion on a free-text answer on request without affecting the grade', async () => {
-  const site = await createTestApp('file::memory:', [quiz], () => 1_800_000_000_000);
+  const group = await openSampleGroup();
   const server = await startFakeLlmServer('{"opinion":"It never says why the next round goes better."}');
   onTestFinished(server.close);
-  Object.assign(site.services, { model: createFakeLlmClient(server) });
-  const ana = new TestUser(() => site, 'Ana');
-  await ana.runCommand('/quiz clocks level=5 count=1');
+  Object.assign(group.services, { model: createFakeLlmClient(server) });
+  const ana = group.join('Ana');
+  await ana.run('/quiz clocks level=5 count=1');
   expect(await ana.fill('Answer', { words: 'Nobody wins, so they vote again.' })).not.toContain('next round');
   expect(await ana.press('Get AI feedback')).toMatch(
     /doesn’t affect your grade.*next round.*Grade my answer/s,
   );
-  await site.store.close();
 });
 
 it.each([
