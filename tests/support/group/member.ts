@@ -192,7 +192,9 @@ export class Member {
 
   /** Calls one of the web app's endpoints. From Discord or Slack, the first call opens the browser. */
   async callEndpoint<Output>(endpoint: string, input: object = {}): Promise<Output> {
-    this.#browser ??= this.user.platform === 'page' ? this.openDirectMessages() : this.openBrowser();
+    this.#browser ??= ['page', 'mcp'].includes(this.user.platform)
+      ? this.openDirectMessages()
+      : this.openBrowser();
     const result = await this.group.bot.callEndpoint({
       ...(await this.#browser).createEvent({}),
       endpoint,
