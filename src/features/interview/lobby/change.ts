@@ -93,7 +93,10 @@ export async function syncLobby(id: number, services: InterviewServices): Promis
       if (lobby) await step(lobby, services);
     }
   } finally {
-    await deliverDueMessages([lobbyCard, oldPrompt, lobbyNews, directNotice, publicNotice], services, id);
+    // News goes under the card, so a deleted one is replaced first.
+    await deliverDueMessages([lobbyCard], services, id).finally(() =>
+      deliverDueMessages([lobbyCard, oldPrompt, lobbyNews, directNotice, publicNotice], services, id),
+    );
   }
 }
 
