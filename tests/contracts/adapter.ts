@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
+import { type Bot, MessageNotFoundError, type PlatformAdapter } from '../../src/chat/adapter.ts';
 import { buttons, reply, text } from '../../src/chat/index.ts';
 import { containsText } from '../support/runner/wait.ts';
 import { createEchoBot, PIXEL_PNG } from './echo.ts';
@@ -280,6 +280,7 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
       await adapter.delete(mistake);
       await adapter.delete(mistake);
       if (!subject.singleUserReason) {
+        await expect(adapter.edit(mistake, reply(text('good grief')))).rejects.toThrow(MessageNotFoundError);
         await ana.submit({ words: 'after the deletion' });
         await ana.waitForMessages(containsText('wrote after the deletion'));
       }

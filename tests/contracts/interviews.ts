@@ -1,7 +1,7 @@
 import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { getTopic } from '../../src/features/interview/preparation/agenda.ts';
+import { getTopic } from '../../src/features/interview/state/agenda.ts';
 import {
   confirmEnd,
   getListedDesign,

@@ -174,6 +174,45 @@ describe('the judge', () => {
   });
 });
 
+describe('interviews', () => {
+  /** The contents of the feature, from top to bottom. Entries on one line may import each other. */
+  const LAYERS = [
+    ['index.ts', 'browser.ts', 'worker.ts'],
+    ['commands'],
+    ['lobby'],
+    ['debrief'],
+    ['flows'],
+    ['language-model'],
+    ['card'],
+    ['views'],
+    ['whiteboard'],
+    ['actions.ts'],
+    ['store', 'services.ts'],
+    ['state'],
+    ['jobs.ts'],
+    ['reading'],
+    ['api.ts', 'debrief-api.ts'],
+  ];
+  const getPart = (file: string) => /^src\/features\/interview\/([^/]+)/.exec(file)?.[1];
+  const getDepth = (file: string) => LAYERS.findIndex((names) => names.includes(getPart(file) ?? ''));
+
+  it('every file belongs to a layer', () => {
+    expect(sourceFiles.filter((file) => getPart(file) && getDepth(file) === -1)).toEqual([]);
+  });
+
+  // A file's folder then says what it may use.
+  it('imports point down', () => {
+    expect(
+      findImports((importer, imported) => getDepth(imported) >= 0 && getDepth(imported) < getDepth(importer)),
+    ).toEqual([]);
+  });
+
+  it('index.ts lists the folders from the bottom up', () => {
+    const listed = read('src/features/interview/index.ts').match(/(?<=\d\. `)[\w-]+(?=\/`)/g);
+    expect(listed?.reverse()).toEqual(LAYERS.flat().filter((name) => !name.endsWith('.ts')));
+  });
+});
+
 describe('features', () => {
   const isStoreFile = (file: string) => /^src\/(app|features\/[^/]+)\/store\//.test(file);
 

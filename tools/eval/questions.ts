@@ -1,12 +1,12 @@
 /** Measures whether the interviewer answers clarifying questions with the right facts, when they come through Ask. */
 import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
 import { getProblemCatalog } from '../../src/content/problems/index.ts';
-import { listFactAnswers, UNKNOWN_FACT_REPLY } from '../../src/features/interview/conversation/facts.ts';
 import {
   findClarifyingQuestions,
   listFactTexts,
 } from '../../src/features/interview/reading/clarifying-questions.ts';
 import { embedTexts } from '../../src/features/interview/reading/similarity.ts';
+import { listFactAnswers, UNKNOWN_FACT_REPLY } from '../../src/features/interview/state/facts.ts';
 import {
   describeMatcher,
   formatRate,

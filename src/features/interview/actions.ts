@@ -1,15 +1,118 @@
+/** The IDs of every button, menu and form of `/mock`. `commands/index.ts` binds each to its policy and its handler. */
+
 import * as z from 'zod';
 import {
   type ActionArgs,
   defineActions,
   integerArg,
+  noArgs,
   starRatingArg,
   uniquenessTagArg,
 } from '../../bot/action-id.ts';
+import { createSubcommandButton } from '../../bot/command-buttons.ts';
 import { answerPageArgs, crossFeatureActions } from '../../bot/links.ts';
-import { behavioralActionSchemas } from './behavioral/actions.ts';
-import { lobbyActions } from './lobby/actions.ts';
-import { storyActionSchemas } from './stories/actions.ts';
+import type { Button } from '../../chat/index.ts';
+import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
+import { ROUND_CONTROLS } from './state/behavioral-machine.ts';
+
+const roundArgs = z.object({ roundId: integerArg });
+const moveArgs = roundArgs.extend({ step: integerArg, control: z.enum(ROUND_CONTROLS) });
+
+/** These are part of the `/mock` command's actions. */
+export const behavioralActionSchemas = {
+  /** A form opens without a database query, so the button carries what is needed to repeat the question. */
+  'star-answer': roundArgs.extend({
+    storyIndex: integerArg.default(0),
+    questionId: z.string().default(''),
+    level: integerArg.pipe(z.literal(INTERVIEW_LEVELS)).default(3),
+    followUp: z.string().default(''),
+  }),
+  'star-move': moveArgs,
+  /** The `end` control only asks, and this confirms it. */
+  'star-end': roundArgs,
+  /** Moves the round to a direct message. */
+  'star-private': roundArgs,
+  'star-join': roundArgs,
+  'star-leave': roundArgs,
+  /** Shows the round's status and every control in private. */
+  'star-more': roundArgs,
+  /** `star-guide` opens the partner guide. `star-refresh` and `star-steer` are its own buttons. */
+  'star-guide': roundArgs,
+  'star-refresh': roundArgs.extend({ view: z.literal('full').optional() }),
+  'star-steer': moveArgs,
+  'star-feedback': roundArgs,
+  /** Opens the debrief or, with a `view` or a later `page`, that story. A select supplies the round, or else the row. */
+  'star-summary': roundArgs
+    .partial()
+    .extend({ page: integerArg.default(0), view: z.enum(['checklist']).optional() }),
+  /** The select's values are the ids of the criteria that the story meets. */
+  'star-assess': roundArgs.extend({ page: integerArg.default(0), tag: uniquenessTagArg }),
+  /** Asks the language model about the round. */
+  'star-ask': roundArgs,
+};
+
+export const behavioralActions = defineActions('mock', behavioralActionSchemas);
+
+const lobbyArgs = z.object({ lobbyId: integerArg });
+/** `confirmedAt` is the booked time that the candidate has agreed to give up. */
+const startArgs = lobbyArgs.extend({ confirmedAt: integerArg.optional() });
+
+/** A select supplies the round or the level as its value. */
+export const lobbyActions = defineActions('mock', {
+  'lobby-more': lobbyArgs,
+  'lobby-round': lobbyArgs,
+  'lobby-level': lobbyArgs,
+  'lobby-problem': lobbyArgs,
+  /** Without a problem, it takes the question from the form that `lobby-question` opens. */
+  'lobby-pick': lobbyArgs.extend({ problemId: z.string().optional() }),
+  'lobby-question': lobbyArgs,
+  'lobby-join': lobbyArgs,
+  'lobby-leave': lobbyArgs,
+  'lobby-start': startArgs,
+  'lobby-alone': startArgs,
+  'lobby-split': lobbyArgs,
+  'lobby-keep': lobbyArgs,
+  /** `lobby-time` asks for a time zone if it must, and then offers the form that `lobby-propose` opens and handles. */
+  'lobby-time': lobbyArgs,
+  'lobby-zone': lobbyArgs,
+  'lobby-propose': lobbyArgs.extend({ timezone: z.string() }),
+  /** `at` is the proposed time, so an old button can't accept a newer proposal. */
+  'lobby-accept': lobbyArgs.extend({ at: integerArg }),
+  /** Leaves from a notice. A candidate confirms with `lobby-cancel`. */
+  'lobby-withdraw': lobbyArgs,
+  'lobby-cancel': lobbyArgs,
+});
+
+const storyArgs = z.object({ storyId: integerArg });
+const partArgs = storyArgs.extend({ part: integerArg.default(0) });
+
+/** These are part of the `/mock` command's actions. */
+export const storyActionSchemas = {
+  'story-list': z.object({ page: integerArg.default(0) }),
+  'story-write': noArgs,
+  /** A select supplies the story as its value instead. */
+  'story-open': partArgs.partial({ storyId: true }),
+  /** Only the submitted form has a `revision`, which is the one that it opened with. */
+  'story-edit': partArgs.extend({ revision: z.string().default('') }),
+  /** `story-delete` only asks, and `story-deleted` confirms it. */
+  'story-delete': storyArgs,
+  'story-deleted': storyArgs,
+  /** Saves a story that was told in a round. A select supplies `<roundId>.<page>` as its value instead. */
+  'story-save': z.object({ roundId: integerArg.optional(), page: integerArg.default(0) }),
+  'story-practice': storyArgs,
+  /** Answers a practice round's question with the saved text. */
+  'story-tell': z.object({ roundId: integerArg }),
+};
+
+export const storyActions = defineActions('mock', storyActionSchemas);
+
+export const MY_STORIES_BUTTON = createSubcommandButton('/mock stories', 'My stories');
+
+/** @param page The story's index in `listToldStories`. */
+export const createSaveStoryButton = (roundId: number, page: number): Button => ({
+  action: storyActions['story-save'].id({ roundId, page }),
+  label: 'Save to My stories',
+});
 
 const interviewArgs = z.object({ interviewId: integerArg });
 export type InterviewIdArgs = z.output<typeof interviewArgs>;

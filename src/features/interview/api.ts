@@ -1,10 +1,11 @@
 /** The endpoints behind the web app's problem pages and interview room. This file contains only types. */
+
 import type { Brief } from '@quorum/judge/notation';
 import type { Verdict } from '@quorum/judge/verdict';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { Drawing } from '../../lib/drawing.ts';
 
-export type * from './debrief/api.ts';
+export type * from './debrief-api.ts';
 
 /** 3 is SDE II, 4 is Senior SDE and 5 is Principal. */
 type ProblemLevel = 3 | 4 | 5;

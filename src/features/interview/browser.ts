@@ -1,11 +1,11 @@
 /** The pure parts of this feature that the web app runs itself. */
 
-export { parseTypedControl } from './conversation/typed-controls.ts';
-export { listDesignFigures } from './drawing/design-figures.ts';
-export { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_KINDS, ROUNDS } from './lobby/rounds.ts';
+export { parseTypedControl } from './reading/typed-controls.ts';
+export { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_KINDS, ROUNDS } from './state/round-kinds.ts';
 export {
   DELETION_WARNING,
   FIRST_STORY_ADVICE,
   PRIVATE_READERS_NOTICE,
   STAR_PROMPT,
-} from './stories/wording.ts';
+} from './views/story-wording.ts';
+export { listDesignFigures } from './whiteboard/model-figures.ts';

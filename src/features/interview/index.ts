@@ -1,35 +1,46 @@
 /**
- * Mock system design interviews (`/mock`), led by Quorum, a language model or people.
+ * Mock interviews (`/mock`), led by Quorum, a language model or people.
  *
- * The folders follow an interview's life:
- * 1. `lobby/` gathers people, books a time, and keeps the interview's one card in its channel.
- * 2. `preparation/` has the agenda, the prep sheet and the start. Its `sketch.ts` studies a problem without an interview.
- * 3. `running/` has the state, in `interview.ts`. `state-machine.ts` applies a move and is pure, `turn.ts` saves it, and
- *    `timekeeper.ts` calls time.
- *    - People lead it from the private `guide/`, and `card/` shows it in their thread.
- *    - Otherwise, Quorum leads from `conversation/` and `reading/`, or a model from `interviewer/`. `views/` shows those.
- *    - `drawing/` takes a picture, and `design/` takes a written design to the judge.
- * 4. `credit/` records who took part, and decides once, in `conclude.ts`, for whom a round counts.
- * 5. `feedback/` collects the interviewers' verdicts for the private `debrief/`, whose `load.ts` builds it as data.
+ * A round is a design interview, a behavioral round, or an Amazon round, which has one of each as its two parts. Designs and
+ * stories have their own state machines, in the files named `design*` and `behavioral*`, and share everything around them.
+ * Before it starts, a round is a lobby, in which people gather and book a time.
  *
- * `behavioral/` is the Leadership Principles round, which has its own state machine, and `amazon/` joins one to a design.
- * `stories/` keeps the stories that a member prepares for those rounds.
- * `commands/` is the chat interface, and its `endpoints/` serve MCP and the web app, as `api.ts` declares. `access.ts`
- * says who may do what, and `store/` has the tables.
+ * Read the folders in this order. Each imports only those that come before it, which a test enforces.
+ *  1. `reading/` finds questions, figures and commands in what a candidate writes. It is pure.
+ *  2. `state/` has the rules, and is pure too. Start with `design.ts`, and `design-machine.ts`, which applies a move to it.
+ *     `clock.ts` has the time limits, `credit-rules.ts` says what counts, and `lobby-changes.ts` what is due in a lobby.
+ *  3. `store/` has the tables. Its `rounds.ts` loads any kind of round as one type.
+ *  4. `whiteboard/` has the candidate's own work: a drawing, a sketch, or a written design on its way to the judge.
+ *  5. `views/` words what members see, with its buttons, and posts nothing.
+ *  6. `card/` keeps a team's live card, which moves down its thread.
+ *  7. `language-model/` gives a model its turns.
+ *  8. `flows/` saves what happens in a running round, from `start-*.ts` through `*-turn.ts` to `conclude.ts`.
+ *     `timekeeper.ts` runs every minute, and `feedback-reminder.ts` follows the end.
+ *  9. `debrief/` builds the private debrief, starting in `load.ts`.
+ * 10. `lobby/` opens, books and starts a lobby. `advance.ts` runs every minute.
+ * 11. `commands/` handles commands, presses and messages, and its `endpoints/` serve the web app and MCP.
+ *
+ * Beside this file, `actions.ts` has the IDs of the buttons, `api.ts` and `debrief-api.ts` the endpoints' types, and
+ * `services.ts` what the feature needs. `worker.ts` runs `jobs.ts` off the main thread, and `browser.ts` is for the web app.
+ *
+ * To add:
+ * - A rule: write it in `state/`, unless it says who may press something, which is a policy in `commands/policies.ts`.
+ * - A button: give it an ID in `actions.ts`, show it from `views/` or `card/`, and bind it in `commands/index.ts`.
+ * - A reminder, or any message that nobody asked for: define a `MessageKind` (see `src/bot/outbox.ts`), and enqueue it in the
+ *   transaction that makes it due. `flows/timekeeper.ts` delivers a round's kinds, and `lobby/change.ts` a lobby's.
  */
 
+export { MY_STORIES_BUTTON } from './actions.ts';
 export type { InterviewApi } from './api.ts';
-export { EXPECTED_SCOPE } from './behavioral/follow-ups.ts';
+export { buildStoryInventory } from './flows/story-inventory.ts';
+export { withdrawFromInterviews } from './lobby/erasure.ts';
+export type { InterviewServices, InterviewUnitSource } from './services.ts';
+export { DEFAULT_LEVEL, getTargetLevel, INTERVIEW_DURATION_MS, LEVEL_NAMES } from './state/agenda.ts';
 export {
   AMAZON_ROUND,
   type BehavioralRoundState,
   choosePrinciples,
   listToldStories,
   RETELLING_DAYS,
-} from './behavioral/round.ts';
-export { withdrawFromInterviews } from './lobby/erasure.ts';
-export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './preparation/agenda.ts';
-export { DEFAULT_LEVEL, getTargetLevel } from './preparation/level.ts';
-export type { InterviewServices, InterviewUnitSource } from './services.ts';
-export { MY_STORIES_BUTTON } from './stories/actions.ts';
-export { buildStoryInventory } from './stories/inventory.ts';
+} from './state/behavioral.ts';
+export { EXPECTED_SCOPE } from './state/behavioral-questions.ts';

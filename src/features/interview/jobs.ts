@@ -1,4 +1,5 @@
 /** The work that leaves the main thread. `worker.ts` implements it. */
+
 import type { Brief, NotationError } from '@quorum/judge/notation';
 import type { Probe } from '@quorum/judge/probes';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';

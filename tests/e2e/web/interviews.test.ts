@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { MAX_MESSAGE_LENGTH } from '../../../adapters/web/limits.ts';
-import { chooseDeepDives, getTopic } from '../../../src/features/interview/preparation/agenda.ts';
+import { chooseDeepDives, getTopic } from '../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../support/app/interviews.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
 import {

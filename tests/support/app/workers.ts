@@ -18,7 +18,7 @@ import { designTextJobHandlers } from '../../../src/features/design/text-handler
 import { examBudgetJob, examImageJob, examJudgeJob } from '../../../src/features/exam/jobs.ts';
 import { examTextJobHandlers } from '../../../src/features/exam/text-handlers.ts';
 import { probeDesignJob } from '../../../src/features/interview/jobs.ts';
-import { interviewTextJobHandlers } from '../../../src/features/interview/reading/text-handlers.ts';
+import { interviewJobHandlers } from '../../../src/features/interview/worker.ts';
 import { puzzleJobHandlers } from '../../../src/features/puzzles/worker.ts';
 import {
   chooseRunsToCompareJob,
@@ -48,7 +48,7 @@ export const PIXEL_PICTURE: RenderedImage = { bytes: PIXEL_PNG, mime: 'image/png
 const TEXT_JOB_HANDLERS = [
   ...designTextJobHandlers,
   ...examTextJobHandlers,
-  ...interviewTextJobHandlers,
+  ...interviewJobHandlers,
   ...puzzleJobHandlers,
 ];
 const RECORDED_JOB_NAMES = [judgeJob, probeDesignJob, examBudgetJob, examJudgeJob].map(({ name }) => name);

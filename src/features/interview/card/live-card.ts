@@ -9,7 +9,7 @@ import type { Messenger } from '../../../chat/adapter.ts';
 import { type Button, buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { createKeyedQueue } from '../../../chat/ordering.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Card, CardCue, CardMessage, CardPosts, PostedCard } from './posts.ts';
+import type { Card, CardCue, CardMessage, CardPosts, PostedCard } from '../state/card-posts.ts';
 
 interface CardSnapshot {
   readonly channelRef: ChannelRef;

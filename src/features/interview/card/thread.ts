@@ -17,12 +17,13 @@ import {
 import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
-import { isHoldingThread } from '../behavioral/round.ts';
-import { isDesign, loadPart } from '../credit/round.ts';
-import { isSharedPlace } from '../lobby/places.ts';
-import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
+import { isHoldingThread } from '../state/behavioral.ts';
+import { isInterviewOver } from '../state/design.ts';
+import { isSharedPlace } from '../state/lobby.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import { isDesign, loadPart } from '../store/rounds.ts';
+import { UNKNOWN_LIMIT } from '../views/controls.ts';
 
 export const isSameConversation = (one: ChannelRef, other: ChannelRef): boolean =>
   one.platform === other.platform &&
@@ -110,17 +111,6 @@ export const findListeningLimit = async ({
   messenger(channelRef.platform)
     ?.checkCanListen?.(channelRef)
     .catch(() => UNKNOWN_LIMIT);
-
-const UNKNOWN_LIMIT: ListeningLimit = { reason: 'I couldn’t check whether your messages will reach me.' };
-
-/** Tells the candidate how to answer, and promises only what will work. */
-export function formatHowToAnswer(limit: ListeningLimit | undefined): string {
-  if (!limit) return 'Reply here or press *Answer*.';
-  if (limit === UNKNOWN_LIMIT) return `Press *Answer* to reply. ${limit.reason}`;
-  return limit.receivesMentions
-    ? `**Mention me in each message**, or press *Answer*. ${limit.reason}`
-    : `**Only the Answer button works here**, because I can’t read your messages. ${limit.reason}`;
-}
 
 /**
  * Posts in the interview's thread, for a request whose own reply is private or appears elsewhere. A redelivered

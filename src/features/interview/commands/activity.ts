@@ -3,18 +3,19 @@
 import { mapValues } from 'es-toolkit';
 import type { BoundAction } from '../../../bot/command.ts';
 import { createOpenFormButtonReply } from '../../../chat/index.ts';
+import { recordAction } from '../flows/attendance.ts';
+import type { FormAuthor } from '../flows/form-authors.ts';
+import { isKnownNotToBe, type RoundIdArgs } from '../flows/form-authors.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import { getTimeLeft, recordActivity } from '../state/clock.ts';
+import { findOwnParticipant } from '../store/rounds.ts';
 import {
   feedbackPolicy,
-  findOwnParticipant,
   interviewAnswerPolicy,
   interviewCandidatePolicy,
-} from '../access.ts';
-import { roundAnswerPolicy, storyFeedbackPolicy } from '../behavioral/access.ts';
-import { recordAction } from '../credit/actions.ts';
-import { getTimeLeft, recordActivity } from '../running/clock.ts';
-import type { FormAuthor } from '../running/form-authors.ts';
-import { isKnownNotToBe, type RoundIdArgs } from '../running/form-authors.ts';
-import type { InterviewContext, InterviewServices } from '../services.ts';
+  roundAnswerPolicy,
+  storyFeedbackPolicy,
+} from './policies.ts';
 
 type Actions = Record<string, BoundAction<InterviewServices>>;
 

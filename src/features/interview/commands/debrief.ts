@@ -7,9 +7,7 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { loadFinishedInterview } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import type { DebriefRef } from '../debrief/api.ts';
 import { loadRow, saveOwnTicks } from '../debrief/assess.ts';
 import { loadDebrief } from '../debrief/load.ts';
 import {
@@ -27,10 +25,12 @@ import {
   createAskButton,
   toButton,
 } from '../debrief/view.ts';
-import { buildReviewTrace, loadReviewedProblem } from '../design/review.ts';
-import { buildDebriefDrawingBlocks } from '../drawing/views.ts';
+import type { DebriefRef } from '../debrief-api.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { createButtonFactory } from '../views/interview.ts';
+import { loadFinishedInterview } from '../store/rounds.ts';
+import { createButtonFactory } from '../views/design.ts';
+import { buildDebriefDrawingBlocks } from '../views/drawing.ts';
+import { buildReviewTrace, loadReviewedProblem } from '../whiteboard/colleague-design.ts';
 
 export async function showDebrief(ref: DebriefRef, context: InterviewContext): Promise<Reply> {
   const failure = await requestModelReview(ref, context);

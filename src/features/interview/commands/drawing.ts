@@ -6,22 +6,26 @@ import { privateReply, type Reply, text } from '../../../chat/index.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import type { Drawing } from '../../../lib/drawing.ts';
 import { buildImportReply, requireUnlockedTarget } from '../../design/index.ts';
+import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { findListeningLimit, NO_THREAD_LIMIT } from '../card/thread.ts';
+import { requireProblem } from '../flows/start-design.ts';
+import type { InterviewContext } from '../services.ts';
+import { isInterviewOver, isTeamInterview } from '../state/design.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
 import {
   findOwnParticipant,
   loadFinishedInterview,
   loadInterview,
   requireInterviewProblem,
-} from '../access.ts';
-import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { findListeningLimit, NO_THREAD_LIMIT } from '../card/thread.ts';
-import { buildDrawingAdvice } from '../drawing/advice.ts';
-import { loadDraftDrawing, loadInterviewDrawing } from '../drawing/load.ts';
-import { buildAttachmentLinks, buildDrawingBlocks, buildDrawingComparison } from '../drawing/views.ts';
-import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
-import { requireProblem } from '../preparation/start.ts';
-import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
-import type { InterviewContext } from '../services.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
+} from '../store/rounds.ts';
+import {
+  buildAttachmentLinks,
+  buildDrawingAdvice,
+  buildDrawingBlocks,
+  buildDrawingComparison,
+} from '../views/drawing.ts';
+import { NO_VETTED_ANSWER_TEXT } from '../views/general-problems.ts';
+import { loadDraftDrawing, loadInterviewDrawing } from '../whiteboard/drawing.ts';
 
 /** Everyone who can open the room sees this, so it has nothing else from the debrief. */
 export async function showWhiteboard(

@@ -22,18 +22,23 @@ import {
   getCachedDesign,
   saveDesign,
 } from '../../design/index.ts';
-import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { formatList } from '../conversation/facts.ts';
-import { describeFigureFormat } from '../conversation/figures.ts';
-import { loadDesignDraft, saveEnteredDesign } from '../design/draft.ts';
-import { getLoadedTask, isVerdictHeld, NOTATION_BUTTON, requireRevealedTask } from '../design/task.ts';
-import { listEstimates, SECTIONS } from '../preparation/agenda.ts';
-import { CLOSED_READBACK_MESSAGE } from '../running/state-machine.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../running/turn.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
+import { describeFigureFormat } from '../reading/figures.ts';
 import type { InterviewContext } from '../services.ts';
-import { playMove } from './moves.ts';
+import { listEstimates, SECTIONS } from '../state/agenda.ts';
+import { CLOSED_READBACK_MESSAGE } from '../state/design-machine.ts';
+import { formatList } from '../state/facts.ts';
+import { loadInterview } from '../store/rounds.ts';
+import { loadDesignDraft, saveEnteredDesign } from '../whiteboard/draft.ts';
+import {
+  getLoadedTask,
+  isVerdictHeld,
+  NOTATION_BUTTON,
+  requireRevealedTask,
+} from '../whiteboard/submission.ts';
+import { playMove } from './design-moves.ts';
 
 const MAX_QUESTION_LENGTH = 500;
 const MAX_FIGURE_LENGTH = 60;

@@ -5,22 +5,21 @@
 
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { buttons, type Reply, text } from '../../../chat/index.ts';
-import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { createInterviewCardSource } from '../card/interview-card.ts';
-import { syncCard } from '../card/live-card.ts';
+import { syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
-import { buildReviewTrace } from '../design/review.ts';
-import { REVIEW_TRACE_CUE_ID } from '../guide/cues.ts';
-import { buildInterviewerGuide, createGuideReply, loadInterviewerGuide } from '../guide/guide.ts';
-import { assertCanReadAnswer } from '../preparation/sketch.ts';
-import { formatReplyText } from '../running/effects.ts';
-import { isInterviewOver } from '../running/interview.ts';
-import type { InterviewMove } from '../running/state-machine.ts';
-import { saveMove } from '../running/turn.ts';
+import { saveMove } from '../flows/design-turn.ts';
 import type { InterviewContext } from '../services.ts';
+import { REVIEW_TRACE_CUE_ID } from '../state/cues.ts';
+import { isInterviewOver } from '../state/design.ts';
+import type { InterviewMove } from '../state/design-machine.ts';
+import { formatReplyText } from '../state/effects.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { buildInterviewerBlocks, playMove } from './moves.ts';
+import { loadInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { buildInterviewerGuide, createGuideReply, loadInterviewerGuide } from '../views/guide.ts';
+import { buildReviewTrace } from '../whiteboard/colleague-design.ts';
+import { assertCanReadAnswer } from '../whiteboard/sketch.ts';
+import { buildInterviewerBlocks, playMove } from './design-moves.ts';
 
 /** Once the interview is over, a topic's points come with the way to give feedback. */
 const replyWithGuide = async (
@@ -60,11 +59,12 @@ export async function goToTopicFromGuide(
   interaction: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { id, state } = await loadInterview(interaction.args.interviewId, context);
+  const record = await loadInterview(interaction.args.interviewId, context);
+  const { id, state } = record;
   const [topic = ''] = interaction.selectedValues;
   if (topic !== state.topic) return playMove(id, { type: 'go-to', topic }, context);
   // Another interviewer got there first, or an earlier attempt at this request did and has left the card behind.
-  await syncCard(createInterviewCardSource(id, context), context);
+  await syncRoundCard(record, context);
   return replyWithGuide(await loadInterview(id, context), context, {});
 }
 
@@ -109,7 +109,7 @@ export async function postCue(
   // A card is stored as JSON, so it can't carry the diagram.
   if (trace.length > 0 && effects.length > 0)
     await postInInterviewThread(record, { blocks: trace, dedupeKey: `trace-${interviewId}` }, context);
-  const unposted = await syncCard(createInterviewCardSource(interviewId, context), context);
+  const unposted = await syncRoundCard(record, context);
   if (effects.length === 0) {
     const notice = record.state.postedCues?.some(({ id }) => id === cueId)
       ? 'That is already in the thread. Your guide is now up to date.'

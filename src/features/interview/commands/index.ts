@@ -7,45 +7,25 @@ import { privateReply } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { settleAll } from '../../../lib/settle.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
-import {
-  debriefOwnerPolicy,
-  feedbackPolicy,
-  getDebriefInterviewId,
-  interviewAnswerPolicy,
-  interviewCandidatePolicy,
-  interviewCuePolicy,
-  interviewerGuidePolicy,
-  interviewRoomPolicy,
-  interviewTickPolicy,
-  interviewTimerControlPolicy,
-  joinInterviewPolicy,
-  leaveInterviewPolicy,
-  loadInterview,
-  referenceAnswerPolicy,
-  swapRolesPolicy,
-  transcriptAccessPolicy,
-} from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { selfAssessmentPolicy } from '../behavioral/access.ts';
-import { behavioralHandlers, completePrinciple } from '../behavioral/commands.ts';
-import { showLatestVerdict } from '../card/details.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
 import { formatStoryRowId } from '../debrief/rows.ts';
-import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../feedback/form.ts';
-import { lobbyInterviewerPolicy } from '../lobby/access.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
+import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../flows/feedback.ts';
+import { endRoundsInRemovedChannels } from '../flows/lost-thread.ts';
+import { requireProblem } from '../flows/start-design.ts';
+import { showLatestVerdict } from '../flows/team-status.ts';
+import { tickRounds } from '../flows/timekeeper.ts';
+import { advanceLobbies, closeLobbiesInRemovedChannels } from '../lobby/advance.ts';
 import { interviewEachOther, openLobby, requestRound, swapRoles } from '../lobby/open.ts';
-import { completeProblem, problemChoiceHandlers } from '../lobby/problem-choice.ts';
-import { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_OPTIONS } from '../lobby/rounds.ts';
-import { advanceLobbies, closeLobbiesInRemovedChannels } from '../lobby/tick.ts';
-import { requireProblem } from '../preparation/start.ts';
-import { endRoundsInRemovedChannels } from '../running/lost-thread.ts';
-import type { InterviewControlAction } from '../running/state-machine.ts';
-import { tickRounds } from '../running/timekeeper.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../running/turn.ts';
 import type { InterviewServices } from '../services.ts';
+import type { InterviewControlAction } from '../state/design-machine.ts';
+import { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_OPTIONS } from '../state/round-kinds.ts';
+import { loadInterview } from '../store/rounds.ts';
 import { guardForms, recordPresses } from './activity.ts';
+import { behavioralHandlers, completePrinciple } from './behavioral.ts';
 import {
   assessFromDebrief,
   createAskHandler,
@@ -57,6 +37,16 @@ import {
   showRow,
   showStoryDebrief,
 } from './debrief.ts';
+import {
+  askBeforeEnding,
+  askForFact,
+  endCurrentRound,
+  leaveQuestion,
+  playAnswer,
+  playMove,
+  playQuestion,
+  requestDesignTest,
+} from './design-moves.ts';
 import {
   compareInterviewDrawing,
   showWhiteboard,
@@ -82,6 +72,7 @@ import {
   showFullReadback,
 } from './forms.ts';
 import { goToTopicFromGuide, postCueFromGuide, showInterviewerGuide, tickPoint } from './guide.ts';
+import { showInterviewHistory } from './history.ts';
 import { lobbyHandlers } from './lobby.ts';
 import {
   showInterviewModelAnswer,
@@ -89,17 +80,28 @@ import {
   showModelAnswerSection,
   showProblemList,
 } from './model-answer.ts';
-import {
-  askBeforeEnding,
-  askForFact,
-  endCurrentRound,
-  leaveQuestion,
-  playAnswer,
-  playMove,
-  playQuestion,
-  requestDesignTest,
-} from './moves.ts';
 import { continueAlone, handleJoinInterview, leaveInterview } from './participants.ts';
+import {
+  debriefOwnerPolicy,
+  feedbackPolicy,
+  getDebriefInterviewId,
+  interviewAnswerPolicy,
+  interviewCandidatePolicy,
+  interviewCuePolicy,
+  interviewerGuidePolicy,
+  interviewRoomPolicy,
+  interviewTickPolicy,
+  interviewTimerControlPolicy,
+  joinInterviewPolicy,
+  leaveInterviewPolicy,
+  lobbyInterviewerPolicy,
+  referenceAnswerPolicy,
+  selfAssessmentPolicy,
+  swapRolesPolicy,
+  transcriptAccessPolicy,
+} from './policies.ts';
+import { completeProblem, problemChoiceHandlers } from './problem-choice.ts';
+import { presentInventory, storyHandlers } from './saved-stories.ts';
 import { showInterviewSheet, showLobbySheet } from './sheet.ts';
 import {
   buildNotesForm,
@@ -109,8 +111,7 @@ import {
   showSketchTask,
   tickSketchPoints,
 } from './sketch.ts';
-import { requireCurrentPart, showInterviewHistory, showInterviewStatus, showStatus } from './status.ts';
-import { presentInventory, storyHandlers } from './stories.ts';
+import { requireCurrentPart, showInterviewStatus, showStatus } from './status.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
 const defineProblemOption = (description: string) =>
@@ -120,10 +121,7 @@ const defineProblemOption = (description: string) =>
     .describe(description)
     .meta({ hasAutocomplete: true, takesFollowingWords: true, takesPhrase: true });
 
-/**
- * `/mock`. `../preparation/start.ts` begins an interview, `moves.ts` handles each move, and `debrief.ts` shows the
- * result.
- */
+/** `/mock`. Its `actions` bind each button to a policy and a handler. */
 const mockCommand: Command<InterviewServices> = defineCommandGroup({
   name: 'mock',
   synonyms: ['interview'],

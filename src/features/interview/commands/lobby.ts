@@ -7,23 +7,24 @@ import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-
 import type { MessageBlock } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { lobbyActions } from '../actions.ts';
 import {
+  changeLobby,
+  changeLobbySetup,
+  joinLobby,
+  LEFT_TEXT,
   loadLobby,
-  lobbyCandidatePolicy,
-  lobbyJoinPolicy,
-  lobbyMemberPolicy,
-  lobbyReaderPolicy,
-} from '../lobby/access.ts';
-import { lobbyActions } from '../lobby/actions.ts';
-import { buildLobbyCard, buildLobbySettings } from '../lobby/card.ts';
-import { changeLobby, changeLobbySetup, joinLobby, LEFT_TEXT, lockOpenLobby } from '../lobby/change.ts';
-import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../lobby/lifecycle.ts';
+  lockOpenLobby,
+} from '../lobby/change.ts';
 import { takeOwnTurn } from '../lobby/open.ts';
-import { findRoundKind } from '../lobby/rounds.ts';
 import { startFromLobby } from '../lobby/start.ts';
 import { acceptTime, buildTimeForm, proposeTime, showTimePrompt } from '../lobby/time.ts';
-import { findPartner, putFirst } from '../lobby/turns.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
+import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../state/lobby-changes.ts';
+import { findPartner, putFirst } from '../state/lobby-pairs.ts';
+import { findRoundKind } from '../state/round-kinds.ts';
+import { buildLobbyCard, buildLobbySettings } from '../views/lobby-card.ts';
+import { lobbyCandidatePolicy, lobbyJoinPolicy, lobbyMemberPolicy, lobbyReaderPolicy } from './policies.ts';
 
 type Press = ActionInteraction<{ readonly lobbyId: number }>;
 

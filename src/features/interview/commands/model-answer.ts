@@ -25,13 +25,13 @@ import {
 } from '../../../content/problems/index.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { askAboutReservedAnswer, isAnswerReserved, presentListedDesign } from '../../design/index.ts';
-import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { LEVEL_NAMES } from '../preparation/agenda.ts';
-import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
-import { assertCanReadAnswer, revealModelAnswer } from '../preparation/sketch.ts';
-import { requireProblem } from '../preparation/start.ts';
+import { requireProblem } from '../flows/start-design.ts';
 import type { InterviewContext } from '../services.ts';
+import { LEVEL_NAMES } from '../state/agenda.ts';
+import { loadInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { NO_VETTED_ANSWER_TEXT } from '../views/general-problems.ts';
+import { assertCanReadAnswer, revealModelAnswer } from '../whiteboard/sketch.ts';
 
 /** These sections describe the problem and not its solution. */
 const PROBLEM_SECTIONS: readonly ModelAnswerSection[] = ['Requirements', 'Estimates'];

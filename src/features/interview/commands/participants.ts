@@ -5,23 +5,19 @@ import { listUserIds } from '../../../bot/access.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
-import {
-  countInterviewerSeats,
-  createInterviewCardSource,
-  loadTeamInterview,
-} from '../card/interview-card.ts';
-import { buildMentionBlocks, confirmJoin } from '../card/invitation.ts';
-import { syncCard } from '../card/live-card.ts';
+import { countInterviewerSeats, loadTeamInterview } from '../card/design-card.ts';
+import { confirmJoin, syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
-import { recordJoin } from '../credit/actions.ts';
-import { buildFeedbackPrompt } from '../feedback/form.ts';
-import { getFormat, isInterviewOver } from '../running/interview.ts';
+import { recordJoin } from '../flows/attendance.ts';
+import { buildFeedbackPrompt } from '../flows/feedback.ts';
 import type { InterviewContext } from '../services.ts';
+import { getFormat, isInterviewOver } from '../state/design.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { createButtonFactory } from '../views/interview.ts';
-import { playMove } from './moves.ts';
+import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { createButtonFactory } from '../views/design.ts';
+import { buildMentionBlocks } from '../views/names.ts';
+import { playMove } from './design-moves.ts';
 
 const MAX_OBSERVERS = 20;
 
@@ -53,7 +49,7 @@ export async function handleJoinInterview(
       `You already joined as an ${role === 'observer' ? 'interviewer' : 'observer'}. To change roles, press *More* and *Leave* first.`,
     );
   await recordJoin(record, context);
-  return confirmJoin(createInterviewCardSource(record.id, context), record.channelRef, context);
+  return confirmJoin(record, context);
 }
 
 /** Whoever has left the channel can't press Leave. They keep their seat if the platform gives no answer. */
@@ -104,7 +100,7 @@ export async function leaveInterview(
     await postInInterviewThread(record, { blocks, dedupeKey }, context);
     await store.interviews.saveFormerInterviewer(id, learner.id, context.now());
   } else await store.interviews.removeParticipant(id, learner.id);
-  await syncCard(createInterviewCardSource(id, context), context);
+  await syncRoundCard(record, context);
   return privateReply(text('You have left the interview.'), ...(await buildFeedbackPrompt(record, context)));
 }
 
@@ -113,6 +109,6 @@ export async function continueAlone(
   context: InterviewContext,
 ): Promise<Reply> {
   const response = await playMove(interviewId, { type: 'continue-alone' }, context);
-  await syncCard(createInterviewCardSource(interviewId, context), context);
+  await syncRoundCard(await loadInterview(interviewId, context), context);
   return response;
 }

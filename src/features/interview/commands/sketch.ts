@@ -23,19 +23,18 @@ import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { askAboutReservedAnswer, buildJudgeText, isAnswerReserved } from '../../design/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { listDesignFigures } from '../drawing/design-figures.ts';
-import { loadDraftDrawing } from '../drawing/load.ts';
-import { importSketchNotes } from '../drawing/save.ts';
-import { buildDrawingBlocks, createTestButtons } from '../drawing/views.ts';
+import { requireProblem } from '../flows/start-design.ts';
+import type { InterviewContext } from '../services.ts';
+import { buildDrawingBlocks, createTestButtons } from '../views/drawing.ts';
+import { importSketchNotes, loadDraftDrawing } from '../whiteboard/drawing.ts';
+import { listDesignFigures } from '../whiteboard/model-figures.ts';
 import {
   assertCanReadAnswer,
   describeSketchTask,
   finishSketch,
   listSketchPoints,
   revealModelAnswer,
-} from '../preparation/sketch.ts';
-import { requireProblem } from '../preparation/start.ts';
-import type { InterviewContext } from '../services.ts';
+} from '../whiteboard/sketch.ts';
 import { listAnswerPages } from './model-answer.ts';
 
 /** Notes from a browser can be far longer than a message. */

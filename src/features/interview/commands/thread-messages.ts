@@ -1,15 +1,15 @@
 import type { ThreadMessage } from '../../../bot/command.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { formatThreadSubject, parseThreadSubject } from '../behavioral/round.ts';
-import { handleBehavioralThreadMessage } from '../behavioral/turn.ts';
-import { isDesign, loadPart } from '../credit/round.ts';
 import { findAskNotice, wasLedByModel } from '../debrief/model.ts';
 import { loadDebriefParts } from '../debrief/parts.ts';
 import { createAskButton } from '../debrief/view.ts';
-import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
+import { formatThreadSubject, parseThreadSubject } from '../state/behavioral.ts';
+import { isInterviewOver } from '../state/design.ts';
+import { isDesign, loadPart } from '../store/rounds.ts';
+import { handleBehavioralThreadMessage } from './behavioral-moves.ts';
 import { replyToQuestion } from './debrief.ts';
-import { handleInterviewThreadMessage } from './moves.ts';
+import { handleInterviewThreadMessage } from './design-moves.ts';
 
 /** Passes a message to the interview or the behavioral round that has its thread. */
 export async function handleThreadMessage(

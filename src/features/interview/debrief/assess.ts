@@ -1,10 +1,10 @@
 /** Saves the ticks that a candidate makes in their debrief. */
 
 import { UserError } from '../../../bot/command.ts';
-import { recordSelfAssessment } from '../behavioral/self-assessment.ts';
-import { saveMove } from '../running/turn.ts';
+import type { DebriefRef, DebriefRow } from '../debrief-api.ts';
+import { saveMove } from '../flows/design-turn.ts';
 import type { InterviewContext } from '../services.ts';
-import type { DebriefRef, DebriefRow } from './api.ts';
+import { recordSelfAssessment } from '../state/story-assessment.ts';
 import { loadDebrief } from './load.ts';
 
 /** @throws UserError if the debrief has no such row. */

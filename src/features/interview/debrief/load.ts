@@ -2,23 +2,23 @@
 
 import { compact } from 'es-toolkit';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
-import { nameRound } from '../behavioral/round.ts';
-import { formatList } from '../conversation/facts.ts';
-import { isCompleted } from '../credit/outcome.ts';
-import { SOLO_RULE_TEXT, TEAM_RULE_TEXT } from '../credit/rules.ts';
-import { LEVEL_NAMES, listMisconceptions } from '../preparation/agenda.ts';
-import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
-import { type InterviewState, isTeamInterview } from '../running/interview.ts';
-import { FEEDBACK_PERIOD_MS, isFeedbackClosed, owesFeedback } from '../running/participants.ts';
+import type { Debrief, DebriefRef, Opinion } from '../debrief-api.ts';
+import { listQuestionResults } from '../flows/deep-dive-results.ts';
 import type { InterviewContext } from '../services.ts';
+import { LEVEL_NAMES, listMisconceptions } from '../state/agenda.ts';
+import { nameRound } from '../state/behavioral.ts';
+import { SOLO_RULE_TEXT, TEAM_RULE_TEXT } from '../state/credit-rules.ts';
+import { type InterviewState, isTeamInterview } from '../state/design.ts';
+import { formatList } from '../state/facts.ts';
+import { FEEDBACK_PERIOD_MS, isFeedbackClosed, owesFeedback } from '../state/participants.ts';
+import { describeBar } from '../state/point-results.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import type { Debrief, DebriefRef, Opinion } from './api.ts';
-import { describeBar } from './gaps.ts';
+import { NO_VETTED_ANSWER_TEXT } from '../views/general-problems.ts';
+import { isCompleted } from '../views/outcome.ts';
 import { findAskNotice, isModelReviewDue } from './model.ts';
 import { chooseNextStep, chooseStoryStep, suggestInterview } from './next-step.ts';
 import { computeHeadline, listOpinions } from './opinions.ts';
 import { type DebriefParts, loadDebriefParts } from './parts.ts';
-import { listQuestionResults } from './results.ts';
 import { listStoryRows, listTopicRows } from './rows.ts';
 import { describeEstimates, describeVerdicts } from './verified.ts';
 

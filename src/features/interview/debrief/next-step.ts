@@ -12,17 +12,16 @@ import { breakLinks, type DesignSubmission } from '../../design/index.ts';
 import { formatDeepDiveCardId } from '../../practice/index.ts';
 import { simulateAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
-import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { PRAISE_LABEL } from '../feedback/view.ts';
-import { getTopicTitle } from '../preparation/agenda.ts';
-import { getModelReview, isTeamInterview, wasDiscussed } from '../running/interview.ts';
-import { hasDesignTask } from '../running/transitions.ts';
+import { type MockInterviewActionArgs, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
+import type { DebriefLink, DebriefRow, NextStep, Opinion } from '../debrief-api.ts';
 import type { InterviewContext } from '../services.ts';
+import { getTopicTitle } from '../state/agenda.ts';
+import { getModelReview, isTeamInterview, wasDiscussed } from '../state/design.ts';
+import { hasDesignTask } from '../state/design-transitions.ts';
+import { findCostliestGap, rankPointResults } from '../state/point-results.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { MY_STORIES_BUTTON } from '../stories/actions.ts';
-import type { DebriefLink, DebriefRow, NextStep, Opinion } from './api.ts';
-import { findCostliestGap, rankPointResults } from './gaps.ts';
+import { PRAISE_LABEL } from '../views/feedback.ts';
 
 /** An action id has 100 characters, and its name takes some of them. */
 const MAX_QUESTION_IDS_LENGTH = 85;

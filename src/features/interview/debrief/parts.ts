@@ -1,12 +1,10 @@
 /** Loads what a debrief is about: a design, some stories or, in an Amazon round, both. */
 
-import type { AuthorizationPolicy } from '../../../bot/command.ts';
-import { interviewCandidatePolicy, loadFinishedInterview } from '../access.ts';
-import { loadRound, selfAssessmentPolicy } from '../behavioral/access.ts';
-import type { InterviewContext, InterviewServices } from '../services.ts';
+import type { DebriefRef } from '../debrief-api.ts';
+import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import type { DebriefRef } from './api.ts';
+import { loadFinishedInterview, loadRound } from '../store/rounds.ts';
 
 export type DebriefParts =
   | { readonly design: InterviewRecord; readonly stories?: BehavioralRound }
@@ -19,11 +17,3 @@ export async function loadDebriefParts(ref: DebriefRef, context: InterviewContex
   const { stories } = design.state;
   return { design, stories: stories && (await context.store.behavioralRounds.get(stories.roundId)) };
 }
-
-export const debriefCandidatePolicy: AuthorizationPolicy<InterviewServices, DebriefRef> = {
-  audienceDescription: 'the candidate',
-  check: (args, context) =>
-    'roundId' in args
-      ? selfAssessmentPolicy.check({ args, selectedValues: [] }, context)
-      : interviewCandidatePolicy.check({ args }, context),
-};

@@ -9,14 +9,14 @@ import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts'
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { breakLinks } from '../../design/index.ts';
-import { loadFinishedInterview, requireInterviewProblem } from '../access.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { findLatestSubmission } from '../design/task.ts';
+import type { QuizMove, QuizStep } from '../debrief-api.ts';
 import { probeDesignJob } from '../jobs.ts';
-import { listPointResults } from '../running/ticks.ts';
 import type { InterviewContext } from '../services.ts';
+import { listPointResults } from '../state/point-results.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import type { QuizMove, QuizStep } from './api.ts';
+import { loadFinishedInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { findLatestSubmission } from '../whiteboard/submission.ts';
 
 interface QuizQuestion {
   readonly prompt: string;

@@ -3,18 +3,17 @@
 import { compact, union } from 'es-toolkit';
 import { findTopic, type Problem, type Topic } from '../../../content/problems/index.ts';
 import { findInterviewQuestion } from '../../practice/index.ts';
-import { formatFeedback } from '../behavioral/feedback.ts';
-import { EXPECTED_SCOPE } from '../behavioral/follow-ups.ts';
-import { findQuestion, type Principle } from '../behavioral/question-bank.ts';
-import { type BehavioralStory, listExchanges, listToldStories } from '../behavioral/round.ts';
-import { listCriteria } from '../behavioral/self-assessment.ts';
-import { formatList } from '../conversation/facts.ts';
-import { formatPoint, getTopicTitle, listAllTopicIds } from '../preparation/agenda.ts';
-import { getDiscussion, type InterviewState, isTeamInterview } from '../running/interview.ts';
-import { canSelfAssess } from '../running/state-machine.ts';
-import { listPointResults, type PointResult } from '../running/ticks.ts';
+import type { DebriefPoint, DebriefRow, Passage } from '../debrief-api.ts';
+import { formatPoint, getTopicTitle, listAllTopicIds } from '../state/agenda.ts';
+import { type BehavioralStory, listExchanges, listToldStories } from '../state/behavioral.ts';
+import { EXPECTED_SCOPE, findQuestion, type Principle } from '../state/behavioral-questions.ts';
+import { getDiscussion, type InterviewState, isTeamInterview } from '../state/design.ts';
+import { canSelfAssess } from '../state/design-machine.ts';
+import { formatList } from '../state/facts.ts';
+import { listPointResults, type PointResult } from '../state/point-results.ts';
+import { listCriteria } from '../state/story-assessment.ts';
+import { formatFeedback } from '../state/story-feedback.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import type { DebriefPoint, DebriefRow, Passage } from './api.ts';
 
 export function nameAssessor({ interviewer }: InterviewState, assessor: PointResult['assessor']): string {
   if (assessor === 'quorum') return 'Quorum';

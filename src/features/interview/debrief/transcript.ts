@@ -3,13 +3,13 @@
 import { stripMarkdown } from '@quorum/util';
 import { formatUtcDateTime, toPlainText } from '../../../chat/index.ts';
 import { describeDrawing } from '../../../lib/drawing.ts';
-import { loadInterview } from '../access.ts';
-import { loadInterviewDrawing } from '../drawing/load.ts';
-import { listFeedbackEntries } from '../feedback/view.ts';
-import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
+import { isInterviewOver } from '../state/design.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { loadInterviewDisplayNames } from '../views/display-names.ts';
+import { loadInterview } from '../store/rounds.ts';
+import { listFeedbackEntries } from '../views/feedback.ts';
+import { loadInterviewDisplayNames } from '../views/names.ts';
+import { loadInterviewDrawing } from '../whiteboard/drawing.ts';
 import { loadDebrief } from './load.ts';
 import { buildDebriefBlocks, buildDetailBlocks } from './view.ts';
 

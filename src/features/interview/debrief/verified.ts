@@ -6,9 +6,9 @@ import { joinWithOr } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
 import type { Problem } from '../../../content/problems/index.ts';
 import { breakLinks, type DesignSubmission } from '../../design/index.ts';
-import { summarizeVerdict } from '../design/task.ts';
-import { listEstimates } from '../preparation/agenda.ts';
-import type { InterviewState } from '../running/interview.ts';
+import { listEstimates } from '../state/agenda.ts';
+import type { InterviewState } from '../state/design.ts';
+import { summarizeVerdict } from '../whiteboard/submission.ts';
 
 const MAX_EARLIER_BUGS = 2;
 

@@ -7,10 +7,9 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { mockInterviewActions } from '../actions.ts';
-import { buildOpinionBlocks } from '../feedback/view.ts';
-import { createSaveStoryButton, MY_STORIES_BUTTON } from '../stories/actions.ts';
-import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from './api.ts';
+import { createSaveStoryButton, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
+import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from '../debrief-api.ts';
+import { buildOpinionBlocks } from '../views/feedback.ts';
 
 /** Slack allows an option's label 75 characters. */
 export const MAX_OPTION_LENGTH = 72;

@@ -6,16 +6,22 @@ import { EMPTY_REPLY, type Reply, reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem, isGeneralProblem } from '../../../content/problems/index.ts';
 import { runExclusively } from '../card/live-card.ts';
 import { isSameConversation } from '../card/thread.ts';
+import { drawNextTurn } from '../flows/choose-problem.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { Lobby, LobbyChange, RoundSetup } from '../store/lobbies.ts';
-import { loadLobby, NOT_CANDIDATE_TEXT } from './access.ts';
-import { buildLobbyCard, buildLobbySettings, countSeats, hasFreeSeat } from './card.ts';
-import { announce, listPeople, seatInterviewer, unseatInterviewers } from './lifecycle.ts';
+import { canBookIn, type Lobby, type LobbyChange, type RoundSetup } from '../state/lobby.ts';
+import {
+  announce,
+  isLobbyOpen,
+  isOpenStage,
+  listPeople,
+  seatInterviewer,
+  unseatInterviewers,
+} from '../state/lobby-changes.ts';
+import { findPartner, putFirst } from '../state/lobby-pairs.ts';
+import { buildLobbyCard, buildLobbySettings, countSeats, hasFreeSeat } from '../views/lobby-card.ts';
 import { lobbyNews, oldPrompt, retireOldPrompt } from './news.ts';
 import { directNotice, publicNotice } from './notices.ts';
-import { canBookIn } from './places.ts';
-import { lobbyCard } from './post.ts';
-import { drawNextTurn, findPartner, putFirst } from './turns.ts';
+import { lobbyCard } from './post-card.ts';
 
 export const lockLobby = <T>(id: number, services: InterviewServices, work: () => Promise<T>): Promise<T> =>
   runExclusively(`lobby-${id}`, services, work);
@@ -193,3 +199,17 @@ export const joinLobby = (id: number, context: InterviewContext, wantsTurn = fal
     },
     context,
   );
+
+export const createExpiredError = () =>
+  new UserError('This card has expired. Use `/mock start` to open a new one.');
+
+/** @throws UserError if the lobby is gone or has closed, but not if it has started. */
+export async function loadLobby(id: number, { store, now }: InterviewContext): Promise<Lobby> {
+  const lobby = await store.lobbies.get(id);
+  if (!lobby || lobby.stage === 'closed' || (isOpenStage(lobby) && !isLobbyOpen(lobby, now())))
+    throw createExpiredError();
+  return lobby;
+}
+
+export const NOT_CANDIDATE_TEXT =
+  'Only the candidate can change or start this interview. If they aren’t here, press *Propose a time*, or use `/mock start` for your own.';

@@ -1,23 +1,16 @@
 /** Erasure deletes a member's bookings and interviews, so the others have to be told first. Nothing here names the member. */
 
 import { pick } from 'es-toolkit';
-import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
-import { text } from '../../../chat/index.ts';
-import { buildMentionBlocks } from '../card/invitation.ts';
-import { syncCard } from '../card/live-card.ts';
-import { createCardSource } from '../card/round-card.ts';
-import { creditPartners } from '../credit/conclude.ts';
-import type { RoundPart } from '../credit/round.ts';
-import { getSubject, isPartOver, listActiveParts, listInterviewers, loadPart } from '../credit/round.ts';
-import { forgetFormAuthor } from '../running/form-authors.ts';
+import { creditPartners } from '../flows/conclude.ts';
+import { closeCard, tellCandidate } from '../flows/departures.ts';
+import { forgetFormAuthor } from '../flows/form-authors.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyChange } from '../store/lobbies.ts';
-import { loadDisplayNames } from '../views/display-names.ts';
+import type { Lobby, LobbyChange } from '../state/lobby.ts';
+import { cancelLobby, isOpenStage, listPeople } from '../state/lobby-changes.ts';
+import { findPartner, reopenLobby } from '../state/lobby-pairs.ts';
+import { listActiveParts, listInterviewers } from '../store/rounds.ts';
 import { lockLobby, showLobbyChanges } from './change.ts';
-import { cancelLobby, isOpenStage, listPeople } from './lifecycle.ts';
-import { findPartner, reopenLobby } from './turns.ts';
 
-const GONE_TEXT = 'This interview has closed, because its candidate has left.';
 /** Older rounds have no feedback left to ask for. */
 const MAX_RECENT_ROUNDS = 5;
 
@@ -67,48 +60,3 @@ function removeErasedMember(lobby: Lobby, learner: number, now: number): LobbyCh
     }),
   };
 }
-
-async function mentionLearners(
-  learners: readonly number[],
-  { channelRef }: RoundPart,
-  services: InterviewServices,
-) {
-  const people = await loadDisplayNames(
-    learners.map((learner) => ({ learner })),
-    channelRef,
-    services,
-  );
-  return buildMentionBlocks(people, channelRef, services);
-}
-
-/** Takes the controls off a round's card, and tells its interviewers if they are still at work. */
-async function closeCard(round: RoundPart, services: InterviewServices): Promise<void> {
-  const source = createCardSource(round, services);
-  const status = isPartOver(round, services.now())
-    ? []
-    : await mentionLearners(await listInterviewers(round, services), round, services);
-  const card = status.length > 0 ? { section: 'gone', summary: [text(GONE_TEXT)], status } : undefined;
-  const load = () => source.load().then((snapshot) => snapshot && { ...snapshot, card });
-  await syncCard({ ...source, load }, services);
-}
-
-async function tellCandidate(round: RoundPart, services: InterviewServices): Promise<void> {
-  const { learner, channelRef: place } = round;
-  await services.store.outbox.enqueue({
-    kind: departureNotice.name,
-    subject: getSubject(round),
-    learner,
-    place,
-  });
-  await deliverDueMessages([departureNotice], services, getSubject(round));
-}
-
-export const departureNotice: MessageKind<InterviewServices> = {
-  name: 'interviewer-left',
-  async render({ subject }, services) {
-    const round = await loadPart(subject, services);
-    if (!round || isPartOver(round, services.now())) return undefined;
-    const notice = text('An interviewer has left. Press *More* for the ways to go on.');
-    return { blocks: [...(await mentionLearners([round.learner], round, services)), notice], isFinal: true };
-  },
-};

@@ -4,16 +4,15 @@ import { compact, partition } from 'es-toolkit';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import type { Button } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, markChatOnly, text } from '../../../chat/index.ts';
-import { buildMentionBlocks } from '../card/invitation.ts';
-import { createSheetButton } from '../preparation/sheet.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyCard, NewsKind } from '../store/lobbies.ts';
+import type { Lobby, LobbyCard, NewsKind } from '../state/lobby.ts';
+import { cancelLobby, isOpenStage, listPeople } from '../state/lobby-changes.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
-import { highlightFirst } from '../views/highlight.ts';
-import { createAcceptButton, createLobbyButton } from './actions.ts';
-import { formatBoldName, loadPeople } from './card.ts';
-import { cancelLobby, isOpenStage, listPeople } from './lifecycle.ts';
-import { openLobbyThread } from './post.ts';
+import { highlightFirst } from '../views/controls.ts';
+import { createAcceptButton, createLobbyButton, formatBoldName, loadPeople } from '../views/lobby-card.ts';
+import { buildMentionBlocks } from '../views/names.ts';
+import { createSheetButton } from '../views/prep-sheet.ts';
+import { openLobbyThread } from './post-card.ts';
 
 /**
  * Returns nothing if the news is no longer true. News with controls is stored until they are removed, so it names nobody.

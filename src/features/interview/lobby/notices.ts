@@ -19,15 +19,15 @@ import {
 } from '../../../chat/index.ts';
 import { isGeneralProblem } from '../../../content/problems/index.ts';
 import type { OutboxMessage } from '../../../infra/db/index.ts';
-import { createSheetButton } from '../preparation/sheet.ts';
 import type { InterviewServices } from '../services.ts';
-import { LOBBY_MESSAGES, type Lobby, type LobbyNotice } from '../store/lobbies.ts';
-import { createLobbyButton } from './actions.ts';
-import { createCalendarFile } from './calendar.ts';
-import { loadPeople } from './card.ts';
-import { isOpenStage, lacksChannel } from './lifecycle.ts';
-import { openLobbyThread } from './post.ts';
-import { findPartner, putFirst } from './turns.ts';
+import type { Lobby, LobbyNotice } from '../state/lobby.ts';
+import { isOpenStage, lacksChannel } from '../state/lobby-changes.ts';
+import { findPartner, putFirst } from '../state/lobby-pairs.ts';
+import { LOBBY_MESSAGES } from '../store/lobbies.ts';
+import { createCalendarFile } from '../views/calendar.ts';
+import { createLobbyButton, loadPeople } from '../views/lobby-card.ts';
+import { createSheetButton } from '../views/prep-sheet.ts';
+import { openLobbyThread } from './post-card.ts';
 
 /** Returns a learner's account in the lobby's workspace. */
 export async function findAccount(

@@ -1,13 +1,14 @@
 /** Reads the options of `/mock start`. Typed without their names, they arrive by position, so any can hold a mention. */
 
 import { UserError } from '../../../bot/command.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { findProblemByName } from '../../../content/problems/index.ts';
-import { requirePrinciple } from '../behavioral/commands.ts';
-import { MENTION_PATTERN } from '../card/invitation.ts';
-import { createOwnQuestion, findProblemChoice } from '../preparation/general-problems.ts';
+import { requirePrinciple } from '../flows/start-behavioral.ts';
 import type { InterviewContext } from '../services.ts';
-import type { RoundSetup } from '../store/lobbies.ts';
-import { findRoundKind, type RoundKind } from './rounds.ts';
+import type { RoundSetup } from '../state/lobby.ts';
+import { MAX_INTERVIEWERS } from '../state/participants.ts';
+import { findRoundKind, type RoundKind } from '../state/round-kinds.ts';
+import { createOwnQuestion, findProblemChoice } from '../views/general-problems.ts';
 
 export interface StartOptions {
   readonly round?: string;
@@ -108,4 +109,50 @@ export async function parseStartOptions(
   if (!subject || round === 'behavioral') return named;
   const choice = await findProblemChoice(subject, context);
   return choice ? { ...named, ...choice } : { ...named, ...createOwnQuestion(subject), isUndecided: true };
+}
+
+/** Discord sends `<@id>`, and Slack's adapter a bare id. In the web app, people type names, which can contain spaces. */
+export const MENTION_PATTERN = /<@!?(\w+)>|\b([UW](?=[A-Z]*\d|[A-Z]{8})[A-Z\d]{5,})\b|@/;
+
+const splitPeople = (input: string): string[] =>
+  input
+    .replace(/\s+/g, ' ')
+    .split(/,| and /)
+    .flatMap((part) => part.split(MENTION_PATTERN))
+    .flatMap((part) => part?.trim() || []);
+
+/**
+ * Returns the learner ids of the people that `/mock start` names.
+ *
+ * @throws UserError if there are more than `maxCount`, or one of them is the candidate or can't read the channel.
+ */
+export async function resolveNamedPeople(
+  input: string,
+  maxCount: number,
+  { channelRef, messenger, store, learner, now }: InterviewContext,
+): Promise<number[]> {
+  const names = [...new Set(splitPeople(input))];
+  if (names.length === 0) return [];
+  if (channelRef.isDirect || channelRef.isBotAbsent)
+    throw new UserError('To practice with others, start the interview in a channel that I’ve been added to.');
+  if (names.length > maxCount)
+    throw new UserError(
+      `That’s too many people. A behavioral round takes one interviewer, and other rounds take up to ${MAX_INTERVIEWERS}.`,
+    );
+  const { platform, workspaceId } = channelRef;
+  const ids = new Set<number>();
+  for (const name of names) {
+    const member = await messenger(platform)?.findMember?.(name, channelRef);
+    const user = member && { platform, workspaceId, id: member.id, name: member.name };
+    if (
+      !user ||
+      ((await messenger(platform)?.getChannelAccess?.(user, channelRef)) ?? 'granted') !== 'granted'
+    )
+      throw new UserError(
+        `I can’t find **${escapeDisplayName((user?.name ?? name).slice(0, 40))}** here. Mention each person with @, or name nobody and let them press *Join*.`,
+      );
+    ids.add((await store.learners.getOrCreate(user, now())).id);
+  }
+  if (ids.has(learner.id)) throw new UserError('You are the candidate, so name only your interviewers.');
+  return [...ids];
 }

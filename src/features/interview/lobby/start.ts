@@ -6,22 +6,29 @@ import { isRequestFromChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
 import { deliverDueMessages } from '../../../bot/outbox.ts';
 import type { Messenger } from '../../../chat/adapter.ts';
-import type { MessageBlock, Reply, ReplyThread } from '../../../chat/index.ts';
-import { buttons, EMPTY_REPLY, formatTimeTag, privateReply, reply, text } from '../../../chat/index.ts';
+import {
+  buttons,
+  EMPTY_REPLY,
+  formatTimeTag,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  type ReplyThread,
+  reply,
+  text,
+} from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
-import { syncRoundCard } from '../card/round-card.ts';
-import type { RoundPart } from '../credit/round.ts';
-import { getRoundKey, hasCard } from '../credit/round.ts';
+import { lobbyActions } from '../actions.ts';
+import { syncRoundCard } from '../card/sync.ts';
+import { startAmazonRound, startBehavioralRound } from '../flows/start-behavioral.ts';
+import { startInterview } from '../flows/start-design.ts';
 import type { InterviewContext } from '../services.ts';
-import type { Lobby, RoundSetup } from '../store/lobbies.ts';
-import { loadLobby } from './access.ts';
-import { lobbyActions } from './actions.ts';
-import { beginRound } from './begin.ts';
-import { countSeats } from './card.ts';
-import { isPressOnCard, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';
-import { isLongBeforeBooking, markStarted, needsProblem } from './lifecycle.ts';
-import { isSharedPlace } from './places.ts';
-import { lobbyCard, openLobbyThread } from './post.ts';
+import { isSharedPlace, type Lobby, type RoundSetup } from '../state/lobby.ts';
+import { isLongBeforeBooking, markStarted, needsProblem } from '../state/lobby-changes.ts';
+import { getRoundKey, hasCard, type RoundPart } from '../store/rounds.ts';
+import { countSeats } from '../views/lobby-card.ts';
+import { isPressOnCard, loadLobby, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';
+import { lobbyCard, openLobbyThread } from './post-card.ts';
 
 interface StartRequest extends Pick<RoundSetup, 'usesWaitingRoom'> {
   readonly lobbyId: number;
@@ -124,4 +131,23 @@ async function postOpening(
   } catch {
     return [text('The interview has started, but I couldn’t post its opening just now.'), ...blocks];
   }
+}
+
+/**
+ * Begins any kind of round, with the requester as the candidate, in a thread under the reply. A redelivered request gets
+ * the same round.
+ *
+ * @param interviewers Learner ids. With none, Quorum or its model is the interviewer.
+ * @returns A reply that has no thread if the round could not begin.
+ */
+export function beginRound(
+  { round, level, problem, question, principle }: RoundSetup,
+  interviewers: readonly number[],
+  context: InterviewContext,
+): Promise<Reply> {
+  if (round === 'amazon')
+    return startAmazonRound({ level, problem, question, principle }, interviewers, context);
+  if (round === 'behavioral')
+    return startBehavioralRound({ level, principle, partner: interviewers[0] }, context);
+  return startInterview({ level, problem, question, interviewers }, context);
 }

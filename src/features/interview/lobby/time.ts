@@ -16,14 +16,13 @@ import {
   toLocalTimeMs,
 } from '../../../lib/time/index.ts';
 import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
+import { lobbyActions } from '../actions.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { Lobby } from '../store/lobbies.ts';
-import { loadLobby } from './access.ts';
-import { lobbyActions } from './actions.ts';
-import { changeLobby, lockOpenLobby } from './change.ts';
-import { announce, bookTime, needsProblem } from './lifecycle.ts';
-import { canBookIn } from './places.ts';
-import { canAcceptTime, findPartner, getSide } from './turns.ts';
+import type { Lobby } from '../state/lobby.ts';
+import { canBookIn } from '../state/lobby.ts';
+import { announce, bookTime, needsProblem } from '../state/lobby-changes.ts';
+import { canAcceptTime, findPartner, getSide } from '../state/lobby-pairs.ts';
+import { changeLobby, loadLobby, lockOpenLobby } from './change.ts';
 
 type Proposal = ActionInteraction<{ readonly lobbyId: number; readonly timezone: string }>;
 

@@ -1,4 +1,5 @@
 /** Splits a message from Requirements or Ask into the parts that may each ask for a fact. */
+
 import { countWords, splitSentences } from './sentences.ts';
 
 export interface FactRequest {

@@ -1,4 +1,5 @@
 /** Splits a candidate's message into sentences that can be quoted. */
+
 import { findSentenceRanges, tokenizeWords } from '../../../content/questions/index.ts';
 
 const OPENING_PUNCTUATION = /[("“‘'`*_[$~/]/;

@@ -14,7 +14,7 @@ import {
   lockRows,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import type { BehavioralRoundState } from '../behavioral/round.ts';
+import type { BehavioralRoundState } from '../state/behavioral.ts';
 
 export interface BehavioralRound {
   readonly id: number;

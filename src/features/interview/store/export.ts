@@ -1,9 +1,10 @@
 /** Decides what `/privacy export` shows of interviews, which is nothing that the candidate couldn't see by then anyway. */
+
 import { and, eq, isNotNull } from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
 import type { DatabaseConnection } from '../../../infra/db/sql/index.ts';
-import { isInterviewOver } from '../running/interview.ts';
+import { isInterviewOver } from '../state/design.ts';
 import { behavioralTables } from './behavioral-rounds.ts';
 import { type InterviewRecord, interviewTables } from './interviews.ts';
 

@@ -28,9 +28,9 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { type Drawing, getDrawing } from '../../../lib/drawing.ts';
-import { formatReplyText, type InterviewEffect } from '../running/effects.ts';
-import { type InterviewState, isInterviewOver, isTeamInterview } from '../running/interview.ts';
-import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../running/participants.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../state/design.ts';
+import { formatReplyText, type InterviewEffect } from '../state/effects.ts';
+import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../state/participants.ts';
 
 export interface InterviewRecord {
   readonly id: number;
@@ -476,4 +476,9 @@ export function createInterviewRepository(database: Database) {
       );
     },
   };
+}
+
+export interface TurnResult {
+  readonly record: InterviewRecord;
+  readonly effects: readonly InterviewEffect[];
 }

@@ -1,9 +1,7 @@
 /** Storage for lobbies. They are kept apart from interviews, so that one that never starts blocks nobody and is in no history. */
 
 import { and, eq, inArray, lt, ne, or, type SQL, sql } from 'drizzle-orm';
-import type { PostedMessage } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
-import type { InterviewLevel } from '../../../content/problems/index.ts';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
   enqueueMessage,
@@ -26,65 +24,15 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import type { RoundKind } from '../lobby/rounds.ts';
-
-/** What one candidate has chosen. */
-export interface Turn {
-  readonly level: InterviewLevel;
-  /** A behavioral round has one too, in case the candidate changes the kind of round. */
-  readonly problem: string;
-  /** The problems that the candidate has turned down. */
-  readonly skippedProblems?: readonly string[];
-  /** The name of a Leadership Principle. */
-  readonly principle?: string;
-  /** The candidate's own question. */
-  readonly question?: string;
-  /** The text matched no problem, so the card has no Start, time or sheet yet. */
-  readonly isUndecided?: true;
-  /** When the candidate last saw the drawn problem, in epoch milliseconds. */
-  readonly seenAt?: number;
-  /** The interviewers have been told of a change, and haven't opened the prep sheet since. */
-  readonly isChangeAnnounced?: true;
-}
-
-/** A lobby's round and its candidate's turn. It is stored as JSON. */
-export interface RoundSetup extends Turn {
-  readonly round: RoundKind;
-  /** The card came from Interview each other, so the first interviewer gets a turn too. */
-  readonly isMutual?: true;
-  /** That turn, which is drawn when the pair forms. */
-  readonly nextTurn?: Turn;
-  /** It was opened or started through the web app's waiting room, so whoever waits in its chat is taken to the room too. */
-  readonly usesWaitingRoom?: boolean;
-  /** How often the card has been reopened for another turn. */
-  readonly turnCount?: number;
-}
-
-/** What a lobby has posted. It is stored as JSON, and names nobody. */
-export interface LobbyCard {
-  readonly message?: PostedMessage;
-  /** The message began as a reply, and became known when someone pressed it. */
-  readonly wasReply?: true;
-  readonly thread?: ChannelRef;
-  /** The one piece of news that still has buttons. */
-  readonly prompt?: { readonly message: PostedMessage; readonly words: string; readonly kind: NewsKind };
-}
-
-/** A booked lobby is `reminded` an hour ahead, and `called` at its time. */
-export const OPEN_STAGES = ['waiting', 'reminded', 'called'] as const;
-
-export type LobbySide = 'candidate' | 'interviewer';
-/** These notices go to the card's thread. `opened` calls everyone at the booked time. */
-const NEWS_KINDS = ['joined', 'left', 'changed', 'proposed', 'opened', 'started-alone', 'next-turn'] as const;
-export type NewsKind = (typeof NEWS_KINDS)[number];
-
-export interface LobbyNotice {
-  readonly kind: NewsKind | 'agreed' | 'reminder' | 'canceled' | 'missed' | 'matching-ended';
-  /** The recipient or, for news, whoever made it. */
-  readonly learner: number | null;
-}
-
-export const isNews = (kind: LobbyNotice['kind']): kind is NewsKind => NEWS_KINDS.some((one) => one === kind);
+import {
+  isNews,
+  type Lobby,
+  type LobbyCard,
+  type LobbyChange,
+  type LobbySide,
+  OPEN_STAGES,
+  type RoundSetup,
+} from '../state/lobby.ts';
 
 /** The kinds of message in the outbox whose subject is a lobby. */
 export const LOBBY_MESSAGES = {
@@ -98,39 +46,26 @@ export const LOBBY_MESSAGES = {
 export const lobbyTables = defineTables((schema) => {
   const { table, permanentId, integer, text, json, flag, primaryKey, index } = schema;
 
+  /** `Lobby` documents the columns. */
   const lobbies = table(
     'lobbies',
     {
       /** IDs are never reused, so an expired card can't control a later lobby. */
       id: permanentId(),
-      /** The candidate. */
       learner: defineLearnerForeignKey(schema).notNull(),
       channelRef: json<ChannelRef>().notNull(),
       setup: json<RoundSetup>().notNull(),
-      /** Each key has one lobby that hasn't closed. It names a swap of roles or else the opening event. */
       dedupeKey: text().notNull(),
-      /** The keys of the events that opened the lobby and started its round. */
       openEvent: text().notNull(),
       startEvent: text(),
-      /** A lobby has `ended` once its round is over, and is `closed` if it was canceled or never used. */
-      stage: text()
-        .$type<(typeof OPEN_STAGES)[number] | 'started' | 'ended' | 'closed'>()
-        .notNull()
-        .default('waiting'),
-      /** When the lobby last changed. */
+      stage: text().$type<Lobby['stage']>().notNull().default('waiting'),
       activeAt: integer().notNull().default(0),
-      /** The agreed time. It stands until another is accepted. */
       startsAt: integer(),
-      /** The time that one side has proposed, and the other has yet to accept. */
       proposedAt: integer(),
       proposedBy: text().$type<LobbySide>(),
-      /** The calendar entry's SEQUENCE. */
       revision: integer().notNull().default(0),
-      /** The calendar entry's UID, if it isn't the one derived from the lobby, as for a pair's second turn. */
       calendarId: text(),
-      /** This is null where the bot can't post, so that the card is a reply, whose message is unknown. */
       card: json<LobbyCard>(),
-      /** The latest round that it started. See `getRoundKey`. */
       roundKey: text(),
       at: integer().notNull(),
     },
@@ -159,21 +94,11 @@ export const lobbyTables = defineTables((schema) => {
 
 type LobbyRow = RowOf<typeof lobbyTables, 'lobbies'>;
 
-/** `interviewers` are learner ids, in the order in which they joined. */
-export type Lobby = LobbyRow & { readonly interviewers: readonly number[] };
-
 type NewLobby = Pick<
   Lobby,
   'learner' | 'channelRef' | 'setup' | 'dedupeKey' | 'openEvent' | 'at' | 'interviewers'
 > &
   Partial<LobbyRow>;
-
-/** A change to a lobby, which is applied atomically. */
-export interface LobbyChange extends Partial<Omit<Lobby, 'id'>> {
-  readonly joining?: { readonly learner: number; readonly at: number };
-  readonly leaving?: readonly number[];
-  readonly notices?: readonly LobbyNotice[];
-}
 
 /** @param invited Whom the card notifies if it has yet to be posted. By default, those are the interviewers. */
 async function enqueueCard(tx: Transaction, { id, channelRef, card }: LobbyRow, invited?: readonly number[]) {

@@ -11,18 +11,17 @@ import {
   type DesignSubmission,
 } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { formatFactSubject } from '../conversation/facts.ts';
-import { buildReviewTrace } from '../design/review.ts';
-import { NOTATION_BUTTON, summarizeVerdict } from '../design/task.ts';
-import { formatPoint, getTopic } from '../preparation/agenda.ts';
-import type { InterviewEffect } from '../running/effects.ts';
-import { getDiscussion, type InterviewState } from '../running/interview.ts';
-import type { TurnResult } from '../running/turn.ts';
 import type { InterviewContext } from '../services.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
-import { createButtonFactory, createResizeButtons } from './interview.ts';
+import { formatPoint, getTopic } from '../state/agenda.ts';
+import { getDiscussion, type InterviewState } from '../state/design.ts';
+import type { InterviewEffect } from '../state/effects.ts';
+import { formatFactSubject } from '../state/facts.ts';
+import type { InterviewRecord, TurnResult } from '../store/interviews.ts';
+import { requireInterviewProblem } from '../store/rounds.ts';
+import { buildReviewTrace } from '../whiteboard/colleague-design.ts';
+import { NOTATION_BUTTON, summarizeVerdict } from '../whiteboard/submission.ts';
+import { createButtonFactory, createResizeButtons } from './design.ts';
 
 /** With the strong answer and the points, this still fits in one Discord message. */
 const MAX_OWN_ANSWER_LENGTH = 1400;

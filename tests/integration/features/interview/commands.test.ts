@@ -2,7 +2,7 @@ import { MINUTE_MS } from '@quorum/util';
 import { expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
-import { listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
+import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { type GroupOptions, openSampleGroup } from '../../../support/group/index.ts';
 import { play, startInterview } from '../../../support/group/steps.ts';

@@ -4,7 +4,7 @@ import { range } from 'es-toolkit';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import type { InterviewRoom } from '../../../../src/features/interview/api.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/running/turn.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/flows/design-turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../../src/content/frequency.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
+import { drawProblem } from '../../../../src/features/interview/flows/choose-problem.ts';
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import type { TestChat, VisibleMessage } from '../../../contracts/adapter.ts';
 import { getProblem, startFromLobby } from '../../../support/app/interviews.ts';

@@ -1,15 +1,12 @@
 import { expect, it } from 'vitest';
-import { listQuestionResults } from '../../../../src/features/interview/debrief/results.ts';
-import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
-import {
-  createInterviewState,
-  updateDiscussion,
-} from '../../../../src/features/interview/running/interview.ts';
+import { listQuestionResults } from '../../../../src/features/interview/flows/deep-dive-results.ts';
+import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
+import { createInterviewState, updateDiscussion } from '../../../../src/features/interview/state/design.ts';
 import {
   listPointResults,
   recordOwnTicks,
   recordPeerTick,
-} from '../../../../src/features/interview/running/ticks.ts';
+} from '../../../../src/features/interview/state/point-results.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { type Member, openSampleGroup } from '../../../support/group/index.ts';
 import { loadOwnInterview, skipToTopic, startInterview } from '../../../support/group/steps.ts';

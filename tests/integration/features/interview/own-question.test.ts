@@ -3,11 +3,11 @@
 import { DAY_MS } from '@quorum/util';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
+import { drawProblem } from '../../../../src/features/interview/flows/choose-problem.ts';
 import {
   createOwnQuestion,
   NO_VETTED_ANSWER_TEXT,
-} from '../../../../src/features/interview/preparation/general-problems.ts';
+} from '../../../../src/features/interview/views/general-problems.ts';
 import { listControls } from '../../../support/group/chat.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerAndFinish, loadOwnInterview, play, startInterview } from '../../../support/group/steps.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
+import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup } from '../../../support/group/index.ts';

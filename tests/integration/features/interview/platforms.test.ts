@@ -10,8 +10,8 @@ import { createInbox } from '../../../../src/bot/inbox.ts';
 import { serializeBlocks } from '../../../../src/bot/reply-serialization.ts';
 import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { buttons, type ChannelRef, reply, text } from '../../../../src/chat/index.ts';
-import { bookTime } from '../../../../src/features/interview/lobby/lifecycle.ts';
-import { listTopicIds } from '../../../../src/features/interview/preparation/agenda.ts';
+import { listTopicIds } from '../../../../src/features/interview/state/agenda.ts';
+import { bookTime } from '../../../../src/features/interview/state/lobby-changes.ts';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
 import { createRecordingLog } from '../../../support/app/daily.ts';
 import { BOOKING_DRAWING } from '../../../support/app/drawings.ts';
@@ -495,7 +495,8 @@ it('recovers what was said since Start after Discord drops its session, but not 
   await bo.press(await waitForMatch(bo, /is setting up/), 'Join');
   const news = await waitForMatch(ada, /has joined/);
   await ada.writeMessage('Give me a minute.', news.thread);
-  group.now = Date.now();
+  // A message of the same millisecond as Start would belong to the interview.
+  group.now = Date.now() + 1;
   await startFromLobby(ada, 'Ada');
   await waitForMatch(ada, /in progress/);
   await adapter.close();

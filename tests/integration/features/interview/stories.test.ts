@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import type { SavedStory, StoryInventory } from '../../../../src/features/interview/api.ts';
-import { getPrinciples } from '../../../../src/features/interview/behavioral/question-bank.ts';
+import { getPrinciples } from '../../../../src/features/interview/state/behavioral-questions.ts';
 import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { linkAccounts, play, startInterview } from '../../../support/group/steps.ts';

@@ -5,7 +5,7 @@ import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adap
 import { toPlainText } from '../../../../src/chat/index.ts';
 import type { Question } from '../../../../src/content/questions/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
-import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
+import { drawProblem } from '../../../../src/features/interview/flows/choose-problem.ts';
 import { loadExposure } from '../../../../src/features/season/index.ts';
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import { inOrder } from '../../../support/app/replies.ts';

@@ -79,7 +79,7 @@ const dumpTables = (name: string) =>
 it('copies every table to Postgres and back, survives being killed and reuses no ids', async () => {
   await fillSourceDatabase();
   withSqliteFile('source', (db) =>
-    db.exec(`delete from lobby_notices where id = 3;
+    db.exec(`delete from outbox where id = 3;
       with recursive n(i) as (select 1 union all select i + 1 from n where i < 4500)
       insert into page_views (learner, lesson, page, at) select 1 + i % 3, char(65 + i % 50), i, i from n`),
   );
@@ -112,7 +112,7 @@ it('copies every table to Postgres and back, survives being killed and reuses no
   await runCliAsync('migrate-store', ['--reuse', getFileUrl()], {}, folder);
   for (const name of ['source', 'back']) await (await openStore(getFileUrl(name))).close();
   expect(dumpTables('back')).toEqual(dumpTables('source'));
-  const insertNoticeSql = `insert into lobby_notices (lobby, kind, "leaseExpiresAt") values (1, '', 0) returning cast(id as int) as id`;
+  const insertNoticeSql = `insert into outbox (kind, subject, platform, "workspaceId", "dedupeKey") values ('', '', '', '', '') returning cast(id as int) as id`;
   expect([
     ...(await query(insertNoticeSql)),
     withSqliteFile('back', (db) => db.prepare(insertNoticeSql).get()),

@@ -185,6 +185,47 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     ]);
   });
 
+  it.each([false, true])(
+    'sends each pending message once, if 5.0’s post of it arrived: %s',
+    async (hasArrived) => {
+      const { url } = await createUsedDatabase(engine, 'played');
+      const at = Date.parse(played.stoppedAt);
+      const wesId = `(select learner from identities where "userId" = 'Wes')`;
+      const lobbyId = `(select id from lobbies where learner = ${wesId})`;
+      await query(
+        url,
+        `update schedules set "nextDueAt" = null, "autoPausedAt" = ${at}, "pauseNoticeDueAt" = 0, "pauseNoticeAttemptCount" = 1 where id = 1`,
+        `update lobbies set card = '{"isPosting":true,"postCount":1}' where id = ${lobbyId}`,
+        `insert into lobby_notices (id, lobby, learner, kind, "attemptCount", "leaseExpiresAt") values (90, ${lobbyId}, ${wesId}, 'reminder', 1, 0)`,
+        `insert into exam_notices (id, learner, subject, recipients, "attemptCount")
+        values (91, ${wesId}, '{"kind":"revoked","code":"X"}', '[{"platform":"slack","workspaceId":"T1","id":"Wes"}]', 1)`,
+      );
+      const [[lobby] = []] = await query(url, `select id from lobbies where id = ${lobbyId}`);
+      const group = await TestGroup.open({
+        store: await openStore(url),
+        platform: 'slack',
+        startsAt: played.stoppedAt,
+      });
+      const wes = group.join('Wes');
+      const direct = wes.openDirectMessages().channelRef;
+      const pending = [
+        [wes.channelRef, `pause-1-${at.toString(36)}`, 'I’ve paused them'],
+        [wes.channelRef, `lobby-${lobby!.id}-2`, '**Xia** will interview **Wes**'],
+        [direct, 'booking 90', 'Reminder: your mock interview'],
+        [direct, 'exam 91', 'revoked your certificate'],
+      ] as const;
+      if (hasArrived)
+        for (const [place, dedupeKey, words] of pending)
+          await group.chat.add(place, { blocks: [text(words)], dedupeKey });
+      await group.advance({ minutes: 5 });
+      for (const [, , words] of pending)
+        expect(
+          wes.read().filter((one) => one.includes(words)),
+          words,
+        ).toHaveLength(1);
+    },
+  );
+
   it('gets the schema of a new database, even if several bots start together', async () => {
     const [{ url }, fresh] = [await createUsedDatabase(engine, 'played'), await createEmptyDatabase(engine)];
     await Promise.all([fresh.url, url, ...(engine === 'Postgres' ? [url, url] : [])].map(upgrade));

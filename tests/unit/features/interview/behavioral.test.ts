@@ -1,23 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { listOpenFollowUps } from '../../../../src/features/interview/behavioral/follow-ups.ts';
-import {
-  findQuestion,
-  getPrinciples,
-  parseQuestionBank,
-  searchPrinciples,
-} from '../../../../src/features/interview/behavioral/question-bank.ts';
 import {
   type BehavioralRoundState,
   createRound,
   getCurrentStory,
   requireQuestion,
-} from '../../../../src/features/interview/behavioral/round.ts';
-import { recordSelfAssessment } from '../../../../src/features/interview/behavioral/self-assessment.ts';
+} from '../../../../src/features/interview/state/behavioral.ts';
 import {
   applyRoundMove,
   type BehavioralRoundInput,
-} from '../../../../src/features/interview/behavioral/state-machine.ts';
+} from '../../../../src/features/interview/state/behavioral-machine.ts';
+import {
+  findQuestion,
+  getPrinciples,
+  listOpenFollowUps,
+  parseQuestionBank,
+  searchPrinciples,
+} from '../../../../src/features/interview/state/behavioral-questions.ts';
+import { recordSelfAssessment } from '../../../../src/features/interview/state/story-assessment.ts';
 
 const SITUATION = 'Last spring, checkout errors at my company increased by 30%.';
 const ACTION = 'I rewrote the retry logic.';

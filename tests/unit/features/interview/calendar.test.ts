@@ -1,7 +1,7 @@
 import ICAL from 'ical.js';
 import { expect, it } from 'vitest';
-import { createCalendarFile } from '../../../../src/features/interview/lobby/calendar.ts';
-import type { Lobby } from '../../../../src/features/interview/store/lobbies.ts';
+import type { Lobby } from '../../../../src/features/interview/state/lobby.ts';
+import { createCalendarFile } from '../../../../src/features/interview/views/calendar.ts';
 
 it('a calendar file follows RFC 5546, and a cancellation refers to the same event', () => {
   const [zoe, jose] = ['Zoë "🙂";\r\nSTATUS:X', 'José, Jr.'] as const;

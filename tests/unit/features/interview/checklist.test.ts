@@ -2,30 +2,30 @@ import { InvalidInputError, MINUTE_MS } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isDesignCompleted } from '../../../../src/features/interview/credit/rules.ts';
-import { listQuestionResults } from '../../../../src/features/interview/debrief/results.ts';
+import { listQuestionResults } from '../../../../src/features/interview/flows/deep-dive-results.ts';
 import {
   chooseDeepDives,
   getTopic,
   type InterviewMinutes,
   listAllTopicIds,
   SECTIONS,
-} from '../../../../src/features/interview/preparation/agenda.ts';
-import { listChecklist } from '../../../../src/features/interview/running/checklist.ts';
-import { getTimeLeft, tickClock } from '../../../../src/features/interview/running/clock.ts';
-import { formatReplyText } from '../../../../src/features/interview/running/effects.ts';
+} from '../../../../src/features/interview/state/agenda.ts';
+import { listChecklist } from '../../../../src/features/interview/state/checklist.ts';
+import { getTimeLeft, tickClock } from '../../../../src/features/interview/state/clock.ts';
+import { isDesignCompleted } from '../../../../src/features/interview/state/credit-rules.ts';
 import {
   createInterviewState,
   getPosition,
   type Interviewer,
   type InterviewState,
   isInterviewOver,
-} from '../../../../src/features/interview/running/interview.ts';
+} from '../../../../src/features/interview/state/design.ts';
 import {
   applyInterviewMove,
   type InterviewMove,
-} from '../../../../src/features/interview/running/state-machine.ts';
-import { isBriefRevealed } from '../../../../src/features/interview/running/transitions.ts';
+} from '../../../../src/features/interview/state/design-machine.ts';
+import { isBriefRevealed } from '../../../../src/features/interview/state/design-transitions.ts';
+import { formatReplyText } from '../../../../src/features/interview/state/effects.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 
 const problem = getProblem('url-shortener');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { evaluateFormula, getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { isFigureRight } from '../../../../src/features/interview/conversation/figures.ts';
-import { listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
+import { isFigureRight } from '../../../../src/features/interview/reading/figures.ts';
+import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 
 function check(id: string, name: string, input: string): boolean {

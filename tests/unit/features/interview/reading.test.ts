@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { answerQuestions } from '../../../../src/features/interview/conversation/facts.ts';
 import { findClarifyingQuestions } from '../../../../src/features/interview/reading/clarifying-questions.ts';
-import { say } from '../../../../src/features/interview/running/effects.ts';
-import { createInterviewState } from '../../../../src/features/interview/running/interview.ts';
+import { createInterviewState } from '../../../../src/features/interview/state/design.ts';
+import { say } from '../../../../src/features/interview/state/effects.ts';
+import { answerQuestions } from '../../../../src/features/interview/state/facts.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 
 const problem = getProblem('rate-limiter');

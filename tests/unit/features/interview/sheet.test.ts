@@ -11,10 +11,10 @@ import {
   OWN_QUESTION_ID,
   PAST_PROJECT_ID,
 } from '../../../../src/content/problems/index.ts';
-import { chooseDeepDives } from '../../../../src/features/interview/preparation/agenda.ts';
-import { listSheetPages } from '../../../../src/features/interview/preparation/sheet.ts';
 import { countWords } from '../../../../src/features/interview/reading/sentences.ts';
-import { createInterviewState } from '../../../../src/features/interview/running/interview.ts';
+import { chooseDeepDives } from '../../../../src/features/interview/state/agenda.ts';
+import { createInterviewState } from '../../../../src/features/interview/state/design.ts';
+import { listSheetPages } from '../../../../src/features/interview/views/prep-sheet.ts';
 
 const ids = [...getProblemCatalog().problems.map(({ id }) => id), OWN_QUESTION_ID, PAST_PROJECT_ID];
 

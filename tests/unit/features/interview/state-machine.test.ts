@@ -5,10 +5,8 @@ import { InvalidInputError, MINUTE_MS } from '@quorum/util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { getProblemCatalog, listAgendaQuestions } from '../../../../src/content/problems/index.ts';
-import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/conversation/facts.ts';
-import { isDesignCompleted } from '../../../../src/features/interview/credit/rules.ts';
-import { formatBrief } from '../../../../src/features/interview/interviewer/brief.ts';
 import type { MessageReading } from '../../../../src/features/interview/jobs.ts';
+import { formatBrief } from '../../../../src/features/interview/language-model/brief.ts';
 import {
   chooseDeepDives,
   describeExpectations,
@@ -17,20 +15,22 @@ import {
   listEstimates,
   listTopicIds,
   SECTIONS,
-} from '../../../../src/features/interview/preparation/agenda.ts';
-import { getTimeLeft, tickClock } from '../../../../src/features/interview/running/clock.ts';
-import { formatReplyText, type Transition } from '../../../../src/features/interview/running/effects.ts';
+} from '../../../../src/features/interview/state/agenda.ts';
+import { getTimeLeft, tickClock } from '../../../../src/features/interview/state/clock.ts';
+import { isDesignCompleted } from '../../../../src/features/interview/state/credit-rules.ts';
 import {
   createInterviewState,
   getPosition,
   type Interviewer,
   type InterviewState,
   isInterviewOver,
-} from '../../../../src/features/interview/running/interview.ts';
+} from '../../../../src/features/interview/state/design.ts';
 import {
   applyInterviewMove,
   type InterviewMove,
-} from '../../../../src/features/interview/running/state-machine.ts';
+} from '../../../../src/features/interview/state/design-machine.ts';
+import { formatReplyText, type Transition } from '../../../../src/features/interview/state/effects.ts';
+import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/state/facts.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';

@@ -10,40 +10,35 @@ import { assistantsOnlyPolicy } from '../../../../bot/assistant-policy.ts';
 import { type Endpoint, UserError } from '../../../../bot/command.ts';
 import { code, type MessageBlock, text, toPlainText } from '../../../../chat/index.ts';
 import { buildBriefBlocks, TRANSLATION_RULES } from '../../../design/index.ts';
-import { requireInterviewProblem } from '../../access.ts';
-import { BEHAVIORAL_ACTIONS } from '../../behavioral/assistant.ts';
 import { loadDebrief } from '../../debrief/load.ts';
 import { buildDebriefBlocks, buildDetailBlocks } from '../../debrief/view.ts';
-import { requireRevealedTask } from '../../design/task.ts';
-import { describeDrawingForModel } from '../../drawing/load.ts';
-import { receiveDrawing } from '../../drawing/receive.ts';
-import { INTERVIEWER_ACTIONS, writeDebrief } from '../../interviewer/actions.ts';
-import type { AssistantAction } from '../../interviewer/assistant-action.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH, saveSlowUpdate, takeMessage } from '../../flows/design-turn.ts';
+import { receiveDrawing } from '../../flows/receive-drawing.ts';
+import { startInterview } from '../../flows/start-design.ts';
+import { INTERVIEWER_ACTIONS, writeDebrief } from '../../language-model/actions.ts';
 import {
   describeDesign,
   formatBrief,
   formatStatus,
   INTERVIEWER_INSTRUCTIONS,
-} from '../../interviewer/brief.ts';
-import { addTestOffer } from '../../interviewer/test-offer.ts';
-import type { InterviewerAction, WorkingCopy } from '../../interviewer/working-copy.ts';
+} from '../../language-model/brief.ts';
+import type { InterviewerAction, WorkingCopy } from '../../language-model/working-copy.ts';
+import type { InterviewContext, InterviewServices } from '../../services.ts';
+import { isInterviewOver } from '../../state/design.ts';
+import { endInterview } from '../../state/design-transitions.ts';
+import { addTestOffer } from '../../state/test-offer.ts';
+import { type InterviewRecord, listCandidateMessages, type TurnResult } from '../../store/interviews.ts';
+import { requireInterviewProblem } from '../../store/rounds.ts';
+import { showEffects } from '../../views/effects.ts';
 import {
   assistantChoiceSchema,
   buildGeneralNotices,
   resolveAssistantChoice,
-} from '../../preparation/general-problems.ts';
-import { startInterview } from '../../preparation/start.ts';
-import { isInterviewOver } from '../../running/interview.ts';
-import { endInterview } from '../../running/transitions.ts';
-import {
-  MAX_INTERVIEW_ANSWER_LENGTH,
-  saveSlowUpdate,
-  type TurnResult,
-  takeMessage,
-} from '../../running/turn.ts';
-import type { InterviewContext, InterviewServices } from '../../services.ts';
-import { type InterviewRecord, listCandidateMessages } from '../../store/interviews.ts';
-import { showEffects } from '../../views/effects.ts';
+} from '../../views/general-problems.ts';
+import { describeDrawingForModel } from '../../whiteboard/drawing.ts';
+import { requireRevealedTask } from '../../whiteboard/submission.ts';
+import type { AssistantAction } from './assistant-action.ts';
+import { BEHAVIORAL_ACTIONS } from './behavioral-assistant.ts';
 
 const TOOL_NAME = 'interviewer';
 

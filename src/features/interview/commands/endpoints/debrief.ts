@@ -1,17 +1,17 @@
-/** Serves the browser's debrief. `debrief/api.ts` documents the endpoints. */
+/** Serves the browser's debrief. `debrief-api.ts` documents the endpoints. */
 
 import * as z from 'zod';
 import { UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
-import type { DebriefApi } from '../../debrief/api.ts';
 import { saveOwnTicks } from '../../debrief/assess.ts';
 import { loadDebrief } from '../../debrief/load.ts';
 import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
-import { debriefCandidatePolicy as policy } from '../../debrief/parts.ts';
 import { playQuizMove } from '../../debrief/quiz.ts';
 import { exportTranscript } from '../../debrief/transcript.ts';
-import { describeReviewTrace, loadReviewedProblem } from '../../design/review.ts';
+import type { DebriefApi } from '../../debrief-api.ts';
 import type { InterviewServices } from '../../services.ts';
+import { describeReviewTrace, loadReviewedProblem } from '../../whiteboard/colleague-design.ts';
+import { debriefCandidatePolicy as policy } from '../policies.ts';
 
 const counter = z.int32().nonnegative();
 const shortText = z.string().max(100);

@@ -5,6 +5,22 @@ import { formatThousands } from '@quorum/util';
 import * as z from 'zod';
 import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import type { InterviewIdArgs } from '../../actions.ts';
+import type { InterviewApi } from '../../api.ts';
+import { saveMove } from '../../flows/design-turn.ts';
+import { buildFeedbackPrompt } from '../../flows/feedback.ts';
+import { requireProblem } from '../../flows/start-design.ts';
+import { joinLobby } from '../../lobby/change.ts';
+import type { InterviewServices } from '../../services.ts';
+import { isInterviewOver } from '../../state/design.ts';
+import { MAX_OWN_QUESTION_LENGTH } from '../../state/round-kinds.ts';
+import { loadInterview, loadRound } from '../../store/rounds.ts';
+import { loadInterviewerGuide } from '../../views/guide.ts';
+import { loadInterviewDrawing } from '../../whiteboard/drawing.ts';
+import { describeSketchTask, finishSketch } from '../../whiteboard/sketch.ts';
+import { recordPress } from '../activity.ts';
+import { postCue, saveGuideMove } from '../guide.ts';
+import { leaveLobby } from '../lobby.ts';
 import {
   enterOpenChannel,
   interviewAnswerPolicy,
@@ -13,35 +29,17 @@ import {
   interviewRoomPolicy,
   interviewTickPolicy,
   interviewTimerControlPolicy,
-  loadInterview,
-} from '../../access.ts';
-import type { InterviewIdArgs } from '../../actions.ts';
-import type { InterviewApi } from '../../api.ts';
-import { loadRound, roundRoomPolicy } from '../../behavioral/access.ts';
-import { MAX_OWN_QUESTION_LENGTH } from '../../browser.ts';
-import { loadInterviewDrawing } from '../../drawing/load.ts';
-import { buildFeedbackPrompt } from '../../feedback/form.ts';
-import { loadInterviewerGuide } from '../../guide/guide.ts';
-import {
   lobbyCandidatePolicy,
   lobbyInterviewerPolicy,
   lobbyJoinPolicy,
   lobbyMemberPolicy,
   lobbyReaderPolicy,
-} from '../../lobby/access.ts';
-import { joinLobby } from '../../lobby/change.ts';
-import { describeSketchTask, finishSketch } from '../../preparation/sketch.ts';
-import { requireProblem } from '../../preparation/start.ts';
-import { isInterviewOver } from '../../running/interview.ts';
-import { saveMove } from '../../running/turn.ts';
-import type { InterviewServices } from '../../services.ts';
-import { recordPress } from '../activity.ts';
-import { postCue, saveGuideMove } from '../guide.ts';
-import { leaveLobby } from '../lobby.ts';
+  roundRoomPolicy,
+} from '../policies.ts';
 import { loadInterviewSheet, loadLobbySheet } from '../sheet.ts';
-import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
+import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './room-list.ts';
 import {
   describeWaitingRoom,
   openInvitation,

@@ -10,11 +10,11 @@ import { encodeImage } from '../../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../../infra/render/palette.ts';
 import { getCurriculum, renderFigure } from '../../../course/index.ts';
 import type { ProblemAnswer, ProblemDetails, ProblemSummary } from '../../api.ts';
-import { LEVEL_NAMES } from '../../preparation/agenda.ts';
-import { listSketchPoints, revealModelAnswer } from '../../preparation/sketch.ts';
-import { isInterviewOver } from '../../running/interview.ts';
 import type { InterviewContext } from '../../services.ts';
+import { LEVEL_NAMES } from '../../state/agenda.ts';
+import { isInterviewOver } from '../../state/design.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
+import { listSketchPoints, revealModelAnswer } from '../../whiteboard/sketch.ts';
 
 /** The count of attempts considers this many of the learner's latest interviews. */
 const HISTORY_LENGTH = 500;

@@ -2,27 +2,25 @@
 
 import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { requireInterviewProblem } from '../../access.ts';
 import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
-import { getRoundRole } from '../../behavioral/access.ts';
-import { findQuestion } from '../../behavioral/question-bank.ts';
-import { getCurrentStory, isRoundOver, nameRound } from '../../behavioral/round.ts';
-import { describeStoryTime } from '../../behavioral/timer.ts';
-import { getRoundKey } from '../../credit/round.ts';
-import { loadDesignDraft } from '../../design/draft.ts';
-import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../design/task.ts';
-import { isLobbyOpen } from '../../lobby/lifecycle.ts';
-import { getSectionId, getTopic, LEVEL_NAMES, SECTIONS } from '../../preparation/agenda.ts';
-import { listChecklist } from '../../running/checklist.ts';
-import { getElapsedMs } from '../../running/clock.ts';
-import { getDiscussion, getFormat, isInterviewOver } from '../../running/interview.ts';
-import { isAssessing } from '../../running/state-machine.ts';
-import type { RequestedMove } from '../../running/turn.ts';
+import type { RequestedMove } from '../../flows/design-turn.ts';
 import type { InterviewContext } from '../../services.ts';
+import { getSectionId, getTopic, LEVEL_NAMES, SECTIONS } from '../../state/agenda.ts';
+import { getCurrentStory, isRoundOver, nameRound } from '../../state/behavioral.ts';
+import { findQuestion } from '../../state/behavioral-questions.ts';
+import { describeStoryTime } from '../../state/behavioral-timer.ts';
+import { listChecklist } from '../../state/checklist.ts';
+import { getElapsedMs } from '../../state/clock.ts';
+import { getDiscussion, getFormat, isInterviewOver } from '../../state/design.ts';
+import { isAssessing } from '../../state/design-machine.ts';
+import { isLobbyOpen } from '../../state/lobby-changes.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { loadInterviewDisplayNames } from '../../views/display-names.ts';
-import { playMove } from '../moves.ts';
+import { getRoundKey, getRoundRole, requireInterviewProblem } from '../../store/rounds.ts';
+import { loadInterviewDisplayNames } from '../../views/names.ts';
+import { loadDesignDraft } from '../../whiteboard/draft.ts';
+import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../whiteboard/submission.ts';
+import { playMove } from '../design-moves.ts';
 
 export async function describeRoom(
   record: InterviewRecord,

@@ -5,8 +5,6 @@ import * as z from 'zod';
 import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import type { SavedStory, StoryApi, TellingRef } from '../../api.ts';
-import { formatBehavioralRoomId } from '../../behavioral/round.ts';
-import type { InterviewServices } from '../../services.ts';
 import {
   deleteStory,
   editStory,
@@ -16,8 +14,10 @@ import {
   loadStoryInventory,
   saveTelling,
   writeStory,
-} from '../../stories/library.ts';
-import { practiceStory } from '../../stories/practice.ts';
+} from '../../flows/saved-stories.ts';
+import type { InterviewServices } from '../../services.ts';
+import { formatBehavioralRoomId } from '../../state/behavioral.ts';
+import { practiceStory } from '../saved-stories.ts';
 
 const counter = z.int32().nonnegative();
 const storyInput = z.object({ id: counter });

@@ -14,13 +14,13 @@ import {
   type TranslationReview,
   translationSchema,
 } from '../../../design/index.ts';
-import { requireInterviewProblem } from '../../access.ts';
-import { createTranslationMove, loadTranslationSource } from '../../design/translation.ts';
-import { saveMove } from '../../running/turn.ts';
+import { saveMove } from '../../flows/design-turn.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
+import { requireInterviewProblem } from '../../store/rounds.ts';
+import { buildReadbackButtons } from '../../views/design.ts';
 import { showEffects } from '../../views/effects.ts';
-import { buildReadbackButtons } from '../../views/interview.ts';
+import { createTranslationMove, loadTranslationSource } from '../../whiteboard/translation.ts';
 
 const input = z.object({
   problem: z

@@ -3,21 +3,22 @@
 import { type AuthorizationPolicy, UserError } from '../../../../bot/command.ts';
 import { type Reply, toPlainText } from '../../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { enterOpenChannel } from '../../access.ts';
 import type { InterviewApi, WaitingRoom } from '../../api.ts';
-import { formatBehavioralRoomId } from '../../behavioral/round.ts';
-import { loadRoundByKey } from '../../credit/round.ts';
-import { createExpiredError, loadLobby, type lobbyReaderPolicy } from '../../lobby/access.ts';
-import { formatLobbyTitle, hasFreeSeat, loadPeople } from '../../lobby/card.ts';
-import { isLongBeforeBooking, isOpenStage, listPeople } from '../../lobby/lifecycle.ts';
+import { createExpiredError, loadLobby } from '../../lobby/change.ts';
 import { requestRound } from '../../lobby/open.ts';
-import { isSharedPlace } from '../../lobby/places.ts';
-import { ROUNDS } from '../../lobby/rounds.ts';
 import { startFromLobby } from '../../lobby/start.ts';
-import { findPartner, putFirst } from '../../lobby/turns.ts';
-import { LEVEL_NAMES } from '../../preparation/agenda.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
-import type { Lobby } from '../../store/lobbies.ts';
+import { LEVEL_NAMES } from '../../state/agenda.ts';
+import { formatBehavioralRoomId } from '../../state/behavioral.ts';
+import type { Lobby } from '../../state/lobby.ts';
+import { isSharedPlace } from '../../state/lobby.ts';
+import { isLongBeforeBooking, isOpenStage, listPeople } from '../../state/lobby-changes.ts';
+import { findPartner, putFirst } from '../../state/lobby-pairs.ts';
+import { ROUNDS } from '../../state/round-kinds.ts';
+import { loadRoundByKey } from '../../store/rounds.ts';
+import { formatLobbyTitle, hasFreeSeat, loadPeople } from '../../views/lobby-card.ts';
+import type { lobbyReaderPolicy } from '../policies.ts';
+import { enterOpenChannel } from '../policies.ts';
 
 type LobbyInput = InterviewApi['mock/lobby']['input'];
 

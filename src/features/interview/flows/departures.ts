@@ -1,0 +1,57 @@
+/** Tells a running round that one of its people is erasing their data. Nothing here names that member. */
+
+import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
+import { text } from '../../../chat/index.ts';
+import { syncCard } from '../card/live-card.ts';
+import { createCardSource } from '../card/sync.ts';
+import type { InterviewServices } from '../services.ts';
+import type { RoundPart } from '../store/rounds.ts';
+import { getSubject, isPartOver, listInterviewers, loadPart } from '../store/rounds.ts';
+import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
+
+const GONE_TEXT = 'This interview has closed, because its candidate has left.';
+
+async function mentionLearners(
+  learners: readonly number[],
+  { channelRef }: RoundPart,
+  services: InterviewServices,
+) {
+  const people = await loadDisplayNames(
+    learners.map((learner) => ({ learner })),
+    channelRef,
+    services,
+  );
+  return buildMentionBlocks(people, channelRef, services);
+}
+
+/** Takes the controls off a round's card, and tells its interviewers if they are still at work. */
+export async function closeCard(round: RoundPart, services: InterviewServices): Promise<void> {
+  const source = createCardSource(round, services);
+  const status = isPartOver(round, services.now())
+    ? []
+    : await mentionLearners(await listInterviewers(round, services), round, services);
+  const card = status.length > 0 ? { section: 'gone', summary: [text(GONE_TEXT)], status } : undefined;
+  const load = () => source.load().then((snapshot) => snapshot && { ...snapshot, card });
+  await syncCard({ ...source, load }, services);
+}
+
+export async function tellCandidate(round: RoundPart, services: InterviewServices): Promise<void> {
+  const { learner, channelRef: place } = round;
+  await services.store.outbox.enqueue({
+    kind: departureNotice.name,
+    subject: getSubject(round),
+    learner,
+    place,
+  });
+  await deliverDueMessages([departureNotice], services, getSubject(round));
+}
+
+export const departureNotice: MessageKind<InterviewServices> = {
+  name: 'interviewer-left',
+  async render({ subject }, services) {
+    const round = await loadPart(subject, services);
+    if (!round || isPartOver(round, services.now())) return undefined;
+    const notice = text('An interviewer has left. Press *More* for the ways to go on.');
+    return { blocks: [...(await mentionLearners([round.learner], round, services)), notice], isFinal: true };
+  },
+};

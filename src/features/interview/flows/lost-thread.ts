@@ -1,0 +1,141 @@
+/** Pauses a round whose thread the bot can no longer use, or ends it if the bot was removed. */
+
+import { listUserIds } from '../../../bot/access.ts';
+import type { RemovedChannelPredicate } from '../../../bot/command.ts';
+import type { MessageKind } from '../../../bot/outbox.ts';
+import { buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
+import { findInterviewProblem } from '../../../content/problems/index.ts';
+import type { InterviewServices } from '../services.ts';
+import { nameRound, updateAmazonPart } from '../state/behavioral.ts';
+import { formatCurrentPrompt } from '../state/behavioral-machine.ts';
+import { setClockStatus } from '../state/clock.ts';
+import { isInterviewOver } from '../state/design.ts';
+import { endInterview } from '../state/design-transitions.ts';
+import {
+  getSubject,
+  isDesign,
+  isPartOver,
+  isTeamPart,
+  listActiveParts,
+  loadPart,
+  type RoundPart,
+} from '../store/rounds.ts';
+import { buildRoundButtons, listPartnerControls } from '../views/behavioral.ts';
+import { buildInterviewControls } from '../views/design.ts';
+import { applyUpdateAndConclude, closeStories } from './conclude.ts';
+
+/**
+ * Pauses a round, and enqueues a direct message to its candidate. One who blocks those can find the round with
+ * `/mock history`.
+ *
+ * @param reason Why the bot can't post.
+ */
+export function pauseForLostThread(
+  part: RoundPart,
+  reason: string,
+  { store, now }: InterviewServices,
+): Promise<void> {
+  const { id, learner, channelRef: place } = part;
+  const at = now();
+  return store.transaction(async () => {
+    if (isDesign(part))
+      await store.interviews.applyUpdate(id, `gone ${at}`, ({ state }) => ({
+        state: isInterviewOver(state)
+          ? state
+          : { ...state, clock: setClockStatus(state.clock, 'paused', at) },
+        lines: [{ speaker: 'interviewer', text: `The interview is paused. ${reason}`, at }],
+      }));
+    else
+      await store.behavioralRounds.update(id, ({ state }) => ({
+        state: updateAmazonPart(
+          { ...state, hasLostThread: true },
+          { pausedAt: state.amazon?.pausedAt ?? at },
+        ),
+      }));
+    await store.outbox.enqueue({
+      kind: lostThreadNotice.name,
+      subject: getSubject(part),
+      learner,
+      place,
+      details: reason,
+    });
+  });
+}
+
+/** Its details are the reason. A candidate who is alone goes on in the conversation that this arrives in. */
+export const lostThreadNotice: MessageKind<InterviewServices, string> = {
+  name: 'lost-thread',
+  async render({ subject, details: reason }, services) {
+    const { store, now } = services;
+    const part = await loadPart(subject, services);
+    if (!part || isPartOver(part, now())) return undefined;
+    const { platform, workspaceId } = part.channelRef;
+    const [id] = await listUserIds(part.learner, part.channelRef, store);
+    const candidate = await store.learners.get(part.learner);
+    const blocks = buildLostThreadBlocks(part, reason);
+    if (id === undefined || !candidate || !blocks) return undefined;
+    return {
+      to: { platform, workspaceId, id, name: candidate.name },
+      blocks,
+      isFinal: true,
+      onSent: isTeamPart(part) ? undefined : ({ channelRef }) => moveRound(part, channelRef, services),
+    };
+  },
+};
+
+function buildLostThreadBlocks(part: RoundPart, reason: string): MessageBlock[] | undefined {
+  const explain = (round: string, next: string) =>
+    text(
+      `I can no longer use the thread for your ${round}. ${reason} The interview is paused.${isTeamPart(part) ? '' : ` ${next} to pick up where you left off.`}`,
+    );
+  if (isDesign(part)) {
+    const problem = findInterviewProblem(part.state);
+    if (!problem || part.state.clock.status !== 'paused') return undefined;
+    return [
+      explain(`*${problem.title}* interview`, 'Reply here or press Resume'),
+      buildInterviewControls(part, problem),
+    ];
+  }
+  const controls = part.partner
+    ? [buttons(...listPartnerControls(part, 'candidate'))]
+    : buildRoundButtons({ ...part, channelRef: { ...part.channelRef, isDirect: true } });
+  return [
+    explain(nameRound(part.state).noun, 'Reply here'),
+    text(formatCurrentPrompt(part.state)),
+    ...controls,
+  ];
+}
+
+async function moveRound(
+  part: RoundPart,
+  channelRef: ChannelRef,
+  { store, now }: InterviewServices,
+): Promise<void> {
+  const binding = { command: 'mock', subject: getSubject(part), learner: part.learner, at: now() };
+  await store.threads.assign(channelRef, binding);
+  await (isDesign(part) ? store.interviews : store.behavioralRounds).setChannel(part.id, channelRef);
+}
+
+const REMOVAL_TEXT = 'The interview has ended. I was removed from the channel where it was taking place.';
+
+/** A team's card says that it has ended once the bot is back. */
+export async function endRoundsInRemovedChannels(
+  isRemoved: RemovedChannelPredicate,
+  services: InterviewServices,
+): Promise<void> {
+  const at = services.now();
+  for (const part of await listActiveParts(services)) {
+    if (!isRemoved(part.channelRef)) continue;
+    await services.store.threads.release(part.channelRef);
+    if (isDesign(part))
+      await applyUpdateAndConclude(services, part.id, 'removed', ({ state }) =>
+        isInterviewOver(state)
+          ? { state, lines: [] }
+          : {
+              state: endInterview(state, 'removed', at).interview,
+              lines: [{ speaker: 'interviewer', text: REMOVAL_TEXT, at }],
+            },
+      );
+    else await closeStories(part.id, services);
+  }
+}

@@ -1,0 +1,145 @@
+/** Puts a drawing that the candidate sends in chat on their whiteboard, and keeps a link to any other file. */
+
+import { formatCountWithNoun, InvalidInputError, joinWithAnd } from '@quorum/util';
+import { compact, uniqBy } from 'es-toolkit';
+import { UserError } from '../../../bot/command.ts';
+import { readTextAttachment } from '../../../chat/attachments.ts';
+import { buttons, footnote, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
+import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.ts';
+import { getInterviewDraftName } from '../../../lib/drafts.ts';
+import { getDrawing } from '../../../lib/drawing.ts';
+import { buildJudgeText } from '../../design/index.ts';
+import { readDrawingJob } from '../jobs.ts';
+import type { InterviewContext } from '../services.ts';
+import { recordActivity } from '../state/clock.ts';
+import { isInterviewOver, isTeamInterview } from '../state/design.ts';
+import { assertCanMove } from '../state/design-machine.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { createButtonFactory } from '../views/design.ts';
+import { buildDrawingBlocks } from '../views/drawing.ts';
+import { hasDiagram, importIntoDraft } from '../whiteboard/drawing.ts';
+
+/** Only the latest ones are kept, so that their links fit in the debrief. */
+const MAX_ATTACHMENTS = 8;
+/** Such a file may hold anything. Discord turns a long paste into a `.txt`, for example. */
+const GENERAL_FILE_NAME = /\.(txt|md|json|xml)$/i;
+
+const isReadableFile = ({ name }: { readonly name: string }): boolean =>
+  CHAT_DRAWING_FILES.endings.some((ending) => name.toLowerCase().endsWith(ending));
+const isDrawingFile = (file: { readonly name: string }): boolean =>
+  isReadableFile(file) && !GENERAL_FILE_NAME.test(file.name);
+
+/**
+ * Takes one drawing from the request's files or else from the candidate's message, and notes any other file. Repeating
+ * it adds nothing. It reports a bad drawing instead of throwing, so that the caller can go on to save the message.
+ *
+ * @returns What to tell the sender, which is nothing if they sent only words.
+ */
+export async function receiveDrawing(
+  record: InterviewRecord,
+  message: string,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  if (isInterviewOver(record.state)) return [];
+  const files = context.files.file ?? [];
+  if (record.learner !== context.learner.id)
+    return files.some(isDrawingFile) ? [footnote('Only the candidate’s drawings go on the whiteboard.')] : [];
+  const blocks: MessageBlock[] = [];
+  let unreadCount = files.length;
+  try {
+    const attached = await readDrawingFile(context);
+    const source = attached ?? (hasDiagram(message) ? message : undefined);
+    if (source) blocks.push(...(await addToWhiteboard(record, source, context)));
+    if (attached) unreadCount--;
+  } catch (error) {
+    if (!(error instanceof UserError || error instanceof InvalidInputError)) throw error;
+    blocks.push(buildJudgeText(`I couldn’t put that on the whiteboard. ${error.message}`));
+  }
+  if (unreadCount === 0) return blocks;
+  const url = await saveAttachmentLink(record, context);
+  const outcome = url ? 'Your debrief will link to this message.' : 'It won’t be in your debrief.';
+  if (unreadCount < files.length)
+    return [...blocks, footnote(`I read one file per message, so I skipped the rest. ${outcome}`)];
+  if (blocks.length > 0) return url ? [...blocks, footnote(outcome)] : blocks;
+  // A team can see the file for itself.
+  if (isTeamInterview(record.state)) return [footnote(`I got your attachment. ${outcome}`)];
+  return [
+    text(
+      `I can’t read that attachment. ${outcome} Describe it in words, or send an Excalidraw, draw.io or Mermaid file.`,
+    ),
+  ];
+}
+
+async function readDrawingFile({ files }: InterviewContext): Promise<string | undefined> {
+  const readable = (files.file ?? []).filter(isReadableFile);
+  const drawingFile = readable.find(isDrawingFile);
+  const file = await readTextAttachment(
+    drawingFile ? [drawingFile] : readable.slice(0, 1),
+    CHAT_DRAWING_FILES,
+  );
+  return file && (drawingFile || looksLikeDrawing(file.text)) ? file.text : undefined;
+}
+
+/** A drawing always replaces the one that was sent before it, because a file's name doesn't tell whether it is a revision. */
+async function addToWhiteboard(
+  record: InterviewRecord,
+  source: string,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { store, workers, now } = context;
+  const { id } = record;
+  const { drawing: received, notice } = await workers.run(readDrawingJob, source);
+  const whole = await store.transaction(async () => {
+    // This locks the interview, which may have ended while the file was being read.
+    await store.interviews.applyUpdate(id, 'drawing', ({ state }) => {
+      assertCanMove(state, 'message');
+      return { state: { ...state, clock: recordActivity(state.clock, now()) }, lines: [] };
+    });
+    const previous = getDrawing((await store.interviews.getDrawingRecord(id)).imported);
+    const { drawing, imported } = await importIntoDraft(
+      getInterviewDraftName(id),
+      previous,
+      received,
+      context,
+    );
+    await store.interviews.updateDrawingRecord(record, { imported });
+    return drawing;
+  });
+  const { boxes, arrows, notes } = received;
+  const hasHandmadeParts = (['boxes', 'arrows', 'notes'] as const).some(
+    (part) => whole[part].length > received[part].length,
+  );
+  const picture = isTeamInterview(record.state)
+    ? await buildDrawingBlocks('The whiteboard so far', whole, context)
+    : [];
+  const counts = compact([
+    boxes.length > 0 && formatCountWithNoun(boxes.length, 'box', 'boxes'),
+    arrows.length > 0 && formatCountWithNoun(arrows.length, 'arrow'),
+    notes.length > 0 && formatCountWithNoun(notes.length, 'note'),
+  ]);
+  return [
+    buildJudgeText(`Your drawing is on the whiteboard, with ${joinWithAnd(counts)}. ${notice ?? ''}`.trim()),
+    ...picture.map(markChatOnly),
+    footnote(
+      `Each drawing that you send replaces the last one.${hasHandmadeParts ? ' What you drew on the whiteboard itself stays.' : ''}`,
+    ),
+    buttons(createButtonFactory(id)('whiteboard', 'Whiteboard')),
+  ];
+}
+
+/** Links to the message, because the address of a file can expire or bypass the channel's permissions. */
+async function saveAttachmentLink(
+  record: InterviewRecord,
+  { store, messenger, channelRef, chatEvent, eventKey }: InterviewContext,
+): Promise<string | undefined> {
+  // The candidate is told that there is no link, and the words in their message still count.
+  const url = await messenger(channelRef.platform)
+    ?.getMessageUrl?.(channelRef, chatEvent.id)
+    .catch(() => undefined);
+  const { attachments: earlier = [] } = await store.interviews.getDrawingRecord(record.id);
+  const attachments = uniqBy([...earlier, { event: eventKey, url }], ({ event }) => event).slice(
+    -MAX_ATTACHMENTS,
+  );
+  await store.interviews.updateDrawingRecord(record, { attachments });
+  return url;
+}

@@ -1,0 +1,124 @@
+/** Reads and changes a member's saved stories, for both chat and the browser. */
+
+import { hash } from 'node:crypto';
+import { formatThousands, normalizeText } from '@quorum/util';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
+import { UserError } from '../../../bot/command.ts';
+import { cacheLearnerFormText, clearFormDrafts, getFormDraft } from '../../../bot/form-drafts.ts';
+import type { ChatUser } from '../../../chat/index.ts';
+import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
+import type { SavedStory, StoryContent, StoryInventory, TellingRef } from '../api.ts';
+import type { InterviewContext } from '../services.ts';
+import type { StoryRecord } from '../store/saved-stories.ts';
+import { listPastRounds } from '../views/behavioral-history.ts';
+import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../views/saved-stories.ts';
+import {
+  buildStoryInventory,
+  isTellingOf,
+  listTellings,
+  type Telling,
+  transcribeTelling,
+} from './story-inventory.ts';
+
+const MAX_STORIES = 100;
+
+export async function loadStoryInventory(context: InterviewContext): Promise<StoryInventory> {
+  assertSenderCan('use-saved-stories', context);
+  const saved = await context.store.savedStories.listByLearner(context.learner.id);
+  return buildStoryInventory(saved, await listPastRounds(context));
+}
+
+/** @throws UserError unless the story is the requester's. */
+export async function loadOwnStory(id: number, context: InterviewContext): Promise<StoryRecord> {
+  assertSenderCan('use-saved-stories', context);
+  const story = Number.isSafeInteger(id) ? await context.store.savedStories.get(id) : undefined;
+  if (story?.learner !== context.learner.id) throw new UserError('That story was deleted, or isn’t yours.');
+  return story;
+}
+
+/** @throws UserError unless the requester told such a story. */
+export async function loadOwnTelling({ roundId, page }: TellingRef, context: InterviewContext) {
+  assertSenderCan('use-saved-stories', context);
+  const round = Number.isSafeInteger(roundId) ? await context.store.behavioralRounds.get(roundId) : undefined;
+  const telling = round?.learner === context.learner.id && listTellings(round)[page];
+  if (!telling) throw new UserError('You can save only a story that you told in writing.');
+  return telling;
+}
+
+function parseText(input: string, name: string, maxLength: number): string {
+  const value = normalizeText(input).trim();
+  if (value === '') throw new UserError(`The ${name} can’t be empty.`);
+  if (value.length <= maxLength) return value;
+  throw new UserError(
+    `The ${name} can have up to ${formatThousands(maxLength)} characters, but it has ${formatThousands(value.length)}. Please shorten it.`,
+  );
+}
+
+function parseContent(input: StoryContent): StoryContent {
+  const title = parseText(input.title.replace(/\s+/g, ' '), 'title', MAX_TITLE_LENGTH);
+  const text = parseText(input.text, 'story', MAX_TEXT_LENGTH);
+  const principles = LEADERSHIP_PRINCIPLES.filter((name) => input.principles.includes(name));
+  if (principles.length === 0)
+    throw new UserError('Choose at least one Leadership Principle that the story shows.');
+  return { title, text, principles };
+}
+
+/** A revision is named after its request, which lets a retry recognize its own work. */
+const nameRevision = ({ eventKey }: InterviewContext): string => hash('sha256', eventKey).slice(0, 12);
+
+async function addStory(
+  content: StoryContent,
+  origin: string,
+  context: InterviewContext,
+): Promise<StoryRecord> {
+  const { store, learner, now } = context;
+  const row = { ...content, origin, learner: learner.id, revision: nameRevision(context), at: now() };
+  const story = await store.savedStories.create(row, MAX_STORIES);
+  if (!story) throw new UserError(`You can keep up to ${MAX_STORIES} stories. Delete one to make room.`);
+  return story;
+}
+
+/** @throws UserError if the content is incomplete or too long, or if there is no room. */
+export async function writeStory(input: StoryContent, context: InterviewContext): Promise<StoryRecord> {
+  assertSenderCan('use-saved-stories', context);
+  return addStory(parseContent(input), `request ${nameRevision(context)}`, context);
+}
+
+/** Finds the story that was saved from a telling, or that the telling practiced. */
+export const findSavedStory = async (telling: Telling, { store, learner }: InterviewContext) =>
+  (await store.savedStories.listByLearner(learner.id)).find((story) => isTellingOf(story, telling));
+
+/** If the story is already saved, this returns it unchanged. */
+export async function saveTelling(ref: TellingRef, context: InterviewContext): Promise<StoryRecord> {
+  const telling = await loadOwnTelling(ref, context);
+  const saved = await findSavedStory(telling, context);
+  return saved ?? addStory(transcribeTelling(telling), telling.origin, context);
+}
+
+/** @throws UserError if the content is incomplete or too long, or if the story has changed since `edited.revision`. */
+export async function editStory(edited: SavedStory, context: InterviewContext): Promise<StoryRecord> {
+  const revision = nameRevision(context);
+  await context.store.savedStories.update(edited.id, edited.revision, { ...parseContent(edited), revision });
+  const story = await loadOwnStory(edited.id, context);
+  await cacheStoryForForm(story, context);
+  if (story.revision !== revision)
+    throw new UserError(
+      'This story was changed somewhere else while you were editing it, so your changes weren’t saved. Save them as a new story, or copy them into the latest version.',
+    );
+  return story;
+}
+
+export async function deleteStory(id: number, context: InterviewContext): Promise<void> {
+  const { store, learner } = context;
+  await store.savedStories.delete(id);
+  await clearFormDrafts(await store.learners.listIdentities(learner.id), context);
+}
+
+/** Chat's form has to open without a database query. */
+export const cacheStoryForForm = (story: StoryRecord, context: InterviewContext): Promise<void> =>
+  cacheLearnerFormText(story.learner, `story/${story.id}`, JSON.stringify(story), context);
+
+export function findCachedStory(id: number, user: ChatUser): SavedStory | undefined {
+  const cached = getFormDraft(user, `story/${id}`);
+  return cached && JSON.parse(cached.text);
+}

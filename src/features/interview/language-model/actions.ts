@@ -1,0 +1,151 @@
+/**
+ * What a language model may ask of Quorum. The operator's model calls these as tools (`reply.ts`), and an MCP assistant
+ * calls them through one tool (`commands/endpoints/assistant.ts`). The model is untrusted, so it can't skip the central
+ * question or state a result, and its opinions are stored as its own.
+ */
+
+import { InvalidInputError } from '@quorum/util';
+import * as z from 'zod';
+import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
+import { containsQuote } from '../reading/quotes.ts';
+import { countWords } from '../reading/sentences.ts';
+import { getTopic, listAllTopicIds, listTopicIds } from '../state/agenda.ts';
+import { getDiscussion, updateDiscussion } from '../state/design.ts';
+import { cleanQuote } from '../state/facts.ts';
+import { markPushback, nextQuestion } from './topics.ts';
+import type { InterviewerAction } from './working-copy.ts';
+
+const MIN_QUOTE_WORDS = 3;
+/** A model that cites the same words for more points than this is not assessing them. */
+const MAX_POINTS_PER_QUOTE = 3;
+
+const quoteSchema = z
+  .string()
+  .trim()
+  .max(300)
+  .describe('A short run of the candidate’s words, copied exactly');
+
+export const INTERVIEWER_ACTIONS: Readonly<Record<string, InterviewerAction>> = {
+  next_question: nextQuestion,
+  mark_pushback: markPushback,
+};
+
+/** The lists have defaults because the MCP adapter takes an empty one for an omitted argument. */
+const debriefInput = z.object({
+  summary: z
+    .string()
+    .trim()
+    .min(1)
+    .max(700)
+    .describe(
+      'Three or four frank sentences to the candidate: whether this round would be a hire at this level and why, how well they drove it and took pushback, and the one habit that would most improve their next interview, with the Amazon Leadership Principle under which an interviewer would note it, if one fits. Give no score.',
+    ),
+  strengths: z
+    .array(z.object({ quote: quoteSchema, comment: z.string().trim().min(1).max(250) }))
+    .max(2)
+    .default([])
+    .describe('Their best moments, each with a sentence on why it worked.'),
+  points: z
+    .array(
+      z.object({
+        id: z.string().max(100),
+        isMade: z.boolean(),
+        wasPrompted: z.boolean().optional(),
+        quote: quoteSchema.optional(),
+      }),
+    )
+    .max(50)
+    .default([])
+    .describe(
+      'The agenda’s points. One is made, with a quote, if the candidate said it or an equally good alternative correctly, and not just its name. It was prompted if they got there only after a hint or after you exposed their mistake. Stating a requirement as an assumption counts as asking. Leave out any that they made only in part, or that your questions gave them no reason to make. Nothing here may contradict the rest of your assessment.',
+    ),
+  errors: z
+    .array(z.object({ quote: quoteSchema, correction: z.string().trim().min(1).max(350) }))
+    .max(4)
+    .default([])
+    .describe(
+      'Their false claims, design bugs and thin answers, the most serious first, including any that you let pass. Leave out small slips that they fixed at once. A correction says what goes wrong and what is right, and whether they fixed it themselves.',
+    ),
+  nextStep: z
+    .string()
+    .trim()
+    .min(1)
+    .max(500)
+    .describe(
+      'One concrete exercise for their largest gap at this level, with an example of what a strong candidate would say. Never advise what they already did.',
+    ),
+  nextTopic: z
+    .string()
+    .max(100)
+    .optional()
+    .describe('The id of the topic that this exercise is about, if any.'),
+});
+
+export const writeDebrief = {
+  description:
+    'Save your assessment for the candidate’s private debrief. Quorum checks every quote, which needs three words or more.',
+  input: debriefInput,
+  run({ summary, strengths, points, errors, nextStep, nextTopic }, copy) {
+    const { problem, messages } = copy;
+    let { interview } = copy;
+    const { interviewer, level } = interview;
+    if (interviewer.kind !== 'model' && interviewer.kind !== 'assistant')
+      throw new InvalidInputError('No language model conducts this interview.');
+    // The first assessment's points have gone on to spaced repetition, so its words stand too.
+    if (interviewer.review) return 'Already saved.';
+    const known = [
+      ...problem.rubric.points,
+      ...listAllTopicIds(interview).flatMap((id) => getTopic(problem, id).points),
+    ];
+    const unknownIds = points.flatMap(({ id }) => (known.some((one) => one.id === id) ? [] : id));
+    if (unknownIds.length > 0)
+      throw new InvalidInputError(
+        `Unknown points: ${unknownIds.join(', ')}. Use the ids in the agenda, and send everything again.`,
+      );
+    const madePoints = points.filter(({ isMade }) => isMade);
+    const refused = [...madePoints, ...strengths, ...errors].filter(
+      ({ quote = '' }) =>
+        countWords(quote) < MIN_QUOTE_WORDS ||
+        !containsQuote(messages, quote) ||
+        madePoints.filter((other) => other.quote === quote).length > MAX_POINTS_PER_QUOTE,
+    );
+    if (refused.length > 0)
+      throw new InvalidInputError(
+        `A quote is at least ${MIN_QUOTE_WORDS} consecutive words of the candidate’s, and supports at most ${MAX_POINTS_PER_QUOTE} points. Fix or leave out these, and send everything again: ${JSON.stringify(refused)}`,
+      );
+    for (const topic of listTopicIds(interview)) {
+      const { answer, assessment } = getDiscussion(interview, topic);
+      if (answer === '' || assessment) continue;
+      const rated = getTopic(problem, topic).points.flatMap((point) => {
+        const rating = points.find(({ id }) => id === point.id);
+        return rating && (rating.isMade || point.level <= level) ? rating : [];
+      });
+      if (rated.length === 0) continue;
+      const quotes = Object.fromEntries(
+        rated.flatMap(({ id, isMade, quote = '' }) => (isMade ? [[id, cleanQuote(quote)]] : [])),
+      );
+      const prompted = rated.flatMap(({ id, isMade, wasPrompted }) => (isMade && wasPrompted ? id : []));
+      const missed = rated.flatMap(({ id, isMade }) => (isMade ? [] : id));
+      interview = updateDiscussion(
+        interview,
+        { assessment: { assessor: 'model', made: Object.keys(quotes), missed, prompted, quotes } },
+        topic,
+      );
+    }
+    const review = {
+      summary: sanitizeTurnText(summary),
+      strengths: strengths.map(({ quote, comment }) => ({
+        quote: cleanQuote(quote),
+        comment: sanitizeTurnText(comment),
+      })),
+      errors: errors.map(({ quote, correction }) => ({
+        quote: cleanQuote(quote),
+        correction: sanitizeTurnText(correction),
+      })),
+      nextStep: sanitizeTurnText(nextStep),
+      nextTopic: listAllTopicIds(interview).find((id) => id === nextTopic),
+    };
+    copy.interview = { ...interview, interviewer: { ...interviewer, review } };
+    return 'Saved.';
+  },
+} satisfies InterviewerAction<z.infer<typeof debriefInput>>;

@@ -1,0 +1,189 @@
+/** The behavioral questions, which are in `questions/behavioral.yaml`, and their follow-ups. */
+
+import { join } from 'node:path';
+import { findClosestMatch } from '@quorum/util';
+import * as z from 'zod';
+import { frequencySchema } from '../../../content/frequency.ts';
+import { type InterviewLevel, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
+import { parseYamlContent } from '../../../content/yaml.ts';
+import { projectRoot } from '../../../infra/content-loader.ts';
+import { readTextFile } from '../../../lib/text-file.ts';
+
+const QUESTION_BANK_FILE = 'questions/behavioral.yaml';
+
+const textSchema = z.string().min(1).max(200);
+const promptSchema = z.strictObject({ text: textSchema, rephrased: textSchema });
+
+const paragraphSchema = z.string().min(1).max(600);
+
+const principleSchema = z.strictObject({
+  name: z.enum(LEADERSHIP_PRINCIPLES),
+  frequency: frequencySchema,
+  /** What interviewers listen for, addressed to the candidate. Stored self-assessments refer to their positions. */
+  listenFor: z.array(textSchema).min(2),
+  pitfalls: z.array(textSchema).min(1),
+  /** A fictional strong story, against which candidates assess their own. */
+  example: z.strictObject({
+    situation: paragraphSchema,
+    action: paragraphSchema,
+    result: paragraphSchema,
+    reflection: paragraphSchema,
+  }),
+  /** Ids are permanent, because stored rounds and buttons refer to them. */
+  questions: z
+    .array(
+      promptSchema.extend({
+        id: z.string().regex(/^[a-z-]{1,40}$/, 'at most 40 lowercase letters and hyphens'),
+      }),
+    )
+    .min(4),
+  /** Follow-ups specific to the principle. Its questions take turns using them. */
+  probes: z.array(promptSchema).min(1),
+});
+
+const questionBankSchema = z
+  .array(principleSchema)
+  .refine(
+    (principles) => principles.map(({ name }) => name).join() === LEADERSHIP_PRINCIPLES.join(),
+    'a list of all the Leadership Principles, in Amazon’s order',
+  )
+  .refine((principles) => {
+    const ids = principles.flatMap(({ questions }) => questions.map(({ id }) => id));
+    return new Set(ids).size === ids.length;
+  }, 'free of duplicate question ids');
+
+/** Something that the interviewer asks, with a second wording for a candidate who wants it rephrased. */
+export type Prompt = z.output<typeof promptSchema>;
+export type Principle = z.output<typeof principleSchema>;
+export interface BehavioralQuestion extends Prompt {
+  readonly id: string;
+  readonly principle: Principle;
+}
+
+/** @throws ContentFileError with the line of the first invalid value. */
+export const parseQuestionBank = (source: string): readonly Principle[] =>
+  parseYamlContent(source, questionBankSchema, QUESTION_BANK_FILE);
+
+let cachedPrinciples: readonly Principle[] | undefined;
+/** Returns every principle with its questions, loading them on first use. */
+export const getPrinciples = (): readonly Principle[] =>
+  (cachedPrinciples ??= parseQuestionBank(readTextFile(join(projectRoot, QUESTION_BANK_FILE))));
+
+export function findQuestion(id: string): BehavioralQuestion | undefined {
+  for (const principle of getPrinciples()) {
+    const question = principle.questions.find((candidate) => candidate.id === id);
+    if (question) return { ...question, principle };
+  }
+  return undefined;
+}
+
+/** Converts a principle's name to the form that is typed in a command, such as `dive-deep`. */
+export const toPrincipleSlug = (name: string): string =>
+  (
+    name
+      .toLowerCase()
+      .replace(/['’]/g, '')
+      .replaceAll('&', ' and ')
+      .match(/[\p{L}\d]+/gu) ?? []
+  ).join('-');
+
+/** Lists the principles whose names contain the query, or else the one that it is a likely typo of. */
+export function searchPrinciples(query: string): readonly Principle[] {
+  const slug = toPrincipleSlug(query);
+  const matches = getPrinciples().filter(({ name }) => toPrincipleSlug(name).includes(slug));
+  if (matches.length > 0) return matches;
+  const closest = findClosestMatch(slug, LEADERSHIP_PRINCIPLES.map(toPrincipleSlug));
+  return getPrinciples().filter(({ name }) => toPrincipleSlug(name) === closest);
+}
+
+/** `data` and `metric` are no longer asked, but stored rounds and posted buttons refer to them. */
+type StoryPart = 'situation' | 'action' | 'data' | 'result' | 'metric' | 'scope' | 'reflection';
+/** A part of the story, the index of one of the principle's probes, or the position of a language model's question. */
+/**
+ * Code cannot tell what a story has covered, so each standard follow-up asks for more depth than a first telling has, and
+ * none claims that something was missing.
+ */
+export type FollowUpId = StoryPart | `probe-${number}` | `model-${number}`;
+
+/** Within these limits, a language model decides how many follow-ups a story gets. */
+export const MODEL_FOLLOW_UPS = { min: 3, max: 7 };
+
+const PART_PROMPTS: Readonly<Record<StoryPart, Prompt>> = {
+  situation: {
+    text: 'Take me back to the start. What exactly was the situation, and what would have happened if you had done nothing?',
+    rephrased: 'Think of the day when this began. Who was affected, and how much was at stake?',
+  },
+  action: {
+    text: 'Walk me through the hardest step. What did you personally do, and what evidence led you to do it that way?',
+    rephrased:
+      'Leave the team aside for a moment. Which decision of yours mattered most, and how did you make it?',
+  },
+  data: {
+    text: 'What data or evidence did you base your approach on?',
+    rephrased: 'What did you measure, read or observe that told you this was the right thing to do?',
+  },
+  result: {
+    text: 'What exactly changed in the end, from what to what, and how did you measure it?',
+    rephrased: 'Compare before and after. How do you know that the difference came from your work?',
+  },
+  metric: {
+    text: 'Can you put a number on that result? An honest estimate is fine.',
+    rephrased: 'Compare before and after in time, money, errors or people affected. How big was the change?',
+  },
+  scope: {
+    text: 'Who outside your own team was the hardest to bring along, and how did you go about it?',
+    rephrased: 'Which other teams or leaders had a stake in this, and how did you work with them?',
+  },
+  reflection: {
+    text: 'Looking back, what would you do differently, and where have you applied that lesson since?',
+    rephrased: 'If the same thing happened tomorrow, what would you change, and why?',
+  },
+};
+
+/** The size of story that each level calls for. */
+export const EXPECTED_SCOPE: Readonly<Record<InterviewLevel, string>> = {
+  3: 'At the SDE II level, choose a feature or service that you owned within your team.',
+  4: 'At the Senior level, choose an ambiguous problem where you led your team and influenced others.',
+  5: 'At the Principal level, choose work where you set the direction for several teams or an organization.',
+};
+
+const PRINCIPAL_SCOPE_PROMPT: Prompt = {
+  text: 'How did this change the direction of the wider organization, and which leaders did you have to align?',
+  rephrased: 'What do other teams do differently because of this, and whose agreement did that take?',
+};
+
+/** Returns undefined for a language model's question, and for the unknown id of an old or forged button. */
+export function findFollowUpPrompt(
+  id: string,
+  { principle }: BehavioralQuestion,
+  level: InterviewLevel,
+): Prompt | undefined {
+  if (id === 'scope' && level === 5) return PRINCIPAL_SCOPE_PROMPT;
+  return Object.hasOwn(PART_PROMPTS, id)
+    ? PART_PROMPTS[id as StoryPart]
+    : principle.probes.find((_, index) => id === `probe-${index}`);
+}
+
+/** Lists the follow-ups that suit any story, for a partner who doesn't know the question yet. */
+export const listStandardFollowUps = (): string[] =>
+  (['situation', 'action', 'result', 'reflection'] as const).map((part) => PART_PROMPTS[part].text);
+
+/** Lists the follow-ups that are left, in order. Any other that was asked takes the place of one of them. */
+export function listOpenFollowUps(
+  asked: readonly FollowUpId[],
+  { id, principle: { questions, probes } }: BehavioralQuestion,
+  level: InterviewLevel,
+): FollowUpId[] {
+  const probeIndex = questions.findIndex((question) => question.id === id) % probes.length;
+  const planned: FollowUpId[] = [
+    'situation',
+    'action',
+    `probe-${probeIndex}`,
+    'result',
+    ...(level > 3 ? (['scope'] as const) : []),
+    'reflection',
+  ];
+  // A partner can ask the planned ones in any order.
+  const replacedCount = asked.every((followUp) => planned.includes(followUp)) ? 0 : asked.length;
+  return planned.slice(replacedCount).filter((followUp) => !asked.includes(followUp));
+}

@@ -1,0 +1,57 @@
+/** Shows interviewers' feedback, always in full and only in private. */
+
+import { compact } from 'es-toolkit';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { type MessageBlock, text } from '../../../chat/index.ts';
+import { breakLinks } from '../../design/index.ts';
+import { formatBlockquote } from '../../practice/index.ts';
+import type { Opinion } from '../debrief-api.ts';
+import type { InterviewContext } from '../services.ts';
+import { isInterviewOver } from '../state/design.ts';
+import { listReadableFeedback } from '../state/participants.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { loadInterviewDisplayNames } from './names.ts';
+
+export const PRAISE_LABEL = 'What worked';
+
+/** Returns what the requester may read, in plain text. */
+async function loadFeedback(record: InterviewRecord, context: InterviewContext) {
+  // Feedback from someone who left early could give away the answers.
+  if (record.learner === context.learner.id && !isInterviewOver(record.state)) return [];
+  const { participants } = await loadInterviewDisplayNames(record, context, { includesFormer: true });
+  return listReadableFeedback(participants, { candidate: record.learner, reader: context.learner.id }).map(
+    ({ name, role, feedback: { hire, worked, change, comment } }) => ({
+      title: `Feedback from ${name}${role === 'observer' ? ' (observer)' : ''}: ${hire ? 'Hire' : 'No hire'}`,
+      parts: Object.entries({ [PRAISE_LABEL]: worked, 'What to change': change, Comment: comment }).flatMap(
+        ([label, words]) => (words ? { label, words } : []),
+      ),
+    }),
+  );
+}
+
+/** Quoting keeps a person's words from passing for Quorum's. */
+export const quoteFeedback = (words: string): string =>
+  breakLinks(formatBlockquote(escapeDisplayName(words)));
+
+export const listFeedbackOpinions = async (
+  record: InterviewRecord,
+  context: InterviewContext,
+): Promise<Opinion[]> =>
+  (await loadFeedback(record, context)).map(({ title, parts }) => ({
+    title,
+    passages: parts.map(({ label, words }) => ({ label, text: quoteFeedback(words) })),
+  }));
+
+export const buildOpinionBlocks = ({ title, summary, passages, corrections }: Opinion): MessageBlock[] => [
+  text(compact([`**${breakLinks(escapeDisplayName(title))}**`, summary]).join('\n')),
+  ...compact([...passages, corrections]).map((passage) => text(`*${passage.label}*\n${passage.text}`)),
+];
+
+/** Returns one plain-text entry of the transcript for each author. Quoting keeps a line from passing for a speaker's. */
+export const listFeedbackEntries = async (
+  record: InterviewRecord,
+  context: InterviewContext,
+): Promise<string[]> =>
+  (await loadFeedback(record, context)).map(({ title, parts }) =>
+    [title, ...parts.flatMap(({ label, words }) => [label, formatBlockquote(words)]), ''].join('\n'),
+  );
