@@ -38,7 +38,7 @@ interface OutboxServices {
 }
 
 /** What a message shows now. */
-export interface MessageContent {
+interface MessageContent {
   /** With none, the message is deleted. */
   readonly blocks: readonly MessageBlock[];
   /** Where to post it, if not where it was enqueued for. A user gets a direct message. */

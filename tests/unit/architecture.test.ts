@@ -190,7 +190,7 @@ describe('interviews', () => {
     ['store', 'services.ts'],
     ['state'],
     ['jobs.ts'],
-    ['reading'],
+    ['parsing'],
     ['api.ts', 'debrief-api.ts'],
   ];
   const getPart = (file: string) => /^src\/features\/interview\/([^/]+)/.exec(file)?.[1];

@@ -4,8 +4,8 @@ import { getProblemCatalog } from '../../src/content/problems/index.ts';
 import {
   findClarifyingQuestions,
   listFactTexts,
-} from '../../src/features/interview/reading/clarifying-questions.ts';
-import { embedTexts } from '../../src/features/interview/reading/similarity.ts';
+} from '../../src/features/interview/parsing/clarifying-questions.ts';
+import { embedTexts } from '../../src/features/interview/parsing/similarity.ts';
 import { listFactAnswers, UNKNOWN_FACT_REPLY } from '../../src/features/interview/state/facts.ts';
 import {
   describeMatcher,

@@ -19,7 +19,7 @@ const roundArgs = z.object({ roundId: integerArg });
 const moveArgs = roundArgs.extend({ step: integerArg, control: z.enum(ROUND_CONTROLS) });
 
 /** These are part of the `/mock` command's actions. */
-export const behavioralActionSchemas = {
+const behavioralActionSchemas = {
   /** A form opens without a database query, so the button carries what is needed to repeat the question. */
   'star-answer': roundArgs.extend({
     storyIndex: integerArg.default(0),
@@ -87,7 +87,7 @@ const storyArgs = z.object({ storyId: integerArg });
 const partArgs = storyArgs.extend({ part: integerArg.default(0) });
 
 /** These are part of the `/mock` command's actions. */
-export const storyActionSchemas = {
+const storyActionSchemas = {
   'story-list': z.object({ page: integerArg.default(0) }),
   'story-write': noArgs,
   /** A select supplies the story as its value instead. */

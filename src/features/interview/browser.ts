@@ -1,6 +1,6 @@
 /** The pure parts of this feature that the web app runs itself. */
 
-export { parseTypedControl } from './reading/typed-controls.ts';
+export { parseTypedControl } from './parsing/typed-controls.ts';
 export { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_KINDS, ROUNDS } from './state/round-kinds.ts';
 export {
   DELETION_WARNING,

@@ -1,33 +1,37 @@
 /**
- * Mock interviews (`/mock`), led by Quorum, a language model or people.
+ * Mock interviews (`/mock`). The interviewer is the bot's script, a language model, or one or more people (a team).
  *
- * A round is a design interview, a behavioral round, or an Amazon round, which has one of each as its two parts. Designs and
- * stories have their own state machines, in the files named `design*` and `behavioral*`, and share everything around them.
- * Before it starts, a round is a lobby, in which people gather and book a time.
+ * A round has a design part, a behavioral part, in which the candidate tells stories, or both, which makes it an Amazon
+ * round. Each kind of part has its own state machine, in the files named `design*` and `behavioral*`, and they share
+ * everything else. People gather and book a time in a lobby, which then starts the round.
  *
  * Read the folders in this order. Each imports only those that come before it, which a test enforces.
- *  1. `reading/` finds questions, figures and commands in what a candidate writes. It is pure.
- *  2. `state/` has the rules, and is pure too. Start with `design.ts`, and `design-machine.ts`, which applies a move to it.
- *     `clock.ts` has the time limits, `credit-rules.ts` says what counts, and `lobby-changes.ts` what is due in a lobby.
- *  3. `store/` has the tables. Its `rounds.ts` loads any kind of round as one type.
- *  4. `whiteboard/` has the candidate's own work: a drawing, a sketch, or a written design on its way to the judge.
+ *  1. `parsing/` finds questions, figures and commands in what a candidate writes. It is pure.
+ *  2. `state/` has the rules, and is pure too. Start with `design.ts`, and `design-machine.ts`, which accepts or refuses a
+ *     move. `clock.ts` has the time limits, `lobby-rules.ts` a lobby's deadlines, and `credit-rules.ts` what earns points.
+ *  3. `store/` has the tables. `interviews.ts` holds the design parts, and `rounds.ts` loads either kind as one type.
+ *  4. `whiteboard/` has the candidate's drawings and written designs, and takes those to the design checker (the judge).
  *  5. `views/` words what members see, with its buttons, and posts nothing.
- *  6. `card/` keeps a team's live card, which moves down its thread.
+ *  6. `card/` builds and posts the controls of a team's running round, which move down its thread.
  *  7. `language-model/` gives a model its turns.
- *  8. `flows/` saves what happens in a running round, from `start-*.ts` through `*-turn.ts` to `conclude.ts`.
- *     `timekeeper.ts` runs every minute, and `feedback-reminder.ts` follows the end.
- *  9. `debrief/` builds the private debrief, starting in `load.ts`.
- * 10. `lobby/` opens, books and starts a lobby. `advance.ts` runs every minute.
+ *  8. `flows/` runs a round, from `start-*.ts` through `*-turn.ts`, which applies and saves a move, to `conclude.ts`.
+ *     `timekeeper.ts` visits every unfinished round each minute.
+ *  9. `debrief/` builds and shows the candidate's private results, starting in `load.ts`.
+ * 10. `lobby/` opens, books and starts a lobby. `advance.ts` applies its deadlines each minute.
  * 11. `commands/` handles commands, presses and messages, and its `endpoints/` serve the web app and MCP.
  *
  * Beside this file, `actions.ts` has the IDs of the buttons, `api.ts` and `debrief-api.ts` the endpoints' types, and
  * `services.ts` what the feature needs. `worker.ts` runs `jobs.ts` off the main thread, and `browser.ts` is for the web app.
  *
  * To add:
- * - A rule: write it in `state/`, unless it says who may press something, which is a policy in `commands/policies.ts`.
- * - A button: give it an ID in `actions.ts`, show it from `views/` or `card/`, and bind it in `commands/index.ts`.
- * - A reminder, or any message that nobody asked for: define a `MessageKind` (see `src/bot/outbox.ts`), and enqueue it in the
- *   transaction that makes it due. `flows/timekeeper.ts` delivers a round's kinds, and `lobby/change.ts` a lobby's.
+ * - A rule: write it in `state/`. Who may do something is instead a policy in `commands/policies.ts`, which buttons and
+ *   endpoints both name.
+ * - A button: give it an ID in `actions.ts`, and list it where its message is built, which is usually in `views/`. Then bind
+ *   it to a policy and a handler in `commands/behavioral.ts`, `commands/lobby.ts` or, for a design, `commands/index.ts`.
+ * - A reminder about a round: define a `MessageKind` (see `src/bot/outbox.ts`) in `flows/`, add it to the list in
+ *   `timekeeper.ts`, and enqueue it with the change that calls for it. Until it is due, it renders as `{ nextAt }`, as in
+ *   `feedback-reminder.ts`.
+ * - A reminder about a lobby: return it from `getDueChange` in `state/lobby-rules.ts`, and word it in `lobby/direct-notices.ts`.
  */
 
 export { MY_STORIES_BUTTON } from './actions.ts';

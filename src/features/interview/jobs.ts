@@ -4,8 +4,8 @@ import type { Brief, NotationError } from '@quorum/judge/notation';
 import type { Probe } from '@quorum/judge/probes';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
 import type { Drawing } from '../../lib/drawing.ts';
-import type { ClarifyingQuestion } from './reading/clarifying-questions.ts';
-import type { TextVectors } from './reading/similarity.ts';
+import type { ClarifyingQuestion } from './parsing/clarifying-questions.ts';
+import type { TextVectors } from './parsing/similarity.ts';
 
 export interface MessageReading {
   readonly questions: readonly ClarifyingQuestion[];

@@ -19,7 +19,7 @@ import {
   readDrawingJob,
   readMessageJob,
 } from './jobs.ts';
-import { findClarifyingQuestions, listFactTexts } from './reading/clarifying-questions.ts';
+import { findClarifyingQuestions, listFactTexts } from './parsing/clarifying-questions.ts';
 
 /** Loads the problem first, so that the time that takes is not blamed on the candidate's text. */
 function defineProblemHandler<Input extends { readonly problemId: string }, Output>(

@@ -26,7 +26,7 @@ import { recordAction } from '../flows/attendance.ts';
 import { saveMove, saveMoveAndRespond } from '../flows/behavioral-turn.ts';
 import { findModel } from '../language-model/behavioral.ts';
 import { showEndOnCard } from '../lobby/advance.ts';
-import { parseTypedControl } from '../reading/typed-controls.ts';
+import { parseTypedControl } from '../parsing/typed-controls.ts';
 import type { InterviewContext } from '../services.ts';
 import {
   findOpenModelFollowUp,

@@ -36,7 +36,7 @@ import { buildFeedbackPrompt, prepareFeedbackForms } from '../flows/feedback.ts'
 import { receiveDrawing } from '../flows/receive-drawing.ts';
 import { keepsThreadAfterEnd } from '../flows/timekeeper.ts';
 import { showEndOnCard } from '../lobby/advance.ts';
-import { parseTypedControl, type TypedControl } from '../reading/typed-controls.ts';
+import { parseTypedControl, type TypedControl } from '../parsing/typed-controls.ts';
 import type { InterviewContext } from '../services.ts';
 import {
   getPosition,
@@ -56,9 +56,9 @@ import {
   createButtonFactory,
   createDesignButton,
 } from '../views/design.ts';
+import { buildReminder, isReminderDue } from '../views/done-prompt.ts';
 import { showEffects } from '../views/effects.ts';
 import { buildInterviewerGuide, createGuideReply } from '../views/guide.ts';
-import { buildReminder, isReminderDue } from '../views/listening.ts';
 import { postRejectionTrace } from '../whiteboard/colleague-design.ts';
 import { canReadAnswer } from '../whiteboard/sketch.ts';
 import { findRevealedTask } from '../whiteboard/submission.ts';

@@ -25,7 +25,7 @@ import {
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
-import { describeFigureFormat } from '../reading/figures.ts';
+import { describeFigureFormat } from '../parsing/figures.ts';
 import type { InterviewContext } from '../services.ts';
 import { listEstimates, SECTIONS } from '../state/agenda.ts';
 import { CLOSED_READBACK_MESSAGE } from '../state/design-machine.ts';

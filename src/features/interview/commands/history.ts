@@ -102,7 +102,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
 /** Older ones appear as these are given. */
 const MAX_OFFERS = 3;
 
-export async function buildOwedFeedbackBlocks(context: InterviewContext): Promise<MessageBlock[]> {
+async function buildOwedFeedbackBlocks(context: InterviewContext): Promise<MessageBlock[]> {
   const { store, learner, now } = context;
   const offers = [];
   for (const record of await store.interviews.listJoined(learner.id, { includesFormer: true })) {

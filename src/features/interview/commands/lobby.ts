@@ -8,6 +8,7 @@ import type { MessageBlock } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { lobbyActions } from '../actions.ts';
+import { acceptTime, buildTimeForm, proposeTime, showTimePrompt } from '../lobby/book-time.ts';
 import {
   changeLobby,
   changeLobbySetup,
@@ -18,10 +19,9 @@ import {
 } from '../lobby/change.ts';
 import { takeOwnTurn } from '../lobby/open.ts';
 import { startFromLobby } from '../lobby/start.ts';
-import { acceptTime, buildTimeForm, proposeTime, showTimePrompt } from '../lobby/time.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../state/lobby-changes.ts';
 import { findPartner, putFirst } from '../state/lobby-pairs.ts';
+import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../state/lobby-rules.ts';
 import { findRoundKind } from '../state/round-kinds.ts';
 import { buildLobbyCard, buildLobbySettings } from '../views/lobby-card.ts';
 import { lobbyCandidatePolicy, lobbyJoinPolicy, lobbyMemberPolicy, lobbyReaderPolicy } from './policies.ts';

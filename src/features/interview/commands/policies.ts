@@ -11,8 +11,8 @@ import type { InterviewContext, InterviewServices } from '../services.ts';
 import { getCardAudience } from '../state/card-posts.ts';
 import { isInterviewOver, isTeamInterview } from '../state/design.ts';
 import { isSharedPlace, type Lobby } from '../state/lobby.ts';
-import { listPeople } from '../state/lobby-changes.ts';
 import { isCandidate, isInterviewer } from '../state/lobby-pairs.ts';
+import { listPeople } from '../state/lobby-rules.ts';
 import type { InterviewParticipant } from '../state/participants.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import {

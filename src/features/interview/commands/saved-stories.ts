@@ -84,7 +84,7 @@ export async function practiceStory(storyId: number, context: InterviewContext):
 }
 
 /** Answers the question with the saved text, so that the member can go straight to the follow-ups. */
-export async function tellSavedStory(round: BehavioralRound, context: InterviewContext): Promise<Reply> {
+async function tellSavedStory(round: BehavioralRound, context: InterviewContext): Promise<Reply> {
   const { state } = round;
   const story = await loadOwnStory(state.savedStoryId ?? 0, context);
   if (getCurrentStory(state).messages.length > 0 && !hasHandled(round, context))

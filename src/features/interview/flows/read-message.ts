@@ -4,8 +4,8 @@ import type { Problem } from '../../../content/problems/index.ts';
 import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
 import type { JobRunner } from '../../../infra/workers/job.ts';
 import { listTextsToEmbedJob, type MessageReading, readMessageJob } from '../jobs.ts';
-import { listFactExamples } from '../reading/clarifying-questions.ts';
-import { embedTexts } from '../reading/similarity.ts';
+import { listFactExamples } from '../parsing/clarifying-questions.ts';
+import { embedTexts } from '../parsing/similarity.ts';
 import type { InterviewState } from '../state/design.ts';
 
 interface ReadingModels {

@@ -27,12 +27,12 @@ import {
 import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../state/design-machine.ts';
 import { revealTrace } from '../state/design-transitions.ts';
 import { prependEffects, say, type Transition } from '../state/effects.ts';
-import { recordAnswer, respond } from '../state/quorum-turns.ts';
+import { recordAnswer, respond } from '../state/scripted-interviewer.ts';
 import { addTestOffer, TEST_REQUEST } from '../state/test-offer.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
 import { createTranslationMove, loadTranslationSource } from '../whiteboard/translation.ts';
-import { INTERVIEWER_ACTIONS, writeDebrief } from './actions.ts';
 import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
+import { INTERVIEWER_ACTIONS, writeDebrief } from './tools.ts';
 import { nextQuestion } from './topics.ts';
 import type { InterviewerAction, WorkingCopy } from './working-copy.ts';
 

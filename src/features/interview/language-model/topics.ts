@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { getTopic, listAllTopicIds, OPENING_TOPIC_IDS } from '../state/agenda.ts';
 import { type InterviewState, isInterviewOver, wasDiscussed } from '../state/design.ts';
 import { openNextTopic, openTopic, revealReviewTrace } from '../state/design-transitions.ts';
-import { dismissPushback, recordAnswer } from '../state/quorum-turns.ts';
+import { dismissPushback, recordAnswer } from '../state/scripted-interviewer.ts';
 import type { InterviewerAction, WorkingCopy } from './working-copy.ts';
 
 /** @throws InvalidInputError if the interview is over, or if its agenda has no such topic. */

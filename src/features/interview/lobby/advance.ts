@@ -7,19 +7,19 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { drawProblem } from '../flows/choose-problem.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange } from '../state/lobby.ts';
+import { findPartner, reopenLobby } from '../state/lobby-pairs.ts';
 import {
   cancelLobby,
   getDueChange,
   isOpenStage,
   listPeople,
   unseatInterviewers,
-} from '../state/lobby-changes.ts';
-import { findPartner, reopenLobby } from '../state/lobby-pairs.ts';
+} from '../state/lobby-rules.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import type { RoundPart } from '../store/rounds.ts';
 import { getRoundKey, loadRoundByKey } from '../store/rounds.ts';
 import { lockLobby, syncLobby } from './change.ts';
-import { findAccount } from './notices.ts';
+import { findAccount } from './direct-notices.ts';
 import { lobbyCard } from './post-card.ts';
 
 const RETENTION_MS = 7 * DAY_MS;

@@ -9,6 +9,7 @@ import { isSameConversation } from '../card/thread.ts';
 import { drawNextTurn } from '../flows/choose-problem.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { canBookIn, type Lobby, type LobbyChange, type RoundSetup } from '../state/lobby.ts';
+import { findPartner, putFirst } from '../state/lobby-pairs.ts';
 import {
   announce,
   isLobbyOpen,
@@ -16,12 +17,11 @@ import {
   listPeople,
   seatInterviewer,
   unseatInterviewers,
-} from '../state/lobby-changes.ts';
-import { findPartner, putFirst } from '../state/lobby-pairs.ts';
+} from '../state/lobby-rules.ts';
 import { buildLobbyCard, buildLobbySettings, countSeats, hasFreeSeat } from '../views/lobby-card.ts';
-import { lobbyNews, oldPrompt, retireOldPrompt } from './news.ts';
-import { directNotice, publicNotice } from './notices.ts';
+import { directNotice, publicNotice } from './direct-notices.ts';
 import { lobbyCard } from './post-card.ts';
+import { lobbyNews, oldPrompt, retireOldPrompt } from './thread-news.ts';
 
 export const lockLobby = <T>(id: number, services: InterviewServices, work: () => Promise<T>): Promise<T> =>
   runExclusively(`lobby-${id}`, services, work);

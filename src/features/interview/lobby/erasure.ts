@@ -6,8 +6,8 @@ import { closeCard, tellCandidate } from '../flows/departures.ts';
 import { forgetFormAuthor } from '../flows/form-authors.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange } from '../state/lobby.ts';
-import { cancelLobby, isOpenStage, listPeople } from '../state/lobby-changes.ts';
 import { findPartner, reopenLobby } from '../state/lobby-pairs.ts';
+import { cancelLobby, isOpenStage, listPeople } from '../state/lobby-rules.ts';
 import { listActiveParts, listInterviewers } from '../store/rounds.ts';
 import { lockLobby, showLobbyChanges } from './change.ts';
 

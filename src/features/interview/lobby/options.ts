@@ -112,7 +112,7 @@ export async function parseStartOptions(
 }
 
 /** Discord sends `<@id>`, and Slack's adapter a bare id. In the web app, people type names, which can contain spaces. */
-export const MENTION_PATTERN = /<@!?(\w+)>|\b([UW](?=[A-Z]*\d|[A-Z]{8})[A-Z\d]{5,})\b|@/;
+const MENTION_PATTERN = /<@!?(\w+)>|\b([UW](?=[A-Z]*\d|[A-Z]{8})[A-Z\d]{5,})\b|@/;
 
 const splitPeople = (input: string): string[] =>
   input

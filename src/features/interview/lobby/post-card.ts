@@ -6,7 +6,7 @@ import { MessageNotFoundError } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyCard } from '../state/lobby.ts';
-import { isOpenStage } from '../state/lobby-changes.ts';
+import { isOpenStage } from '../state/lobby-rules.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { buildClosedCard, buildLobbyCard, formatLobbyTitle, loadPeople } from '../views/lobby-card.ts';
 import { buildMentionBlocks } from '../views/names.ts';

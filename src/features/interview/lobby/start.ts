@@ -24,7 +24,7 @@ import { startAmazonRound, startBehavioralRound } from '../flows/start-behaviora
 import { startInterview } from '../flows/start-design.ts';
 import type { InterviewContext } from '../services.ts';
 import { isSharedPlace, type Lobby, type RoundSetup } from '../state/lobby.ts';
-import { isLongBeforeBooking, markStarted, needsProblem } from '../state/lobby-changes.ts';
+import { isLongBeforeBooking, markStarted, needsProblem } from '../state/lobby-rules.ts';
 import { getRoundKey, hasCard, type RoundPart } from '../store/rounds.ts';
 import { countSeats } from '../views/lobby-card.ts';
 import { isPressOnCard, loadLobby, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';

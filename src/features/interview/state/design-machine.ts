@@ -42,7 +42,7 @@ import {
   recordAnswer,
   recordPending,
   respond,
-} from './quorum-turns.ts';
+} from './scripted-interviewer.ts';
 import { addTestOffer } from './test-offer.ts';
 
 /** Whatever is slow is computed beforehand and carried by the move. */

@@ -6,7 +6,7 @@
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import type { TranslationReview } from '../../design/index.ts';
 import type { PushbackDismissal } from '../api.ts';
-import type { ClarifyingQuestion } from '../reading/clarifying-questions.ts';
+import type { ClarifyingQuestion } from '../parsing/clarifying-questions.ts';
 import type { InterviewMinutes } from './agenda.ts';
 import type { CardPosts } from './card-posts.ts';
 import { type Clock, createClock } from './clock.ts';

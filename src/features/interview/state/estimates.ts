@@ -2,7 +2,7 @@
 
 import { capitalize } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { ESTIMATE_TOLERANCE, isFigureRight } from '../reading/figures.ts';
+import { ESTIMATE_TOLERANCE, isFigureRight } from '../parsing/figures.ts';
 import { listEstimates } from './agenda.ts';
 import {
   type EstimateResult,

@@ -3,7 +3,7 @@
 import { capitalize, joinWithAnd, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { difference, union, uniq, zip } from 'es-toolkit';
 import type { Problem } from '../../../content/problems/index.ts';
-import type { ClarifyingQuestion } from '../reading/clarifying-questions.ts';
+import type { ClarifyingQuestion } from '../parsing/clarifying-questions.ts';
 import { getTopic } from './agenda.ts';
 import type { InterviewState } from './design.ts';
 import { say, type Transition } from './effects.ts';

@@ -1,7 +1,7 @@
 /** Two members who interview each other share one lobby. Its candidate has `setup`, and their partner has `setup.nextTurn`. */
 
 import type { Lobby, LobbyChange, LobbySide, Turn } from './lobby.ts';
-import { listPeople } from './lobby-changes.ts';
+import { listPeople } from './lobby-rules.ts';
 
 /** Returns the learner ID of the interviewer who has the next turn, if there is one. */
 export const findPartner = ({ setup, interviewers }: Lobby): number | undefined =>

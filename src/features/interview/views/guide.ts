@@ -32,7 +32,7 @@ import { findNextTopicId, isTopicOpen } from '../state/checklist.ts';
 import { listCues } from '../state/cues.ts';
 import { getDiscussion, getPosition, type InterviewState, isInterviewOver } from '../state/design.ts';
 import { formatList, listKeyFacts } from '../state/facts.ts';
-import { DISMISSAL_TEXTS } from '../state/quorum-turns.ts';
+import { DISMISSAL_TEXTS } from '../state/scripted-interviewer.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { findOwnParticipant, requireInterviewProblem } from '../store/rounds.ts';
 import { revealModelAnswer } from '../whiteboard/sketch.ts';

@@ -24,14 +24,14 @@ import type { InterviewServices } from '../services.ts';
 import { LEVEL_NAMES } from '../state/agenda.ts';
 import { nameRound } from '../state/behavioral.ts';
 import { canBookIn, isSharedPlace, type Lobby, type RoundSetup } from '../state/lobby.ts';
+import { canAcceptTime, isCandidate, isInterviewer, putFirst } from '../state/lobby-pairs.ts';
 import {
   getClosingTime,
   isLongBeforeBooking,
   isOpenStage,
   listPeople,
   needsProblem,
-} from '../state/lobby-changes.ts';
-import { canAcceptTime, isCandidate, isInterviewer, putFirst } from '../state/lobby-pairs.ts';
+} from '../state/lobby-rules.ts';
 import { MAX_INTERVIEWERS } from '../state/participants.ts';
 import { ROUND_OPTIONS, ROUNDS, type RoundKind } from '../state/round-kinds.ts';
 import { listInterviewers, loadRoundByKey } from '../store/rounds.ts';
@@ -228,7 +228,7 @@ export function buildLobbySettings(stored: Lobby, learner: number, now: number):
 }
 
 /** Builds what the card says about its problem, besides the title. */
-export function buildProblemNotes({ setup, channelRef, activeAt }: Lobby): MessageBlock[] {
+function buildProblemNotes({ setup, channelRef, activeAt }: Lobby): MessageBlock[] {
   const { round, problem, question = '', isUndecided, seenAt } = setup;
   if (round === 'behavioral') return [];
   if (isUndecided)
@@ -247,7 +247,7 @@ export function buildProblemNotes({ setup, channelRef, activeAt }: Lobby): Messa
 }
 
 /** Lists the ways to choose another problem, which fit in one row. */
-export function listProblemButtons(lobby: Lobby): Button[] {
+function listProblemButtons(lobby: Lobby): Button[] {
   const { problem, question = '', isUndecided } = lobby.setup;
   const offer = (problemId: string, label: string) => ({
     action: lobbyActions['lobby-pick'].id({ lobbyId: lobby.id, problemId }),

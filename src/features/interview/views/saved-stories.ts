@@ -181,7 +181,7 @@ export function buildStoryForm(story?: SavedStory, requestedPart = 0): Form {
 const MAX_PART_LENGTH = 2200;
 
 /** Splits between paragraphs where it can, and otherwise between sentences or words. Joining the parts restores the text. */
-export function splitIntoParts(text: string): string[] {
+function splitIntoParts(text: string): string[] {
   if (text.length <= MAX_PART_LENGTH) return [text];
   // Half of a surrogate pair would not survive the trip through a form.
   const head = text.slice(0, MAX_PART_LENGTH).replace(/[\uD800-\uDBFF]$/, '');

@@ -56,7 +56,7 @@ export async function loadReviewedProblem(interviewId: number, context: Intervie
 }
 
 /** Builds the diagram of a race, or else a list of steps, such as the arithmetic of a bottleneck. */
-export async function buildTraceBlocks(verdict: Verdict, context: InterviewContext): Promise<MessageBlock[]> {
+async function buildTraceBlocks(verdict: Verdict, context: InterviewContext): Promise<MessageBlock[]> {
   const diagram = await buildCounterexampleBlocks(verdict, context);
   const steps = verdict.counterexample.map((step) => step.text);
   return diagram.length > 0 || steps.length === 0 ? diagram : [buildJudgeText(formatList(steps))];

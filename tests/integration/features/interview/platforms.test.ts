@@ -11,7 +11,7 @@ import { serializeBlocks } from '../../../../src/bot/reply-serialization.ts';
 import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { buttons, type ChannelRef, reply, text } from '../../../../src/chat/index.ts';
 import { listTopicIds } from '../../../../src/features/interview/state/agenda.ts';
-import { bookTime } from '../../../../src/features/interview/state/lobby-changes.ts';
+import { bookTime } from '../../../../src/features/interview/state/lobby-rules.ts';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
 import { createRecordingLog } from '../../../support/app/daily.ts';
 import { BOOKING_DRAWING } from '../../../support/app/drawings.ts';

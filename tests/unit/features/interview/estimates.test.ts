@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { evaluateFormula, getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { isFigureRight } from '../../../../src/features/interview/reading/figures.ts';
+import { isFigureRight } from '../../../../src/features/interview/parsing/figures.ts';
 import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findClarifyingQuestions } from '../../../../src/features/interview/reading/clarifying-questions.ts';
+import { findClarifyingQuestions } from '../../../../src/features/interview/parsing/clarifying-questions.ts';
 import { createInterviewState } from '../../../../src/features/interview/state/design.ts';
 import { say } from '../../../../src/features/interview/state/effects.ts';
 import { answerQuestions } from '../../../../src/features/interview/state/facts.ts';

@@ -11,7 +11,7 @@ import {
   OWN_QUESTION_ID,
   PAST_PROJECT_ID,
 } from '../../../../src/content/problems/index.ts';
-import { countWords } from '../../../../src/features/interview/reading/sentences.ts';
+import { countWords } from '../../../../src/features/interview/parsing/sentences.ts';
 import { chooseDeepDives } from '../../../../src/features/interview/state/agenda.ts';
 import { createInterviewState } from '../../../../src/features/interview/state/design.ts';
 import { listSheetPages } from '../../../../src/features/interview/views/prep-sheet.ts';

@@ -15,13 +15,13 @@ import { buildDebriefBlocks, buildDetailBlocks } from '../../debrief/view.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH, saveSlowUpdate, takeMessage } from '../../flows/design-turn.ts';
 import { receiveDrawing } from '../../flows/receive-drawing.ts';
 import { startInterview } from '../../flows/start-design.ts';
-import { INTERVIEWER_ACTIONS, writeDebrief } from '../../language-model/actions.ts';
 import {
   describeDesign,
   formatBrief,
   formatStatus,
   INTERVIEWER_INSTRUCTIONS,
 } from '../../language-model/brief.ts';
+import { INTERVIEWER_ACTIONS, writeDebrief } from '../../language-model/tools.ts';
 import type { InterviewerAction, WorkingCopy } from '../../language-model/working-copy.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import { isInterviewOver } from '../../state/design.ts';

@@ -8,7 +8,7 @@ import { saveMove } from '../../flows/behavioral-turn.ts';
 import { drawProblem } from '../../flows/choose-problem.ts';
 import { startBehavioralRound } from '../../flows/start-behavioral.ts';
 import { FOLLOW_UP_INSTRUCTIONS, formatStoryBrief } from '../../language-model/behavioral.ts';
-import { parseTypedControl } from '../../reading/typed-controls.ts';
+import { parseTypedControl } from '../../parsing/typed-controls.ts';
 import type { InterviewContext } from '../../services.ts';
 import { getTargetLevel } from '../../state/agenda.ts';
 import {

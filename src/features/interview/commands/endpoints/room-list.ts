@@ -11,7 +11,7 @@ import { getSectionId, getTargetLevel, SECTIONS } from '../../state/agenda.ts';
 import { formatBehavioralRoomId, isRoundOver, parseThreadSubject } from '../../state/behavioral.ts';
 import { getTimeLeft } from '../../state/clock.ts';
 import { getFormat, isInterviewOver, isTeamInterview } from '../../state/design.ts';
-import { isLobbyOpen, lacksChannel, listPeople } from '../../state/lobby-changes.ts';
+import { isLobbyOpen, lacksChannel, listPeople } from '../../state/lobby-rules.ts';
 import type { Attendance } from '../../store/attendance.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';

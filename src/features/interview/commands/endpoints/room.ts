@@ -13,7 +13,7 @@ import { listChecklist } from '../../state/checklist.ts';
 import { getElapsedMs } from '../../state/clock.ts';
 import { getDiscussion, getFormat, isInterviewOver } from '../../state/design.ts';
 import { isAssessing } from '../../state/design-machine.ts';
-import { isLobbyOpen } from '../../state/lobby-changes.ts';
+import { isLobbyOpen } from '../../state/lobby-rules.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 import { getRoundKey, getRoundRole, requireInterviewProblem } from '../../store/rounds.ts';

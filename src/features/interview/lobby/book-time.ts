@@ -20,8 +20,8 @@ import { lobbyActions } from '../actions.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby } from '../state/lobby.ts';
 import { canBookIn } from '../state/lobby.ts';
-import { announce, bookTime, needsProblem } from '../state/lobby-changes.ts';
 import { canAcceptTime, findPartner, getSide } from '../state/lobby-pairs.ts';
+import { announce, bookTime, needsProblem } from '../state/lobby-rules.ts';
 import { changeLobby, loadLobby, lockOpenLobby } from './change.ts';
 
 type Proposal = ActionInteraction<{ readonly lobbyId: number; readonly timezone: string }>;

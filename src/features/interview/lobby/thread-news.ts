@@ -6,7 +6,7 @@ import type { Button } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, markChatOnly, text } from '../../../chat/index.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyCard, NewsKind } from '../state/lobby.ts';
-import { cancelLobby, isOpenStage, listPeople } from '../state/lobby-changes.ts';
+import { cancelLobby, isOpenStage, listPeople } from '../state/lobby-rules.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { highlightFirst } from '../views/controls.ts';
 import { createAcceptButton, createLobbyButton, formatBoldName, loadPeople } from '../views/lobby-card.ts';

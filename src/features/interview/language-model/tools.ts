@@ -7,8 +7,8 @@
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
-import { containsQuote } from '../reading/quotes.ts';
-import { countWords } from '../reading/sentences.ts';
+import { containsQuote } from '../parsing/quotes.ts';
+import { countWords } from '../parsing/sentences.ts';
 import { getTopic, listAllTopicIds, listTopicIds } from '../state/agenda.ts';
 import { getDiscussion, updateDiscussion } from '../state/design.ts';
 import { cleanQuote } from '../state/facts.ts';
