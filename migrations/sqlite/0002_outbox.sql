@@ -63,6 +63,7 @@ SELECT CASE WHEN kind IN ('agreed', 'reminder', 'canceled', 'missed', 'matching-
   cast(lobby as text), "channelRef" ->> 'platform', "channelRef" ->> 'workspaceId', 'booking ' || n.id, "leaseExpiresAt",
   "attemptCount", "channelRef", n.learner, '"' || kind || '"'
 FROM lobby_notices n JOIN lobbies ON lobbies.id = n.lobby ORDER BY n.id;--> statement-breakpoint
+UPDATE outbox SET "channelRef" = NULL WHERE kind = 'lobby-notice';--> statement-breakpoint
 INSERT INTO outbox (kind, subject, platform, "workspaceId", "dedupeKey", "dueAt", "attemptCount", learner, details)
 SELECT 'exam-notice', cast(learner as text), recipients -> 0 ->> 'platform', recipients -> 0 ->> 'workspaceId', 'exam ' || id,
   "dueAt", "attemptCount", learner, '{"news":' || subject || ',"recipients":' || recipients || '}'

@@ -74,7 +74,7 @@ export interface MessageKind<Services, Details = unknown> {
   onDeleted?(message: OutboxMessage<Details>, services: Services): Promise<unknown>;
   /**
    * The message can't be posted: its recipient takes no direct messages, the retries have run out, or the bot may not post
-   * there, which `reason` then explains. Without this callback, a missing permission is retried like any other failure.
+   * in the channel that it was enqueued for, which `reason` then explains. Without this callback, that is retried too.
    */
   onUndeliverable?(message: OutboxMessage<Details>, services: Services, reason?: string): Promise<unknown>;
 }
@@ -151,7 +151,13 @@ export async function deliverMessage<Services extends OutboxServices>(
     const message = await store.outbox.claim(due.id, now(), now() + computeRetryDelayMs(due.attemptCount));
     if (!message) return;
     await send(kind, message, messenger, services).catch(async (error: unknown) => {
-      if (message.attemptCount >= MAX_ATTEMPTS) await giveUp(kind, message, services);
+      const { channelRef, messageId, attemptCount } = message;
+      if (error instanceof MessageNotFoundError)
+        return drop(message, services, () => kind.onDeleted?.(message, services));
+      const mayBeBlocked = channelRef && messageId === null && kind.onUndeliverable;
+      const reason = mayBeBlocked && (await messenger.checkCanPost(channelRef).catch(() => undefined));
+      if (reason) return giveUp(kind, message, services, reason);
+      if (attemptCount >= MAX_ATTEMPTS) await giveUp(kind, message, services);
       throw error;
     });
   };
@@ -189,27 +195,19 @@ async function send<Services extends OutboxServices>(
   // An attempt that failed may still have changed the message.
   if (known && !isRetry && contentHash === message.contentHash) return store.outbox.finish(message, next);
 
-  let posted = existing;
-  try {
-    if (known) await edit(known, content, messenger, isRetry);
-    else if ('channel' in to) posted ??= await messenger.post(to, { blocks, dedupeKey });
-    else posted = await messenger.sendDirect(to, { blocks, dedupeKey }, isRetry);
-  } catch (error) {
-    if (error instanceof MessageNotFoundError)
-      return drop(message, services, () => kind.onDeleted?.(message, services));
-    const reason = !known && 'channel' in to && kind.onUndeliverable && (await messenger.checkCanPost(to));
-    if (reason) return giveUp(kind, message, services, reason);
-    throw error;
-  }
+  if (known) await edit(known, content, messenger, isRetry);
+  const post = { blocks, dedupeKey };
+  const posted =
+    existing ??
+    (await ('channel' in to ? messenger.post(to, post) : messenger.sendDirect(to, post, isRetry)));
   if (!posted) return giveUp(kind, message, services);
 
   // What an unconfirmed post shows is unknown. It is edited only once it is recorded, because an edit removes its key.
   const mayBeStale = !known && existing && !isFinal;
-  const sent = posted;
   await store.transaction(async () => {
-    if (mayBeStale) await store.outbox.finish({ ...message, ...sent }, 0);
-    else await store.outbox.finish({ ...message, ...sent, contentHash }, next);
-    await content.onSent?.(sent);
+    if (mayBeStale) await store.outbox.finish({ ...message, ...posted }, 0);
+    else await store.outbox.finish({ ...message, ...posted, contentHash }, next);
+    await content.onSent?.(posted);
   });
   // With no button to hide it in, Discord shows the key below the text. Slack would share a file again on an edit.
   if (!known && 'channel' in to && blocks.every(({ kind }) => ['text', 'mention', 'footnote'].includes(kind)))

@@ -18,8 +18,7 @@ import { ROUND_CONTROLS } from './state/behavioral-machine.ts';
 const roundArgs = z.object({ roundId: integerArg });
 const moveArgs = roundArgs.extend({ step: integerArg, control: z.enum(ROUND_CONTROLS) });
 
-/** These are part of the `/mock` command's actions. */
-const behavioralActionSchemas = {
+export const behavioralActions = defineActions('mock', {
   /** A form opens without a database query, so the button carries what is needed to repeat the question. */
   'star-answer': roundArgs.extend({
     storyIndex: integerArg.default(0),
@@ -49,9 +48,7 @@ const behavioralActionSchemas = {
   'star-assess': roundArgs.extend({ page: integerArg.default(0), tag: uniquenessTagArg }),
   /** Asks the language model about the round. */
   'star-ask': roundArgs,
-};
-
-export const behavioralActions = defineActions('mock', behavioralActionSchemas);
+});
 
 const lobbyArgs = z.object({ lobbyId: integerArg });
 /** `confirmedAt` is the booked time that the candidate has agreed to give up. */
@@ -86,8 +83,7 @@ export const lobbyActions = defineActions('mock', {
 const storyArgs = z.object({ storyId: integerArg });
 const partArgs = storyArgs.extend({ part: integerArg.default(0) });
 
-/** These are part of the `/mock` command's actions. */
-const storyActionSchemas = {
+export const storyActions = defineActions('mock', {
   'story-list': z.object({ page: integerArg.default(0) }),
   'story-write': noArgs,
   /** A select supplies the story as its value instead. */
@@ -102,9 +98,7 @@ const storyActionSchemas = {
   'story-practice': storyArgs,
   /** Answers a practice round's question with the saved text. */
   'story-tell': z.object({ roundId: integerArg }),
-};
-
-export const storyActions = defineActions('mock', storyActionSchemas);
+});
 
 export const MY_STORIES_BUTTON = createSubcommandButton('/mock stories', 'My stories');
 
@@ -248,12 +242,15 @@ const ownActions = defineActions('mock', {
   'sketch-points': z.object({ problemId: z.string() }),
   /** A select supplies the ids of the ticked points, and a button none. */
   sketched: z.object({ problemId: z.string(), tag: uniquenessTagArg }),
-
-  ...behavioralActionSchemas,
-  ...storyActionSchemas,
 });
 
-export const mockInterviewActions = { ...crossFeatureActions.mock, ...ownActions, ...lobbyActions };
+export const mockInterviewActions = {
+  ...crossFeatureActions.mock,
+  ...ownActions,
+  ...behavioralActions,
+  ...storyActions,
+  ...lobbyActions,
+};
 
 /** The parsed arguments of one `/mock` action. */
 export type MockInterviewActionArgs<Name extends keyof typeof mockInterviewActions> = ActionArgs<

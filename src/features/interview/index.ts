@@ -15,7 +15,7 @@
  *  6. `card/` builds and posts the controls of a team's running round, which move down its thread.
  *  7. `language-model/` gives a model its turns.
  *  8. `flows/` runs a round, from `start-*.ts` through `*-turn.ts`, which applies and saves a move, to `conclude.ts`.
- *     `timekeeper.ts` visits every unfinished round each minute.
+ *     Each minute, `timekeeper.ts` visits the unfinished rounds, and delivers the messages that are due about any round.
  *  9. `debrief/` builds and shows the candidate's private results, starting in `load.ts`.
  * 10. `lobby/` opens, books and starts a lobby. `advance.ts` applies its deadlines each minute.
  * 11. `commands/` handles commands, presses and messages, and its `endpoints/` serve the web app and MCP.
@@ -26,8 +26,9 @@
  * To add:
  * - A rule: write it in `state/`. Who may do something is instead a policy in `commands/policies.ts`, which buttons and
  *   endpoints both name.
- * - A button: give it an ID in `actions.ts`, and list it where its message is built, which is usually in `views/`. Then bind
- *   it to a policy and a handler in `commands/behavioral.ts`, `commands/lobby.ts` or, for a design, `commands/index.ts`.
+ * - A button: give it an ID in `actions.ts`, and list it in `views/design.ts`, `views/behavioral.ts` or `views/lobby-card.ts`,
+ *   or for a team's design, in `card/design-card.ts`. Then bind it to a policy and a handler in `commands/behavioral.ts`,
+ *   `commands/lobby.ts` or, for a design, `commands/index.ts`.
  * - A reminder about a round: define a `MessageKind` (see `src/bot/outbox.ts`) in `flows/`, add it to the list in
  *   `timekeeper.ts`, and enqueue it with the change that calls for it. Until it is due, it renders as `{ nextAt }`, as in
  *   `feedback-reminder.ts`.

@@ -99,8 +99,7 @@ it('silently ends all activity in a server that removes the bot, still grades an
   group.now += DAY_MS;
   await group.tick();
   const sent = requests.slice(before).filter(({ path }) => path.includes(channelId));
-  // The refused request is a known flaw: the bot still tries to mark the started lobby's card as ended.
-  expect(sent.map(({ method, status }) => `${method} ${status}`)).toEqual(['GET 403', 'POST 200']);
+  expect(sent.map(({ method, status }) => `${method} ${status}`)).toEqual(['POST 200']);
   expect([...log.errors, ...log.warnings]).toEqual([]);
 });
 

@@ -117,7 +117,7 @@ export async function closeLobbiesInRemovedChannels(
   isRemoved: RemovedChannelPredicate,
   { store, now }: InterviewServices,
 ): Promise<void> {
-  for (const { id, channelRef } of await store.lobbies.listOpen())
+  for (const { id, channelRef } of await store.lobbies.listUnfinished())
     if (isRemoved(channelRef))
       await store.lobbies.update(id, { stage: 'closed', activeAt: now(), card: null });
 }

@@ -1,6 +1,7 @@
 /** Storage for lobbies. They are kept apart from interviews, so that one that never starts blocks nobody and is in no history. */
 
 import { and, eq, inArray, lt, ne, or, type SQL, sql } from 'drizzle-orm';
+import { pick } from 'es-toolkit/object';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -218,8 +219,10 @@ export function createLobbyRepository(database: Database) {
         if (!row) return;
         await enqueueCard(tx, row);
         for (const { kind: details, learner } of notices) {
-          const kind = LOBBY_MESSAGES[isNews(details) ? 'news' : 'notice'];
-          await enqueueMessage(tx, { kind, subject: id, place: row.channelRef, learner, details });
+          const message = isNews(details)
+            ? { kind: LOBBY_MESSAGES.news, place: row.channelRef }
+            : { kind: LOBBY_MESSAGES.notice, place: pick(row.channelRef, ['platform', 'workspaceId']) };
+          await enqueueMessage(tx, { ...message, subject: id, learner, details });
         }
       }),
     /** Makes a card due now, even if it is waiting for a retry. */
@@ -230,11 +233,11 @@ export function createLobbyRepository(database: Database) {
           matchSubjects([LOBBY_MESSAGES.card], sql`select id from lobbies where id = ${id}`),
         ),
       ),
-    /** Deletes the lobbies that ended or closed before this time, and the outbox's record of their cards. */
+    /** Deletes the lobbies that ended or closed before this time, and the outbox's rows for them. */
     async deleteEndedBefore(before: number): Promise<void> {
       const isExpired = and(inArray(lobbies.stage, ['ended', 'closed']), lt(lobbies.activeAt, before));
       const isOwnMessage = matchSubjects(
-        [LOBBY_MESSAGES.card],
+        Object.values(LOBBY_MESSAGES),
         sql`select id from ${lobbies} where ${isExpired}`,
       );
       await database.transaction(async (tx) => {

@@ -251,6 +251,18 @@ it('survives failed edits, and replaces a card that was deleted', async () => {
   expect(read(listCards())).toEqual([expect.stringMatching(inOrder('SDE II', 'Start'))]);
 });
 
+it('cancels a booking in a channel that the bot can no longer see, although its thread was never opened', async () => {
+  await ana.run('/mock start chat');
+  await ana.press('Propose a time');
+  await ana.fill('Choose a time', { day: '2027-03-02', time: '10:00' });
+  await group.advance({ hours: 25, minutes: 30 });
+  group.chat.blockedChannels.set('general', 'I can’t see this channel.');
+  vi.spyOn(group.chat, 'edit').mockRejectedValue(new Error('Missing Access'));
+  await group.advance({ minutes: 31 });
+  group.errors.length = 0;
+  expect(readDirect(ana).at(-1)).toContain('is canceled');
+});
+
 describe('erasure', () => {
   it('cancels a candidate’s booking', async () => {
     await ana.run('/mock start question=Design my secret with @Ben');
