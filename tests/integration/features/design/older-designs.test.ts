@@ -16,9 +16,7 @@ it.each([FREE_FORM, BOX_DRAWING])('keeps an interview draft and reports its erro
   const interviewId = (await loadOwnInterview(ana)).id;
   const draft = { name: getInterviewDraftName(interviewId), version: 'first', replaces: [], text };
   await group.store.drafts.save(await ana.getLearnerId(), draft, 1);
-  const shown = await ana
-    .callEndpoint('mock/submit-design', { interviewId, text })
-    .then(() => ana.read().join(), String);
-  expect(shown).toMatch(/can’t read it.*Line \d+: /s);
+  await ana.callEndpoint('mock/submit-design', { interviewId, text });
+  expect(ana.read().at(-1)).toMatch(/can’t read it.*Line \d+: /s);
   expect(await ana.callEndpoint('mock/room', { interviewId })).toMatchObject({ draft: { text } });
 });

@@ -111,12 +111,15 @@ it('allows one exam at a time, one answer per question and none after the time l
 
   for (let i = 0; i < 7; i++) await answerExamQuestion(ana, 5);
   await beginExam(ben);
-  await group.advance({ minutes: 55 });
-  expect(await answerExamQuestion(ana, 5, 0)).toMatch(
+  await group.advance({ minutes: 54 });
+  // The late answer arrives before the tick that would end the exam.
+  expect((await loadAttempt(ana)).endedAt).toBeFalsy();
+  expect(await answerExamQuestion(ana, 5, 45_000)).toMatch(
     /Time ran out at 2026-03-02 13:00.*not passed\nYou answered 8 questions/s,
   );
   expect(await store.exams.listByLearner(learner)).toHaveLength(1);
   expect(await exportLearner()).toContain(items[0]!.instanceId);
+  await group.tick();
   await group.advance({ minutes: 6 });
   const { at, endedAt } = await loadAttempt(ben);
   expect(endedAt).toBe(at + EXAM_RULES.timeLimitMs);

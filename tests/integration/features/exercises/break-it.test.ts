@@ -4,7 +4,7 @@ import {
   findViolationCausedByMutant,
   listInjectableFaults,
 } from '@quorum/sim/exploration';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
 import { buildFaultPicker } from '../../../../src/features/run-view/fault-picker.ts';
 import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
@@ -106,9 +106,8 @@ describe('/exercise break', () => {
       group.join('Kim', {}, { platform: 'discord' }),
       group.join('Lee', {}, { platform: 'discord' }),
     ];
-    const handle = vi.spyOn(group.bot, 'handle');
     expect(await playSolution(kim, 'paid-twice')).toMatch(/You broke it.*\[Continue\]/s);
-    const { kind, action, values } = handle.mock.lastCall![0] as Extract<ChatEvent, { kind: 'choose' }>;
+    const { kind, action, values } = kim.lastEvent as Extract<ChatEvent, { kind: 'choose' }>;
     expectRejection(await lee.forge({ kind, action, values }), "isn't available");
     expect(await group.store.bugHuntSolutions.listSolved(await lee.getLearnerId())).toEqual([]);
   });

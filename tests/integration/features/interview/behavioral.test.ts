@@ -51,22 +51,22 @@ const exportData = async (member: Member) =>
   JSON.stringify(await group.store.learners.exportData(await member.getLearnerId()));
 const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
 
-async function expectSameReplyAfterRestart(member = ana): Promise<void> {
+async function expectSameReplyAfterRestart(): Promise<void> {
   const { store, services } = group;
   const loadOutcome = async () => [
-    member.read(),
-    await store.behavioralRounds.listByLearner(await member.getLearnerId(), 10),
+    ana.read(),
+    await store.behavioralRounds.listByLearner(await ana.getLearnerId(), 10),
   ];
   const before = await loadOutcome();
   // This bot has no record of earlier deliveries, like one that crashed just before it stored its reply.
   const empty = await openStore('file::memory:');
   const restarted = { ...services, store: { ...store, deliveries: empty.deliveries } };
   const reply = await createBot(allCommands, restarted, silentLog).handle({
-    ...member.lastEvent!,
+    ...ana.lastEvent!,
     crashedAttemptCount: 1,
   });
   await empty.close();
-  expect(toPlainText(reply!.blocks)).toBe(member.replyText);
+  expect(toPlainText(reply!.blocks)).toBe(ana.replyText);
   expect(await loadOutcome()).toEqual(before);
 }
 
@@ -346,6 +346,7 @@ describe('with a language model', () => {
       await ana.fill('Answer', { words: GOOD_STORY });
       for (const words of ['next', 'next']) await ana.say(words);
       await ana.run('/mock end');
+      // The debrief offers Ask only with a model. Its own request goes to a server that isn't checked.
       await connectModel([]);
       await ana.press('My debrief');
       const requests = await connectModel(['Say more.']);

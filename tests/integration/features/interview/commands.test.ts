@@ -1,6 +1,5 @@
 import { MINUTE_MS } from '@quorum/util';
 import { expect, it } from 'vitest';
-import { toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
 import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
@@ -78,15 +77,6 @@ it('reads and stores a 4,000-character answer in full', async () => {
   const longAnswer = `${'Let me think about that. '.repeat(158)}${requirement.question}`;
   expect(await ana.say(longAnswer)).toContain(requirement.answer);
   expect((await group.store.interviews.getTranscript(1))[1]?.text).toBe(longAnswer);
-});
-
-it('repeats its reply to a redelivered message without changing state', async () => {
-  const { group, ana } = await startAlone();
-  await ana.say(requirement.question);
-  const replayed = await ana.forge({ ...ana.lastEvent, crashedAttemptCount: 1 });
-  expect(toPlainText(replayed!.blocks)).toContain(requirement.answer);
-  const transcript = await group.store.interviews.getTranscript(1);
-  expect(transcript.filter(({ speaker }) => speaker === 'candidate')).toHaveLength(1);
 });
 
 it('announces when time is up and ends an abandoned interview', async () => {

@@ -84,7 +84,8 @@ it('records whether the candidate found the colleague’s bug, also if they revi
   await ana.press('Show the trace');
   const menu = ana.findControl(/^Tick/);
   expect(await ana.press('None of these')).toContain('You missed this: Finds what goes wrong');
-  expect(await ana.run('/review')).toContain('A colleague');
+  expect(await ana.run('/review')).toMatch(inOrder('A colleague', 'What goes wrong?'));
+  expect(Object.keys((await loadOwnInterview(ana)).state.discussions)).toEqual(['clarify']);
   expect(await tickAll(ana, menu)).toMatch(/What worked\W+Finds what goes wrong/);
 });
 

@@ -56,7 +56,9 @@ it('takes one form, and gives all of it to the candidate and none to the thread'
     ben.submit({ hire: 'no', worked: '[Clear](https://evil.example)', change: ADVICE }),
   );
   expect(posts).toEqual([expect.stringMatching(inOrder('@Ana', 'Ben', 'has arrived'))]);
-  expect(JSON.stringify([readPublic(), await loadOwnInterview(ana)])).not.toMatch(/parking lot|No hire/);
+  expect(JSON.stringify([group.chat.posts, readPublic(), await loadOwnInterview(ana)])).not.toMatch(
+    /parking lot|No hire/,
+  );
 
   const debrief = await ana.press('My debrief');
   expect(debrief).toMatch(inOrder('Ben: No hire', ADVICE, 'Practice next'));

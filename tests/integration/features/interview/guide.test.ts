@@ -138,11 +138,11 @@ it('gives no answers to an interviewer who is being interviewed on the same prob
 it('gives the prep sheet only to a seated partner, who has then seen the problem', async () => {
   const [cy, dee] = [group.join('Cy'), group.join('Dee')];
   await cy.run('/mock start chat');
-  for (const member of [cy, dee])
-    expect(await member.forgePress('mock:lobby-sheet:2:0')).not.toContain('The crux');
-  expect(await play(dee, 'Join', /sheet/i)).toMatch(
-    inOrder('The crux', 'A strong answer', 'The bar for Senior SDE'),
-  );
+  await dee.press('Join');
+  const sheet = dee.findControl('Prep sheet');
+  for (const member of [cy, group.join('Ina')])
+    await expect(member.press(sheet)).rejects.toThrow('only for interviewers');
+  expect(await dee.press(sheet)).toMatch(inOrder('The crux', 'A strong answer', 'The bar for Senior SDE'));
   for (const title of ['The facts', 'A strong design', 'The questions', 'Common mistakes'])
     await dee.press(`Next: ${title}`);
   expect(cy.read().join()).not.toMatch(/The crux|Common mistakes/);

@@ -93,14 +93,6 @@ it('neither misses nor recalls what a partner left open, until they or the candi
   expect(listQuestionResults(overruled, problem)).toMatchObject([{ isRecalled: false, assessor: 'peer' }]);
 });
 
-it('brings back a colleague’s bug that was missed after the interview, without adding the topic', async () => {
-  const ana = await startAlone(problem.id);
-  await ana.run('/mock end');
-  await admitMiss(ana, 'design-review');
-  expect(await ana.run('/review')).toContain('What goes wrong?');
-  expect(Object.keys((await loadOwnInterview(ana)).state.discussions)).toEqual(['clarify']);
-});
-
 it('offers the nearest facts when the lookup misses, and tells one only when it is chosen', async () => {
   const ana = await startAlone('distributed-cache');
   expect(await ana.say('Should entries time out on their own?')).toContain('State your assumption.');

@@ -36,17 +36,21 @@ const ANSWERED = new RegExp(escapeRegExp(requirement.answer));
 const DIAGRAM: TestUpload = { name: 'design.txt', bytes: new TextEncoder().encode('client -> api') };
 
 /** Starts the bot for the duration of a test. `connect` gives it a platform's messenger. */
-async function startBot() {
+async function startBot(platform: 'discord' | 'slack') {
   const log = createRecordingLog();
   let adapter: PlatformAdapter | undefined;
   // The platforms stamp their messages with the real time.
-  const group = await openSampleGroup({ startsAt: new Date().toISOString(), messenger: () => adapter });
+  const group = await openSampleGroup({
+    platform,
+    startsAt: new Date().toISOString(),
+    messenger: () => adapter,
+  });
   onTestFinished(() => expect(log.errors).toEqual([]));
   return { group, log, connect: (connected: PlatformAdapter) => (adapter = connected) };
 }
 
 async function startOnDiscord(messageContent = true) {
-  const bot = await startBot();
+  const bot = await startBot('discord');
   const server = await startFakeDiscord({ messageContent });
   const { apiUrl, token, guildId, world } = server;
   const adapter = await startDiscordAdapter({ bot: bot.group.bot, log: bot.log, token, apiUrl, guildId });
@@ -75,7 +79,7 @@ async function startOnDiscord(messageContent = true) {
 }
 
 async function startOnSlack(scopes = manifestScopes) {
-  const bot = await startBot();
+  const bot = await startBot('slack');
   const chat = await startSlackOverSocket(bot.group.bot, bot.log, scopes);
   onTestFinished(() => chat.close());
   bot.connect(chat.adapter);
@@ -317,8 +321,6 @@ describe.each([
   it('links a calendar entry to the channel, and cancels it if the candidate leaves', async () => {
     const platform = await start();
     const { group } = platform;
-    // The scheduler runs only for platforms on which the group has a member.
-    group.join('Cy', {}, platform.main);
     const bo = platform.person('Bo');
     await platform.person('Cy').command(START);
     await bo.press(await waitForMatch(bo, /is setting up/), 'Join');
@@ -482,7 +484,7 @@ it('holds a pair’s interview in a voice channel’s chat, with one opening and
 it('recovers what was said since Start after Discord drops its session, but not earlier talk', {
   tags: 'slow',
 }, async () => {
-  const { group, log, connect } = await startBot();
+  const { group, log, connect } = await startBot('discord');
   const server = await startFakeDiscord({ messageContent: true });
   const { apiUrl, token, guildId } = server;
   const inbox = createInbox({ ...group.services, log });
