@@ -1,4 +1,3 @@
-import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
 import { getTopic } from '../../src/features/interview/state/agenda.ts';
@@ -10,35 +9,21 @@ import {
   startFromLobby,
   VAGUE_ANSWER,
 } from '../support/app/interviews.ts';
-import { createTestCore, SAMPLE_CONTENT } from '../support/app/test-app.ts';
-import { createFakeWorkers } from '../support/app/workers.ts';
-import { openStore } from '../support/database/engine.ts';
+import { createSampleCore, type TestCore } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, VisibleMessage } from './adapter.ts';
 
 /** Defines the adapter tests for a complete mock interview, conducted through messages, buttons and forms. */
 export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {
   describe(`a mock interview: ${name}`, () => {
-    let site: Awaited<ReturnType<typeof createTestCore>>;
+    let site: TestCore;
     let chat: TestChat;
     beforeAll(async () => {
-      const scenarios = createScenarioRegistry([]);
-      const parts = {
-        scenarios,
-        workers: createFakeWorkers(scenarios),
-        store: await openStore('file::memory:'),
-      };
-      site = await createTestCore({
-        ...SAMPLE_CONTENT,
-        ...parts,
-        commands: [mock],
-        now: Date.now,
-        messenger: () => chat.adapter,
-      });
+      site = await createSampleCore({ commands: [mock], messenger: () => chat.adapter });
       chat = await start(site.bot);
     }, 60_000);
     afterAll(async () => {
       await chat?.close();
-      await site?.store.close();
+      await site?.close();
     });
 
     it('asks questions, takes answers, and shows the debrief only to the candidate', async () => {

@@ -1,9 +1,6 @@
-import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { createTestCore, SAMPLE_CONTENT } from '../support/app/test-app.ts';
-import { createFakeWorkers } from '../support/app/workers.ts';
-import { openStore } from '../support/database/engine.ts';
+import { createSampleCore, type TestCore } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
 /**
@@ -12,25 +9,19 @@ import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from '.
  */
 export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {
   describe(`a partner for a mock interview: ${name}`, () => {
-    let site: Awaited<ReturnType<typeof createTestCore>>;
+    let site: TestCore;
     let chat: TestChat;
     /** How far the bot's clock is ahead of real time. */
     let clockOffsetMs = 0;
     const now = () => Date.now() + clockOffsetMs;
     const messenger = () => chat.adapter;
     beforeAll(async () => {
-      const scenarios = createScenarioRegistry([]);
-      const parts = {
-        scenarios,
-        workers: createFakeWorkers(scenarios),
-        store: await openStore('file::memory:'),
-      };
-      site = await createTestCore({ ...SAMPLE_CONTENT, ...parts, commands: [mock], now, messenger });
+      site = await createSampleCore({ commands: [mock], now, messenger });
       chat = await start(site.bot);
     }, 60_000);
     afterAll(async () => {
       await chat?.close();
-      await site?.store.close();
+      await site?.close();
     });
 
     const waitForText = async (person: TestChatUser, content: string): Promise<VisibleMessage> => {

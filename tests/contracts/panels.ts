@@ -1,10 +1,7 @@
-import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
 import { confirmEnd, getRequirement, startFromLobby } from '../support/app/interviews.ts';
-import { createTestCore, SAMPLE_CONTENT } from '../support/app/test-app.ts';
-import { createFakeWorkers } from '../support/app/workers.ts';
-import { openStore } from '../support/database/engine.ts';
+import { createSampleCore, type TestCore } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
 /**
@@ -12,27 +9,15 @@ import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from '.
  */
 export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {
   describe(`a panel interview: ${name}`, () => {
-    let site: Awaited<ReturnType<typeof createTestCore>>;
+    let site: TestCore;
     let chat: TestChat;
     beforeAll(async () => {
-      const scenarios = createScenarioRegistry([]);
-      const parts = {
-        scenarios,
-        workers: createFakeWorkers(scenarios),
-        store: await openStore('file::memory:'),
-      };
-      site = await createTestCore({
-        ...SAMPLE_CONTENT,
-        ...parts,
-        commands: [mock],
-        now: Date.now,
-        messenger: () => chat.adapter,
-      });
+      site = await createSampleCore({ commands: [mock], messenger: () => chat.adapter });
       chat = await start(site.bot);
     }, 60_000);
     afterAll(async () => {
       await chat?.close();
-      await site?.store.close();
+      await site?.close();
     });
 
     const waitForMatch = async (person: TestChatUser, pattern: RegExp): Promise<VisibleMessage> => {

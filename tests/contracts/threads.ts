@@ -1,4 +1,3 @@
-import { createScenarioRegistry } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import * as z from 'zod';
 import type { Command } from '../../src/bot/command.ts';
@@ -6,9 +5,7 @@ import { allowAll, defineCommand } from '../../src/bot/command.ts';
 import type { BotStore } from '../../src/bot/services.ts';
 import type { Bot } from '../../src/chat/adapter.ts';
 import { type ChannelRef, type ChatUser, mention, type Reply, reply, text } from '../../src/chat/index.ts';
-import { createTestCore, SAMPLE_CONTENT } from '../support/app/test-app.ts';
-import { createFakeWorkers } from '../support/app/workers.ts';
-import { openStore } from '../support/database/engine.ts';
+import { createSampleCore, type TestCore } from '../support/app/test-app.ts';
 import { containsText } from '../support/runner/wait.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser } from './adapter.ts';
 import { describeInterviewContract } from './interviews.ts';
@@ -39,7 +36,7 @@ const talkCommand: Command<{ readonly store: Pick<BotStore, 'threads'> }> = defi
  */
 export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {
   describe(`a thread in which a command listens: ${name}`, () => {
-    let site: Awaited<ReturnType<typeof createTestCore>>;
+    let site: TestCore;
     let chat: TestChat;
     let thread = '';
     const eventChannels: ChannelRef[] = [];
@@ -49,19 +46,7 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
       person.writeInThread ? person.writeInThread(content, thread) : person.mention(content, thread);
 
     beforeAll(async () => {
-      const scenarios = createScenarioRegistry([]);
-      const parts = {
-        scenarios,
-        workers: createFakeWorkers(scenarios),
-        store: await openStore('file::memory:'),
-      };
-      site = await createTestCore({
-        ...SAMPLE_CONTENT,
-        ...parts,
-        commands: [talkCommand],
-        now: Date.now,
-        messenger: () => undefined,
-      });
+      site = await createSampleCore({ commands: [talkCommand] });
       const bot: Bot = {
         ...site.bot,
         async handle(event, onProgress) {
@@ -74,7 +59,7 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
     }, 60_000);
     afterAll(async () => {
       await chat?.close();
-      await site?.store.close();
+      await site?.close();
     });
 
     it("receives every user's messages in the thread and replies there", async () => {

@@ -3,7 +3,8 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { expandReply } from '../../support/app/replies.ts';
-import { createGradingTestApp, type GradingTestApp } from '../../support/grader/grading.ts';
+import type { TestCore } from '../../support/app/test-app.ts';
+import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { run } from '../../support/platforms/guest-bot.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
@@ -14,7 +15,7 @@ import {
   sendComposerMessage,
 } from '../../support/web/web-driver.ts';
 
-let site: GradingTestApp;
+let site: TestCore;
 beforeAll(async () => {
   site = await createGradingTestApp({});
 });

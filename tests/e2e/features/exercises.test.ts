@@ -5,10 +5,12 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { getBreakItTask, getLearnerBreakItVariant } from '../../../src/grader/break-tasks.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { createUpload, type VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestCore } from '../../support/app/test-app.ts';
 import {
-  createCachingGradingApp,
+  cacheGrades,
+  createGradingTestApp,
   createUnpublishedSolution,
-  type GradingTestApp,
+  FAST_GRADING_LIMITS,
   getBuggyRaftSource,
 } from '../../support/grader/grading.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
@@ -17,10 +19,11 @@ import { platformStarters } from '../../support/platforms/platforms.ts';
  * Tests `/exercise` in a browser and through the Discord and Slack clients, whose fake servers enforce the
  * platforms' limits.
  */
-let site: GradingTestApp;
+let site: TestCore;
 // The platforms reuse their user ids, and each test needs a learner who is new.
 beforeEach(async () => {
-  site = await createCachingGradingApp();
+  site = await createGradingTestApp(FAST_GRADING_LIMITS);
+  cacheGrades(site.grading);
 });
 afterEach(async () => {
   await site.close();

@@ -4,12 +4,13 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { buttons, type MessageBlock } from '../../../src/chat/index.ts';
 import { learnActions } from '../../../src/features/course/actions.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
-import { createGradingTestApp, type GradingTestApp } from '../../support/grader/grading.ts';
+import type { TestCore } from '../../support/app/test-app.ts';
+import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { press, run, waitForChange } from '../../support/platforms/guest-bot.ts';
 import { waitFor } from '../../support/runner/wait.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 
-let app: GradingTestApp;
+let app: TestCore;
 beforeAll(async () => {
   app = await createGradingTestApp({});
 });

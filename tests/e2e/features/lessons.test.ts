@@ -4,11 +4,12 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { getCurriculum } from '../../../src/features/course/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
-import { createGradingTestApp, type GradingTestApp } from '../../support/grader/grading.ts';
+import type { TestCore } from '../../support/app/test-app.ts';
+import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
 
-let app: GradingTestApp;
+let app: TestCore;
 beforeAll(async () => {
   app = await createGradingTestApp({});
 });

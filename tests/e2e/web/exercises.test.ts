@@ -4,18 +4,15 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
-import {
-  createGradingTestApp,
-  createUnpublishedSolution,
-  type GradingTestApp,
-} from '../../support/grader/grading.ts';
+import type { TestCore } from '../../support/app/test-app.ts';
+import { createGradingTestApp, createUnpublishedSolution } from '../../support/grader/grading.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
 import { startTestWebApp } from '../../support/web/web-server.ts';
 import { auditView, startWorkspaceBrowser, VIEWPORTS } from '../../support/web/workspace.ts';
 
 const FEW_SEEDS = 12;
 
-let app: GradingTestApp;
+let app: TestCore;
 let server: Awaited<ReturnType<typeof startTestWebApp>>;
 let workspace: Awaited<ReturnType<typeof startWorkspaceBrowser>>;
 let page: Page;

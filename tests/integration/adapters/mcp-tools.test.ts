@@ -5,32 +5,26 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import * as z from 'zod';
 import { acceptLooseArguments } from '../../../adapters/mcp/schemas.ts';
 import { consistencyCheckMcpTool } from '../../../src/app/check-history-tool.ts';
-import { createTestCore, SAMPLE_CONTENT } from '../../support/app/test-app.ts';
-import { createFakeWorkers } from '../../support/app/workers.ts';
-import { openStore } from '../../support/database/engine.ts';
+import { createSampleCore, type TestCore } from '../../support/app/test-app.ts';
 import { allCommands, allScenarios } from '../../support/group/index.ts';
 import { LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
 import { findOwnProblemId, LOCKER_PROBLEM } from '../../support/judge/own-problems.ts';
 import { connectMcpClient, getResultMessages, getResultText } from '../../support/platforms/mcp-client.ts';
 
-let core: Awaited<ReturnType<typeof createTestCore>>;
+let core: TestCore;
 let mcp: Awaited<ReturnType<typeof connectMcpClient>>;
 let tools: Tool[];
 beforeAll(async () => {
-  core = await createTestCore({
-    ...SAMPLE_CONTENT,
-    store: await openStore('file::memory:'),
+  core = await createSampleCore({
     commands: [...allCommands, consistencyCheckMcpTool],
-    workers: createFakeWorkers(allScenarios),
-    now: Date.now,
-    messenger: () => undefined,
+    scenarios: allScenarios,
   });
   mcp = await connectMcpClient(core.bot);
   ({ tools } = await mcp.client.listTools());
 });
 afterAll(async () => {
   await mcp.adapter.close();
-  await core.store.close();
+  await core.close();
 });
 
 async function read(tool: string, args?: object): Promise<string> {

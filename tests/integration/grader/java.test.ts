@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { diagnoseJava } from '../../../src/cli/doctor/java.ts';
 import { SubmissionProcessPool } from '../../../src/grader/host-pool.ts';
-import { CHAT_GRADING_LIMITS, createGradingService, loadExercise } from '../../../src/grader/index.ts';
+import { createGradingService, loadExercise } from '../../../src/grader/index.ts';
 import { loadJavaApiReference } from '../../../src/grader/java/api-reference.ts';
 import { loadJavaExerciseFiles } from '../../../src/grader/java/files.ts';
 import { findFailedSandboxChecks, JavaToolchain } from '../../../src/grader/java/index.ts';
@@ -19,7 +19,8 @@ import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { GradingThreadPool } from '../../../src/grader/threads.ts';
-import { createGradingAppWithStubImages } from '../../support/grader/grading.ts';
+import { createSampleCore } from '../../support/app/test-app.ts';
+import { FAST_GRADING_LIMITS } from '../../support/grader/grading.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { play } from '../../support/group/steps.ts';
 
@@ -27,7 +28,7 @@ import { play } from '../../support/group/steps.ts';
  * Each file costs a second of compilation, so only `npm run bench -- grade-java` covers all references and
  * starters.
  */
-const site = await createGradingAppWithStubImages({ seeds: 3, threads: 1 });
+const site = await createSampleCore({ gradingLimits: { ...FAST_GRADING_LIMITS, seeds: 3 } });
 const warnings: string[] = [];
 const localGrading = createGradingService({ seeds: 1, threads: 1 }, undefined, {
   onWarning: (message) => warnings.push(message),
@@ -149,7 +150,7 @@ it('in chat, the starter is offered and graded, and its failing run can be reope
   tags: 'slow',
 }, async ({ skip }) => {
   skip(isSandboxMissing, SANDBOX_SKIP_REASON);
-  const gradingLimits = { ...CHAT_GRADING_LIMITS, seeds: 3, threads: 1 };
+  const gradingLimits = { ...FAST_GRADING_LIMITS, seeds: 3 };
   const ana = (await openSampleGroup({ platform: 'page', gradingLimits })).join('Ana');
   await play(ana, '/exercise show saga', 'Use Java');
   const text = await ana.fill('Submit', { source: ana.readFile('.java') });

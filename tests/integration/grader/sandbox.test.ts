@@ -11,18 +11,15 @@ import { planRuns } from '../../../src/grader/run-plan.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import type { SeedGradingResult } from '../../../src/grader/submission-runner.ts';
-import {
-  createGradingAppWithStubImages,
-  type GradingTestApp,
-  getBuggyRaftSource,
-} from '../../support/grader/grading.ts';
+import { createSampleCore, type TestCore } from '../../support/app/test-app.ts';
+import { FAST_GRADING_LIMITS, getBuggyRaftSource } from '../../support/grader/grading.ts';
 import { loadHostileSubmissions, submitHostileFile } from '../../support/grader/hostile-submissions.ts';
 
 const { id, reference } = await loadExercise('leader-election');
 const correctRequest = { exercise: id, source: reference };
-let site: GradingTestApp;
+let site: TestCore;
 beforeAll(async () => {
-  site = await createGradingAppWithStubImages({ seeds: 2, threads: 1 });
+  site = await createSampleCore({ gradingLimits: { ...FAST_GRADING_LIMITS, seeds: 2 } });
 });
 afterAll(async () => {
   await site.close();

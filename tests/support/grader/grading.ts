@@ -10,35 +10,18 @@ import {
   type SubmissionGrade,
 } from '../../../src/grader/index.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
-import { createTestCore, SAMPLE_CONTENT } from '../app/test-app.ts';
-import { createFakeWorkers } from '../app/workers.ts';
-import { openStore } from '../database/engine.ts';
-import { allScenarios } from '../group/index.ts';
-
-export type GradingTestApp = Awaited<ReturnType<typeof createGradingTestApp>>;
+import { createTestCore } from '../app/test-app.ts';
 
 /** Creates the whole bot for a real adapter to connect to. It has a real grader and renders real images. */
-export async function createGradingTestApp(
+export const createGradingTestApp = (
   limits: Partial<GradingLimits> = {},
   parts: Partial<AppCoreOptions> = {},
-) {
-  const core = await createTestCore({
+) =>
+  createTestCore({
     now: Date.now,
     messenger: () => undefined,
     gradingLimits: { ...CHAT_GRADING_LIMITS, ...limits },
     ...parts,
-  });
-  const { store, workers, grading } = core.services;
-  const close = () => Promise.all([grading.close(), workers.close(), store.close()]);
-  return { ...core, grading, close };
-}
-
-/** Creates a bot with a real grader, sample questions and stubbed images, so that no rendering thread has to start. */
-export const createGradingAppWithStubImages = async (limits: Partial<GradingLimits>) =>
-  createGradingTestApp(limits, {
-    ...SAMPLE_CONTENT,
-    workers: createFakeWorkers(allScenarios),
-    store: await openStore('file::memory:'),
   });
 
 const gradeCache = new Map<string, { grade: SubmissionGrade; progressEvents: GradingProgress[] }>();
@@ -65,12 +48,6 @@ export function cacheGrades(grading: GradingService): void {
     gradeCache.set(key, { grade, progressEvents });
     return grade;
   };
-}
-
-export async function createCachingGradingApp(): Promise<GradingTestApp> {
-  const app = await createGradingTestApp(FAST_GRADING_LIMITS);
-  cacheGrades(app.grading);
-  return app;
 }
 
 /**
