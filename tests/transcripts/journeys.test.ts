@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { ProgressOverview } from '../../src/features/plan/api.ts';
 import { type Member, TestGroup } from '../support/group/index.ts';
 import { answerPost, answerQuestion, giveFeedback, play, startInterview } from '../support/group/steps.ts';
+import { formatTranscript } from '../support/group/transcript.ts';
 import { IS_FULL_SWEEP } from '../support/runner/sweep.ts';
 
 /** The full sweep proves that the minutes which the clock otherwise skips change nothing. */
@@ -14,7 +15,7 @@ type Outcome = readonly [Member, { readonly points: number; readonly interviewCo
 /** Saves the transcripts, and then checks that every place that reports a member's work says the same. */
 async function finishJourney(name: string, ...outcomes: Outcome[]): Promise<void> {
   for (const [member] of outcomes)
-    await expect(member.group.formatAsSeenBy(member)).toMatchFileSnapshot(
+    await expect(formatTranscript(member)).toMatchFileSnapshot(
       `${name}.${member.user.name.toLowerCase()}.txt`,
     );
   for (const [member, { points, interviewCount }] of outcomes) {

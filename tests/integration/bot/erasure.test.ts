@@ -8,7 +8,7 @@ import { EMPTY_REPLY, reply, text } from '../../../src/chat/index.ts';
 import { getCurrentRequester } from '../../../src/chat/request-context.ts';
 import { storeOrphanedEvent } from '../../support/app/orphaned-event.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
-import { linkAccounts, play, startInterview } from '../../support/group/steps.ts';
+import { eraseData, linkAccounts, play, startInterview } from '../../support/group/steps.ts';
 import { createErrorCollectingLog } from '../../support/runner/log.ts';
 
 let group: TestGroup;
@@ -108,8 +108,6 @@ it('posts nothing later for the interview, exam or reminders of an erased learne
 const startBot = (cluster: ClusterCoordination) =>
   createBot(allCommands, { ...group.services, cluster }, createErrorCollectingLog(group.errors));
 
-const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
-
 /** Returns the fields of the form that a button opens, if it opens one. */
 function readForm(member: Member, action: string, bot = group.bot): string {
   const ackMode = bot.getAckMode(member.createEvent({ kind: 'press', action }));
@@ -129,7 +127,7 @@ it('forgets the figures in a refused form', async () => {
   await startInterview(ana, 'problem=autocomplete level=4');
   await play(ana, 'More', 'Next topic');
   await expect(ana.fill('Enter my figures', { figure0: 'canary' })).rejects.toThrow('saved nothing');
-  await erase(ana);
+  await eraseData(ana);
   await expect(ana.press('Back to form')).rejects.toThrow('expired');
 });
 
@@ -139,7 +137,7 @@ it('forgets the refused forms of every linked account, and nobody else’s', asy
   const members = [onDiscord, await ana.openBrowser(), ben];
   const actions: string[] = [];
   for (const member of members) actions.push(await submitRefusedSettings(member));
-  await erase(ana);
+  await eraseData(ana);
   expect(members.map((member, i) => readForm(member, actions[i]!).includes('canary'))).toEqual([
     false,
     false,
@@ -153,7 +151,7 @@ it('forgets a refused form in every process', async () => {
   group.bot = first;
   const action = await submitRefusedSettings(ana);
   expect(readForm(ana, action, other)).toContain('canary');
-  await erase(ana);
+  await eraseData(ana);
   expect([readForm(ana, action), readForm(ana, action, other)]).toEqual(['', '']);
 });
 
@@ -176,6 +174,6 @@ it('forgets the design behind an interview’s button', async () => {
     createErrorCollectingLog(errors),
   );
   expect(readForm(ben, action, other)).toContain('canary');
-  await erase(ana);
+  await eraseData(ana);
   expect([readForm(ana, action), readForm(ben, action, other)]).toEqual(['', '']);
 });

@@ -1,16 +1,15 @@
 import { expect, it } from 'vitest';
 import { type Member, openSampleGroup } from '../../support/group/index.ts';
-import { earnPoints, linkAccounts, play } from '../../support/group/steps.ts';
+import { earnPoints, eraseData, linkAccounts, play } from '../../support/group/steps.ts';
 
-const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
 const hide = (member: Member) => play(member, '/settings', 'Hide from leaderboards');
 const exportSavedReplies = async (member: Member) =>
   (await member.group.store.learners.exportData(await member.getLearnerId())).savedReplies;
 
 it.each([
-  ['erased their data', erase],
+  ['erased their data', eraseData],
   ['hidden', hide],
-  ['erased their data from a direct message', (member: Member) => erase(member.openDirectMessages())],
+  ['erased their data from a direct message', (member: Member) => eraseData(member.openDirectMessages())],
   [
     'linked a hidden account',
     async (member: Member) => {
@@ -42,6 +41,6 @@ it('still shares a simulation, which names nobody, after an erasure', async () =
   const group = await openSampleGroup();
   const ben = group.join('Ben');
   await play(ben, '/simulate lock', 'With fencing tokens');
-  await erase(group.join('Ana'));
+  await eraseData(group.join('Ana'));
   expect(await ben.press('Share with channel')).toContain('Shared by Ben');
 });

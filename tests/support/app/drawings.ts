@@ -1,5 +1,4 @@
 /** Builds small Excalidraw and draw.io files. */
-import { deflateRawSync } from 'node:zlib';
 
 export const createExcalidrawFile = (elements: readonly object[]): string =>
   JSON.stringify({ type: 'excalidraw', version: 2, elements });
@@ -30,9 +29,3 @@ export const BOOKING_DRAWING = createExcalidrawFile([
 
 export const createDrawioModel = (cells: string): string =>
   `<mxGraphModel><root><mxCell id="0"/><mxCell id="1" parent="0"/>${cells}</root></mxGraphModel>`;
-
-export const compressDrawioPage = (model: string): string =>
-  deflateRawSync(encodeURIComponent(model)).toString('base64');
-
-export const createDrawioFile = (...pages: string[]): string =>
-  `<mxfile>${pages.map((page, i) => `<diagram name="Page-${i + 1}">${page}</diagram>`).join('')}</mxfile>`;

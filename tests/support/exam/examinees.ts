@@ -27,9 +27,6 @@ export const openExamGroup = (options: GroupOptions = {}): Promise<TestGroup> =>
 
 export const beginExam = (member: Member): Promise<string> => play(member, '/assess start', 'Start exam');
 
-export const beginDesignExam = (member: Member): Promise<string> =>
-  play(member, '/assess design', 'Start design exam');
-
 export const loadAttempt = async (member: Member) =>
   (await member.group.store.exams.listByLearner(await member.getLearnerId()))[0]!;
 

@@ -13,16 +13,10 @@ import { projectRoot } from '../../../src/infra/content-loader.ts';
 import { createTestCore } from '../app/test-app.ts';
 
 /** Creates the whole bot for a real adapter to connect to. It has a real grader and renders real images. */
-export const createGradingTestApp = (
-  limits: Partial<GradingLimits> = {},
-  parts: Partial<AppCoreOptions> = {},
-) =>
-  createTestCore({
-    now: Date.now,
-    messenger: () => undefined,
-    gradingLimits: { ...CHAT_GRADING_LIMITS, ...limits },
-    ...parts,
-  });
+export function createGradingTestApp(limits: Partial<GradingLimits> = {}, parts?: Partial<AppCoreOptions>) {
+  const gradingLimits = { ...CHAT_GRADING_LIMITS, ...limits };
+  return createTestCore({ now: Date.now, messenger: () => undefined, gradingLimits, ...parts });
+}
 
 const gradeCache = new Map<string, { grade: SubmissionGrade; progressEvents: GradingProgress[] }>();
 

@@ -24,7 +24,6 @@ import { openStore } from '../database/engine.ts';
 import { createErrorList } from '../runner/unexpected-errors.ts';
 import { FakePlatform } from './chat.ts';
 import { Member } from './member.ts';
-import { formatTranscript } from './transcript.ts';
 
 export type { Member };
 
@@ -171,10 +170,6 @@ export class TestGroup {
   tick(): Promise<void> {
     this.#eventCountAtTick = this.#eventCount;
     return this.#scheduler.tick();
-  }
-
-  formatAsSeenBy(member: Member): string {
-    return formatTranscript(member);
   }
 
   createEventId(): string {

@@ -69,6 +69,15 @@ export async function holdInterview(candidate: Member, options: string, intervie
 export const linkAccounts = async (first: Member, second: Member): Promise<string> =>
   play(second, `/settings link ${/\w{4}-\w{4}/.exec(await first.run('/settings link'))}`, 'Link accounts');
 
+export const eraseData = (member: Member): Promise<string> =>
+  play(member, '/privacy erase', 'Erase everything');
+
+/** Chooses this value in the newest menu that has it, for a list that is spread over several menus. */
+export function chooseOption(member: Member, value: string): Promise<string> {
+  const menu = member.controls.find(({ options }) => options?.some((option) => option.value === value));
+  return member.choose(requireDefined(menu, `a menu with ${value}`), value);
+}
+
 export const openUnit = (member: Member, unitId: string): Promise<string> =>
   member.run('/season').then(() => member.choose('Go to a unit', unitId));
 
@@ -86,9 +95,9 @@ export const answerAndFinish = (candidate: Member, answer = VAGUE_ANSWER): Promi
   candidate.say(answer).then(() => candidate.press('Done'));
 
 /** Presses Next topic until a topic such as `design` is open, and returns what opening it showed. */
-export async function skipToTopic(member: Member, topic: string, candidate = member): Promise<string> {
+export async function skipToTopic(member: Member, topic: string): Promise<string> {
   let shown = '';
-  while ((await loadOwnInterview(candidate)).state.topic !== topic) {
+  while ((await loadOwnInterview(member)).state.topic !== topic) {
     // The button on an older message is for a topic that the interview has left.
     if (!listControls(member.controls[0]!.message).some(({ label }) => label === 'Next topic'))
       await member.press('More');

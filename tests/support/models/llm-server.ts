@@ -3,6 +3,7 @@ import '@ai-sdk/openai-compatible';
 import 'ai';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { onTestFinished } from 'vitest';
 import { createLanguageModelClient, type LanguageModel } from '../../../src/infra/llm/index.ts';
 import { createInterviewerModel, type InterviewerModel } from '../../../src/infra/llm/interviewer-model.ts';
 import { type TokenBudget, UNLIMITED_BUDGET } from '../../../src/infra/llm/token-budget.ts';
@@ -134,6 +135,17 @@ export const createFakeInterviewerModel = (
     () => 0,
     () => {},
   );
+
+/** Has a scripted model conduct interviews until the bot restarts. After the last of a list of turns, it fails. */
+export async function connectScriptedModel(
+  { services }: { readonly services: object },
+  script: ScriptedTurn[] | ((request: CompletionRequest) => ScriptedTurn),
+): Promise<FakeLlmServer> {
+  const server = await startScriptedModelServer(Array.isArray(script) ? () => script.shift() ?? 500 : script);
+  onTestFinished(server.close);
+  Object.assign(services, { interviewerModel: createFakeInterviewerModel(server) });
+  return server;
+}
 
 /** Starts a server that answers each JSON request with `respond`, or never if that returns undefined. */
 export async function startModelServer(

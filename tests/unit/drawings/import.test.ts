@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
 import { parseFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { addComponents, formatImportedBox } from '../../../src/drawings/components.ts';
@@ -6,13 +7,17 @@ import { importDrawing } from '../../../src/drawings/drawing.ts';
 import { recognizeTerm } from '../../../src/drawings/vocabulary.ts';
 import {
   BOOKING_DRAWING,
-  compressDrawioPage,
-  createDrawioFile,
   createDrawioModel,
   createExcalidrawArrow,
   createExcalidrawBox,
   createExcalidrawFile,
 } from '../../support/app/drawings.ts';
+
+const compressDrawioPage = (model: string): string =>
+  deflateRawSync(encodeURIComponent(model)).toString('base64');
+
+const createDrawioFile = (...pages: string[]): string =>
+  `<mxfile>${pages.map((page, i) => `<diagram name="Page-${i + 1}">${page}</diagram>`).join('')}</mxfile>`;
 
 const createFlowchart = (body: string) => `flowchart LR\n${body}`;
 

@@ -11,7 +11,7 @@ import { reply, text } from '../../../../src/chat/index.ts';
 import { createAssistantTokens } from '../../../../src/features/account/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { linkAccounts, play } from '../../../support/group/steps.ts';
+import { eraseData, linkAccounts } from '../../../support/group/steps.ts';
 import {
   connectAssistant,
   createHttpTransport,
@@ -153,7 +153,7 @@ describe('an assistant’s token', () => {
     ['revokes it', () => ana.press('Revoke token')],
     ['revokes it in the web app', () => ana.callEndpoint('settings/revoke-token')],
     ['replaces it', () => createToken()],
-    ['erases their data', () => play(ana, '/privacy erase', 'Erase everything')],
+    ['erases their data', () => eraseData(ana)],
     ['links another account', () => linkAccounts(ben, ana)],
     ['removes the bot', () => group.bot.workspaces!.onRemoved({ platform: 'discord', workspaceId: 'T1' })],
     [

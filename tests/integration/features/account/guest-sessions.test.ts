@@ -9,7 +9,14 @@ import {
   NETWORK_EVENT_RATE_LIMIT,
 } from '../../../../adapters/web/limits.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { earnPoints, linkAccounts, play, skipToTopic, startInterview } from '../../../support/group/steps.ts';
+import {
+  earnPoints,
+  eraseData,
+  linkAccounts,
+  play,
+  skipToTopic,
+  startInterview,
+} from '../../../support/group/steps.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 const WEB_TOKEN = 'the-access-token';
@@ -384,7 +391,7 @@ describe('a guest session', () => {
     ['seven days pass', () => (group.now += 7 * DAY_MS)],
     ['the guest signs out', (guest) => guest.request('/api/sign-out', {})],
     ['the owner signs out of all browsers', () => ana.press('Sign out of all browsers')],
-    ['the owner erases their data', () => play(ana, '/privacy erase', 'Erase everything')],
+    ['the owner erases their data', () => eraseData(ana)],
     ['WEB_TOKEN changes', () => startProcess('another-token')],
     ['the bot is removed', () => group.bot.workspaces!.onRemoved({ platform: 'discord', workspaceId: 'T1' })],
     ['the owner links another account', () => linkAccounts(ben, ana)],
@@ -473,7 +480,7 @@ it('keeps the browser’s draft when chat sends it unchanged, and then sends som
 });
 
 it.each<[string, (guest: Visitor) => Promise<unknown>]>([
-  ['erased', () => play(ana, '/privacy erase', 'Erase everything')],
+  ['erased', () => eraseData(ana)],
   ['deleted', (guest) => guest.call('settings/delete-drafts')],
 ])('opens no form with a draft that was %s', async (_description, remove) => {
   const guest = await signInAsGuest();

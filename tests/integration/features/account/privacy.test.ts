@@ -8,7 +8,7 @@ import { listTableNames } from '../../../../src/infra/db/sql/migrations.ts';
 import { storeOrphanedEvent } from '../../../support/app/orphaned-event.ts';
 import { resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { earnPoints, linkAccounts, play } from '../../../support/group/steps.ts';
+import { earnPoints, eraseData, linkAccounts } from '../../../support/group/steps.ts';
 
 /** These ids have the format that the web app assigns. */
 const [ANA, BEN] = ['a'.repeat(16), 'b'.repeat(16)];
@@ -140,7 +140,7 @@ describe('/privacy erase', () => {
     expect(await ana.run('/privacy erase')).toContain('This can’t be undone.');
     expect(await ana.press('Cancel')).toBe('Nothing was erased.');
     expect(await findTablesMentioning(id, [ANA])).toContain('reviews');
-    expect(await play(ana, '/privacy erase', 'Erase everything')).toContain('Your data has been erased.');
+    expect(await eraseData(ana)).toContain('Your data has been erased.');
     expect(await findTablesMentioning(id, [ANA, `personal ${id}`, 'says aaa'])).toEqual([]);
     expect(await group.store.webChat.exportUserMessages(ANA)).toEqual([]);
     expect(await group.store.webChat.exportUserMessages(BEN)).toHaveLength(2);
@@ -167,7 +167,7 @@ describe('/privacy erase', () => {
     const dee = group.join(DEE, {}, { platform: 'discord' });
     await linkAccounts(ana, dee);
     const id = await ana.getLearnerId();
-    await play(dee, '/privacy erase', 'Erase everything');
+    await eraseData(dee);
     expect(await findTablesMentioning(id, [ANA, DEE])).toEqual([]);
     expect(await group.store.webChat.exportUserMessages(ANA)).toEqual([]);
   });

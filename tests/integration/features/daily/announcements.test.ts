@@ -4,7 +4,7 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { listControls } from '../../../support/group/chat.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
-import { answerPost, play } from '../../../support/group/steps.ts';
+import { answerPost, eraseData, play } from '../../../support/group/steps.ts';
 
 let group: TestGroup;
 let mia: Member;
@@ -121,7 +121,7 @@ describe('the second unit’s opening', () => {
     await ana.run('/settings public=off');
     await group.advance({ minutes: 1 });
     expect(read(0).match(/Ana|Ben|Cem/g)).toEqual(['Cem', 'Ben']);
-    await play(ben, '/privacy erase', 'Erase everything');
+    await eraseData(ben);
     const edit = vi.spyOn(group.chat, 'edit').mockRejectedValue(new Error('refused'));
     await group.advance({ minutes: 1 });
     edit.mockRestore();

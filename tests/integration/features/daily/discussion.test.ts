@@ -4,7 +4,7 @@ import { toMrkdwnChunks } from '../../../../adapters/slack/mrkdwn.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { fullBank, type Member, TestGroup } from '../../../support/group/index.ts';
-import { answerPost, answerQuestion, linkAccounts, play } from '../../../support/group/steps.ts';
+import { answerPost, answerQuestion, eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
 
 const SAY = 'Say it in two sentences';
 const READ = 'Read the answers';
@@ -30,7 +30,6 @@ const readChannel = () => toPlainText(group.chat.posts.flatMap(({ blocks }) => b
 const listThreadMessages = () => group.chat.posts.filter(({ channelRef }) => channelRef.thread);
 const exportData = async (member: Member) =>
   JSON.stringify(await group.store.learners.exportData(await member.getLearnerId()));
-const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
 
 describe('a follow-up', () => {
   it('is the verdict’s one primary button, and shows a member’s answer beside a strong one and their teammates’', async () => {
@@ -100,7 +99,7 @@ describe('a follow-up', () => {
     ['makes it private', () => ana.fill(SAY, { answer: 'Fail over.', audience: 'me' }), true],
     ['makes it private without typing it again', () => ana.fill(SAY, { audience: 'me' }), true],
     ['hides', () => ana.run('/settings public=off'), true],
-    ['erases their data', () => erase(ana), false],
+    ['erases their data', () => eraseData(ana), false],
     ['is moderated', () => olga.choose('Remove an answer (organizers only)', 'Ana'), true],
   ])('takes an answer away even from an organizer when its author %s', async (_, act, isKept) => {
     await write(ana, 'Fail over.');

@@ -4,7 +4,7 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { buildTodaysPostBlocks } from '../../../../src/features/daily/index.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { answerPost, answerQuestion, earnPoints, play } from '../../../support/group/steps.ts';
+import { answerPost, answerQuestion, earnPoints, eraseData } from '../../../support/group/steps.ts';
 
 let group: TestGroup;
 let mia: Member;
@@ -97,7 +97,7 @@ it('removes members who hide, erase their data or leave, even if they never play
   expect(readPosts()[2]).toMatch(inOrder('Ana', 'Ben'));
   expect(readPosts()[2]).not.toContain('Cy');
   group.chat.isWorkspaceMember = async ({ id }) => id !== 'Ben';
-  await play(ana, '/privacy erase', 'Erase everything');
+  await eraseData(ana);
   await group.advance({ minutes: 1 });
   expect(readPosts().join()).not.toMatch(/Ana|Ben|Cy/);
   expect(listPosts()).toHaveLength(4);

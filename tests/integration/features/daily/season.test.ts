@@ -10,7 +10,7 @@ import { loadCurrentStreak } from '../../../../src/features/leaderboard/index.ts
 import { inOrder } from '../../../support/app/replies.ts';
 import { sampleBank } from '../../../support/app/test-app.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { answerPost, earnPoints, play } from '../../../support/group/steps.ts';
+import { answerPost, earnPoints, eraseData, play } from '../../../support/group/steps.ts';
 
 const inStudy = (member: Member) => member.visit({ channel: 'study' });
 const units = listUnits();
@@ -374,7 +374,7 @@ describe('the ending', { tags: 'slow' }, () => {
     };
     await ana.run('/settings public=off');
     expect(await readWinners()).toEqual(['Ben', 'Cem']);
-    await play(ben, '/privacy erase', 'Erase everything');
+    await eraseData(ben);
     expect(await readWinners()).toEqual(['Cem']);
   });
 

@@ -7,7 +7,7 @@ import { getSampleOptionKeys } from '../../../support/app/questions.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { sampleBank } from '../../../support/app/test-app.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { answerQuestion, linkAccounts, play } from '../../../support/group/steps.ts';
+import { answerQuestion, eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
 
 const EXPLANATION = 'A vote is a promise.';
 const question = sampleBank.get('one-vote')!;
@@ -135,7 +135,7 @@ it('shows the split only to players, and never moves it for one member', async (
   expect(await readSplit(group.join('Cy'))).toBeUndefined();
   await answerAsOthers('c', [WRONG]);
   await group.join('a0').run('/settings public=off');
-  await play(group.join('a1'), '/privacy erase', 'Erase everything');
+  await eraseData(group.join('a1'));
   expect(await readSplit(ana)).toBe(split);
   await answerAsOthers('d', [WRONG, OTHER, OTHER, RIGHT]);
   expect(await readSplit(ana)).toBe(split);

@@ -8,7 +8,7 @@ import { WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
 import { FakeWorkers } from '../../../support/app/workers.ts';
 import { waitForIdleStores } from '../../../support/database/engine.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { earnPoints, play, startInterview } from '../../../support/group/steps.ts';
+import { earnPoints, eraseData, play, startInterview } from '../../../support/group/steps.ts';
 import { RIGHT_DESIGN } from '../../../support/judge/judged-designs.ts';
 import {
   findOwnProblemId,
@@ -225,7 +225,7 @@ it('offers no audit for a built-in text problem', async () => {
 it('is shared by passing on its text, and the copy outlives its author’s data', async () => {
   const { text } = await call(ana, 'design/own-problem', { id: await createProvenProblem() });
   const id = findOwnProblemId(await ben.run(`/design problem\n${text}`));
-  await play(ana, '/privacy erase', 'Erase everything');
+  await eraseData(ana);
   expect((await submit(id, RIGHT_LOCKER_DESIGN, ben)).verdict.verdict).toBe('accepted');
   expect(await group.store.answers.listByLearner(await ben.getLearnerId())).toEqual([]);
 });

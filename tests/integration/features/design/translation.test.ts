@@ -13,9 +13,9 @@ import { type Member, openSampleGroup, type TestGroup } from '../../../support/g
 import { loadOwnInterview, play, skipToTopic } from '../../../support/group/steps.ts';
 import { LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/judge/own-problems.ts';
 import {
+  connectScriptedModel,
   createFakeInterviewerModel,
   type ScriptedTurn,
-  startScriptedModelServer,
 } from '../../../support/models/llm-server.ts';
 import { PAYMENTS_CASE, startStrictModelServer, WALLET_CASE } from '../../../support/models/translations.ts';
 import { connectMcpClient, getResultMessages, getResultText } from '../../../support/platforms/mcp-client.ts';
@@ -274,9 +274,7 @@ describe('with the operator’s model', () => {
 
   it('offers the test once the design is described, and runs it without asking the interviewer', async () => {
     const script: ScriptedTurn[] = ['Go on.', 'Why?', 'I see.', { write_design: { design: asSaid, quotes } }];
-    const forgetful = await startScriptedModelServer(() => script.shift() ?? 500);
-    onTestFinished(forgetful.close);
-    Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(forgetful) });
+    await connectScriptedModel(group, script);
     await ana.run('/mock start payments');
     await skipToTopic(ana, 'design');
     for (const message of ['Let me think.', description, VAGUE_ANSWER])
@@ -294,9 +292,7 @@ describe('with the operator’s model', () => {
       { translate_design: {} },
       { write_design: { design: asSaid, quotes } },
     ];
-    const eager = await startScriptedModelServer(() => script.shift() ?? 500);
-    onTestFinished(eager.close);
-    Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(eager) });
+    await connectScriptedModel(group, script);
     await ana.run('/mock start payments');
     await skipToTopic(ana, 'api');
     expect(await ana.say(description)).toContain('Is this your design?');

@@ -12,7 +12,7 @@ import {
   takeExam,
 } from '../../../support/exam/examinees.ts';
 import type { Member, TestGroup } from '../../../support/group/index.ts';
-import { linkAccounts, play } from '../../../support/group/steps.ts';
+import { eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
 
 let group: TestGroup;
 let store: TestGroup['store'];
@@ -190,7 +190,7 @@ describe('the waiting period', () => {
     const second = group.join('Ana', {}, { platform: 'slack' });
     await beginExam(ana);
     await linkAccounts(ana, second);
-    await play(ana, '/privacy erase', 'Erase everything');
+    await eraseData(ana);
     for (const user of [ana, second])
       expect(await user.forgePress('assess:begin')).toContain('after 2026-03-09 12:00');
     const exportHolds = async () => (await store.learners.exportData(await ana.getLearnerId())).examHolds;

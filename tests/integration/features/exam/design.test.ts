@@ -9,8 +9,9 @@ import { DESIGN_EXAM_DRAFT_NAME } from '../../../../src/lib/drafts.ts';
 import { expectRejection } from '../../../support/app/replies.ts';
 import { resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
 import { createTask, setInstances, solveVariant } from '../../../support/exam/design-exam.ts';
-import { beginDesignExam, openExamGroup } from '../../../support/exam/examinees.ts';
+import { openExamGroup } from '../../../support/exam/examinees.ts';
 import type { Member, TestGroup } from '../../../support/group/index.ts';
+import { play } from '../../../support/group/steps.ts';
 
 // The judge's outputs for this variant are recorded.
 const random = () => 47.5 / DESIGN_VARIANTS.length;
@@ -31,6 +32,7 @@ beforeEach(async () => {
   ana = group.join('Ana');
 });
 
+const beginDesignExam = (member: Member) => play(member, '/assess design', 'Start design exam');
 const submit = (design: string) => ana.fill(/^(Write|Edit) design$/, { design });
 
 it('grades one design per attempt, and gives a new task a day after a failure', {

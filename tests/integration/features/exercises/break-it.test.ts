@@ -25,7 +25,7 @@ import {
   allScenarios as scenarios,
   type TestGroup,
 } from '../../../support/group/index.ts';
-import { linkAccounts, play } from '../../../support/group/steps.ts';
+import { chooseOption, eraseData, linkAccounts } from '../../../support/group/steps.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const tasks = listBreakItTasks(scenarios);
@@ -42,11 +42,6 @@ beforeEach(async () => {
 });
 
 const getSelects = (user: Member) => user.reply!.blocks.filter((block) => block.kind === 'select');
-const chooseOption = (user: Member, id: string) =>
-  user.choose(
-    getSelects(user).find(({ options }) => options.some(({ value }) => value === id))!.placeholder,
-    id,
-  );
 
 const getOwnVariant = async (user: Member, id: string) =>
   getLearnerBreakItVariant(getBreakItTask(scenarios, id), await user.getLearnerId());
@@ -179,7 +174,7 @@ describe('/exercise break', () => {
     expect(JSON.parse(ben.readFile('.json')).tables.bugHuntSolutions).toMatchObject([
       { task: 'same-token', encodedMoves: answer },
     ]);
-    await play(ben, '/privacy erase', 'Erase everything');
+    await eraseData(ben);
     expect(await showLeaderboard()).toContain('No one has solved');
   });
 

@@ -27,7 +27,7 @@ import {
   getBuggyRaftSource,
 } from '../../../support/grader/grading.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
-import { play } from '../../../support/group/steps.ts';
+import { eraseData } from '../../../support/group/steps.ts';
 
 const workers = startWorkers();
 afterAll(() => workers.close());
@@ -119,7 +119,7 @@ it('a passed stage unlocks the next and earns points once, and a failure can be 
 
   await ben.run('/privacy export');
   expect(ben.readFile('.json')).toContain('const majorityIndex = matchIndexes[0]');
-  await play(ben, '/privacy erase', 'Erase everything');
+  await eraseData(ben);
   await expect(cleo.press('Step ▶')).rejects.toThrow('no longer available');
 });
 

@@ -10,6 +10,7 @@ import type { DiscordTestUser } from '../../../support/discord/users.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
   answerAndFinish,
+  eraseData,
   linkAccounts,
   loadOwnInterview,
   play,
@@ -49,7 +50,6 @@ const startRound = (options = BEHAVIORAL, ...interviewers: Member[]) =>
   startInterview(ana, options, ...interviewers);
 const exportData = async (member: Member) =>
   JSON.stringify(await group.store.learners.exportData(await member.getLearnerId()));
-const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
 
 async function expectSameReplyAfterRestart(): Promise<void> {
   const { store, services } = group;
@@ -109,7 +109,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await ana.run('/mock stories')).toContain('(1):** Bias for Action');
   expect(page).toContain('[Save to My stories]');
   expect(await exportData(ana)).not.toContain('Good luck');
-  await erase(ana);
+  await eraseData(ana);
   expect(await ana.run('/mock history')).not.toContain('Bias for Action');
 });
 
@@ -379,10 +379,10 @@ it('lets a partner drive the round and leave feedback, which follows its authorâ
   expect(await exportData(ana)).toMatch(/timing out[\s\S]*Lead with/);
   expect(await exportData(ben)).toContain('Lead with');
   expect(await exportData(ben)).not.toContain('timing out');
-  await erase(ben);
+  await eraseData(ben);
   expect(await exportData(ana)).toContain('timing out');
   expect(await exportData(ana)).not.toContain('Lead with');
-  await erase(ana);
+  await eraseData(ana);
   expect(await group.store.behavioralRounds.get(1)).toBeUndefined();
 });
 

@@ -6,7 +6,7 @@ import { inOrder } from '../../../support/app/replies.ts';
 import { type ChatMessage, listControls } from '../../../support/group/chat.ts';
 import { TestGroup } from '../../../support/group/index.ts';
 import type { Member } from '../../../support/group/member.ts';
-import { play, startInterview } from '../../../support/group/steps.ts';
+import { eraseData, play, startInterview } from '../../../support/group/steps.ts';
 
 let group: TestGroup;
 let ana: Member;
@@ -20,7 +20,6 @@ const readCard = () => read(listCards()).join('\n');
 const readDirect = (member: Member) => member.openDirectMessages().read();
 const readMentions = ({ user }: Member) =>
   read(listPublic().filter(({ notified }) => notified.includes(user.id)));
-const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
 
 beforeEach(async () => {
   group = await TestGroup.open({ platform: 'slack' });
@@ -136,7 +135,7 @@ describe('a pair', () => {
 
   it('keeps a waiting turn when its partner erases their data', async () => {
     await ben.press('Start alone');
-    await erase(ben);
+    await eraseData(ben);
     expect(readMentions(ana).at(-1)).toContain('your turn');
     expect(readCard()).not.toContain('Ben');
     expect(await ana.press('Start')).toContain(getProblem('autocomplete').prompt);
@@ -255,7 +254,7 @@ describe('erasure', () => {
   it('cancels a candidate’s booking', async () => {
     await ana.run('/mock start question=Design my secret with @Ben');
     await book();
-    await erase(ana);
+    await eraseData(ana);
     expect(readCard()).toContain('has closed');
     expect(JSON.stringify(await group.store.lobbies.get(1))).not.toMatch(/Ana|secret/);
     await group.advance({ days: 2 });
@@ -266,7 +265,7 @@ describe('erasure', () => {
 
   it.each(['chat', 'amazon'])('closes a candidate’s running interview: %s', async (options) => {
     await startInterview(ana, options, ben);
-    await erase(ana);
+    await eraseData(ana);
     expect(readMentions(ben).at(-1)).toContain('has closed');
     expect(readCard()).toContain('has closed');
     expect(listPublic().flatMap(listControls)).toEqual([]);
@@ -277,7 +276,7 @@ describe('erasure', () => {
     async (hasStarted) => {
       await ana.run('/mock start chat @Ben');
       if (hasStarted) await ana.press('Start');
-      await erase(ben);
+      await eraseData(ben);
       expect(readMentions(ana).at(-1)).toMatch(/^@Ana\n(Someone|An interviewer) has left/);
       await group.advance({ minutes: 1 });
       expect(readCard()).not.toContain('Ben');

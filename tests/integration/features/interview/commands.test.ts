@@ -4,7 +4,7 @@ import { evaluateFormula } from '../../../../src/content/problems/index.ts';
 import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { type GroupOptions, openSampleGroup } from '../../../support/group/index.ts';
-import { play, startInterview } from '../../../support/group/steps.ts';
+import { eraseData, play, startInterview } from '../../../support/group/steps.ts';
 
 const problem = getProblem('ticket-sales');
 const requirement = getRequirement(problem.id);
@@ -121,7 +121,7 @@ it('includes the interview in `/privacy` exports and erases it with the learner'
   await ana.say(requirement.question);
   await ana.run('/privacy export');
   expect(ana.readFile('.json')).toContain(requirement.question);
-  await play(ana, '/privacy erase', 'Erase everything');
+  await eraseData(ana);
   expect(await group.store.interviews.get(1)).toBeUndefined();
   expect(await group.store.interviews.getTranscript(1)).toEqual([]);
 });

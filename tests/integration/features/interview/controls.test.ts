@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listControls } from '../../../support/group/chat.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
-import { play, startInterview } from '../../../support/group/steps.ts';
+import { eraseData, play, startInterview } from '../../../support/group/steps.ts';
 
 async function openPair(platform: 'discord' | 'slack' = 'discord') {
   const group = await TestGroup.open({ platform });
@@ -83,7 +83,7 @@ it.each(['payments', 'behavioral'])(
     await ben.press('Give feedback');
     expect(ben.hasOpenForm).toBe(true);
     const button = ben.findControl('Give feedback');
-    await play(ben, '/privacy erase', 'Erase everything');
+    await eraseData(ben);
     await expect(ben.press(button)).rejects.toThrow(/Only|someone else’s/);
   },
 );

@@ -1,14 +1,10 @@
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerAndFinish, play, skipToTopic, startInterview } from '../../../support/group/steps.ts';
-import {
-  createFakeInterviewerModel,
-  type ScriptedTurn,
-  startScriptedModelServer,
-} from '../../../support/models/llm-server.ts';
+import { connectScriptedModel, type ScriptedTurn } from '../../../support/models/llm-server.ts';
 
 const TRACE = 'The judge ran your colleague’s design';
 const problem = getProblem('payments');
@@ -70,9 +66,7 @@ it('gives a partner the answer, and posts the trace once when they choose', asyn
 
 it('presents the design for a model, and shows the trace when the model moves on', async () => {
   const script: ScriptedTurn[] = [{ next_question: {} }, 'Go on.', { next_question: {} }, 'Right.'];
-  const server = await startScriptedModelServer(() => script.shift() ?? 500);
-  onTestFinished(server.close);
-  Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(server) });
+  const server = await connectScriptedModel(group, script);
   await startInterview(ana, problem.id);
   await skipToTopic(ana, 'double-charge');
   expect(await ana.say(VAGUE_ANSWER)).toContain(review.question);

@@ -9,13 +9,15 @@ import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
+  chooseOption,
+  eraseData,
   linkAccounts,
   play,
   skipToTopic,
   startInterview,
   visitThread,
 } from '../../../support/group/steps.ts';
-import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+import { connectScriptedModel } from '../../../support/models/llm-server.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 import { WebUser } from '../../../support/web/web-user.ts';
@@ -63,15 +65,7 @@ async function attach(member: Member, name: string, content: string, text = ''):
   return toPlainText(reply!.blocks);
 }
 
-const openSketch = (problemId: string) =>
-  ana
-    .run('/mock problems')
-    .then(() =>
-      ana.choose(
-        ana.controls.find(({ options }) => options?.some(({ value }) => value === problemId))!,
-        problemId,
-      ),
-    );
+const openSketch = (problemId: string) => ana.run('/mock problems').then(() => chooseOption(ana, problemId));
 
 it('saves the largest drawing over HTTP, and no broken one [API-6]', async () => {
   const page = await startTestWebApp({ bot: group.bot, store: group.store.webChat });
@@ -138,7 +132,7 @@ it('merges, exports and erases the final drawing', async () => {
   await other.run('/privacy export');
   expect(other.readFile('.json')).toContain(NOTE);
   expect(other.readFile('.json'), 'a deleted box is not kept').not.toContain('Mailer');
-  await play(other, '/privacy erase', 'Erase everything');
+  await eraseData(other);
   expect(await group.store.interviews.getDrawingRecord(1)).toEqual({});
 });
 
@@ -231,11 +225,9 @@ it('gives a model the drawing as data, tells it of a picture, and lets it quote 
     strengths: [{ quote: NOTE, comment: 'Seats come back.' }],
     nextStep: 'Go on.',
   };
-  const server = await startScriptedModelServer(({ messages }) =>
+  const server = await connectScriptedModel(group, ({ messages }) =>
     messages.at(-1)!.content.includes('write_debrief') ? { write_debrief: review } : 'Go on.',
   );
-  onTestFinished(server.close);
-  Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(server) });
   await ana.run('/mock start ticket-sales');
   await skipToTopic(ana, 'design');
   await draw(DRAWING);

@@ -6,7 +6,7 @@ import type { InterviewApi } from '../../../../src/features/interview/api.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { getListedDesign, getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { linkAccounts, play, skipToTopic, startInterview } from '../../../support/group/steps.ts';
+import { eraseData, linkAccounts, play, skipToTopic, startInterview } from '../../../support/group/steps.ts';
 import { joinWebAppOverHttp } from '../../../support/web/web-http-user.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
@@ -238,7 +238,7 @@ it('opens the room of a Discord interview for a linked account, and exports and 
   expect(group.chats.discord.posts).toHaveLength(length + 1);
   await ana.run('/privacy export');
   expect(ana.readFile('.json')).toContain('my unfinished draft');
-  await play(ana, '/privacy erase', 'Erase everything');
+  await eraseData(ana);
   expect(await group.store.interviews.get(1)).toBeUndefined();
 });
 

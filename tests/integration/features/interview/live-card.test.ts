@@ -5,7 +5,13 @@ import { createCrashInjector } from '../../../support/app/crash-injector.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { listControls } from '../../../support/group/chat.ts';
 import { allCommands, type Member, openSampleGroup } from '../../../support/group/index.ts';
-import { loadOwnInterview, play, startInterview, visitThread } from '../../../support/group/steps.ts';
+import {
+  eraseData,
+  loadOwnInterview,
+  play,
+  startInterview,
+  visitThread,
+} from '../../../support/group/steps.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 
 const DISK_FULL = Object.assign(new Error('The disk is full'), { code: 'SQLITE_FULL' });
@@ -48,7 +54,7 @@ it('posts the card again when time is up, and edits it for any other change', as
   await group.advance({ minutes: 2 });
   await ana.say('I am back.');
   expect(readCard(ana)).toContain('ends at 2026-12-17 18:13 UTC');
-  await play(ben, '/privacy erase', 'Erase everything');
+  await eraseData(ben);
   await group.advance({ minutes: 1 });
   expect(readCard(ana) + JSON.stringify(await loadOwnInterview(ana))).not.toMatch(/\bBen\b/);
   expect(group.chat.posts.slice(postCount).map(({ reply }) => toPlainText(reply.blocks))).toEqual([

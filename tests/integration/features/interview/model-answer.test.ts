@@ -3,7 +3,7 @@ import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { findListedDesign } from '../../../../src/content/problems/judged.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { play, startInterview } from '../../../support/group/steps.ts';
+import { chooseOption, eraseData, play, startInterview } from '../../../support/group/steps.ts';
 import { GUEST_PLATFORMS, press, run } from '../../../support/platforms/guest-bot.ts';
 
 const problem = getProblem('web-crawler');
@@ -16,14 +16,7 @@ beforeEach(async () => {
   [ana, ben] = [group.join('Ana'), group.join('Ben')];
 });
 
-/** Opens a problem's sketch from the list, which has a menu for each part of the alphabet. */
-async function openSketch(problemId: string): Promise<string> {
-  await ana.run('/mock problems');
-  return ana.choose(
-    ana.controls.find(({ options }) => options?.some(({ value }) => value === problemId))!,
-    problemId,
-  );
-}
+const openSketch = (problemId: string) => ana.run('/mock problems').then(() => chooseOption(ana, problemId));
 
 it('shows every page of the model answer, with its figures and the verdicts of its options', {
   tags: 'slow',
@@ -145,6 +138,6 @@ it('takes a sketch from its notes to its ticked points, which are exported and e
   const exported = await learners.exportData(id);
   expect(exported.sketches).toMatchObject([{ problem: 'chat', pointIds: [pointId] }]);
   expect(JSON.stringify(exported.drafts)).toContain('Store first, then push.');
-  await play(ana, '/privacy erase', 'Erase everything');
+  await eraseData(ana);
   expect([await sketches.listByLearner(id), await drafts.listVersions(id, 'sketch/chat')]).toEqual([[], []]);
 });

@@ -12,7 +12,7 @@ import { listControls } from '../../../support/group/chat.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerAndFinish, loadOwnInterview, play, startInterview } from '../../../support/group/steps.ts';
 import { findOwnProblemId, LOCKER_PROBLEM } from '../../../support/judge/own-problems.ts';
-import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+import { connectScriptedModel } from '../../../support/models/llm-server.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 
 const QUESTION = 'Design online chess';
@@ -114,9 +114,7 @@ it('lets a partner prepare and lead the candidate’s question', async () => {
 });
 
 it('gives a model the question only as the user’s data', async () => {
-  const server = await startScriptedModelServer(() => 'Who plays?');
-  onTestFinished(server.close);
-  Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(server) });
+  const server = await connectScriptedModel(group, () => 'Who plays?');
   await startInterview(ana, `question=${QUESTION}`);
   expect(await ana.fill('Answer', { words: 'Let me start with the scope.' })).toContain('Who plays?');
   const listRoles = (words: string) =>

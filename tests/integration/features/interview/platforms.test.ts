@@ -24,7 +24,7 @@ import {
 import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
-import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+import { connectScriptedModel } from '../../../support/models/llm-server.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
 import { signInAsGuest } from './guests.ts';
@@ -172,9 +172,7 @@ describe.each([
 
   it('shows that a model is taking its turn, and leaves no trace of that', { tags: 'slow' }, async () => {
     const { group, person, isShownWorking } = await start();
-    const silentModel = await startScriptedModelServer(() => undefined);
-    onTestFinished(silentModel.close);
-    Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(silentModel) });
+    const silentModel = await connectScriptedModel(group, () => undefined);
     const ada = person('Ada');
     await ada.command(START);
     await startFromLobby(ada, 'Ada');

@@ -3,7 +3,7 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { play, startInterview } from '../../../support/group/steps.ts';
+import { eraseData, play, startInterview } from '../../../support/group/steps.ts';
 
 const TOMORROW = Date.parse('2026-12-18T18:00:00Z');
 let group: TestGroup;
@@ -147,7 +147,7 @@ it('swaps roles again after the first card for it was canceled', async () => {
 it('never gives an erased interview’s ID to another', async () => {
   await startInterview(ana, 'chat', ben);
   const next = ben.findControl('Next topic');
-  await play(ana, '/privacy erase', 'Erase everything');
+  await eraseData(ana);
   await startInterview(cho, 'chat', ben);
   await expect(ben.press(next)).rejects.toThrow('no longer exists');
 });

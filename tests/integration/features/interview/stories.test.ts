@@ -1,10 +1,10 @@
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import type { SavedStory, StoryInventory } from '../../../../src/features/interview/api.ts';
 import { getPrinciples } from '../../../../src/features/interview/state/behavioral-questions.ts';
 import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { linkAccounts, play, startInterview } from '../../../support/group/steps.ts';
-import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+import { connectScriptedModel } from '../../../support/models/llm-server.ts';
 import { fill, GUEST_PLATFORMS, press, run } from '../../../support/platforms/guest-bot.ts';
 
 const STORY = {
@@ -86,9 +86,7 @@ it('edits a story that is too long for a form one part at a time, and never over
 });
 
 it('practices in private, and shows a model only what is told', async () => {
-  const server = await startScriptedModelServer(() => 'Which logs?');
-  onTestFinished(server.close);
-  Object.assign(group.services, { interviewerModel: createFakeInterviewerModel(server) });
+  const server = await connectScriptedModel(group, () => 'Which logs?');
   await write(ana);
   expect(await ana.press('Practice this story')).toMatch(/language model.*1 of 1: (Ownership|Dive Deep)/s);
   await ana.openDirectMessages().say('I found a fault. May I go on?');

@@ -20,7 +20,7 @@ import { getListedDesign, VAGUE_ANSWER } from '../../../support/app/interviews.t
 import { expectRejection } from '../../../support/app/replies.ts';
 import { createVersion1Solution } from '../../../support/database/version-1-solutions.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
-import { linkAccounts, play } from '../../../support/group/steps.ts';
+import { eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judge/judged-designs.ts';
 
 let group: TestGroup;
@@ -497,7 +497,7 @@ describe('following a plan', () => {
     const file = other.reply!.blocks.find((block) => block.kind === 'file')!;
     for (const saved of ['hoursPerWeek', 'lesson_caching', 'problem_chat'])
       expect(Buffer.from(file.bytes).toString()).toContain(saved);
-    await play(other, '/privacy erase', 'Erase everything');
+    await eraseData(other);
     expect(await other.run('/plan')).toContain('Plan for your interview');
     expect((await user.callEndpoint<PlanList>('plan/list', {})).skipped).toEqual([]);
   });

@@ -2,6 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { listUnits, type Unit } from '../../../../src/content/syllabus.ts';
 import { TestGroup } from '../../../support/group/index.ts';
 import { answerPost } from '../../../support/group/steps.ts';
+import { formatTranscript } from '../../../support/group/transcript.ts';
 
 it('adds a new unit to the end of a running season', { tags: 'slow' }, async () => {
   // The syllabus is read once, so shortening its list stands in for running an earlier release.
@@ -20,13 +21,13 @@ it('adds a new unit to the end of a running season', { tags: 'slow' }, async () 
     await group.advance({ days: 7 });
     await answerPost(mia);
   }
-  expect(group.formatAsSeenBy(mia)).toContain(`Unit ${count - 1} of ${count - 1}`);
+  expect(formatTranscript(mia)).toContain(`Unit ${count - 1} of ${count - 1}`);
 
   upgrade();
   for (const { id } of added.questions) {
     await group.advance({ days: 1 });
     expect(await answerPost(mia)).toContain('Correct');
-    expect(group.formatAsSeenBy(mia)).toContain(group.services.learning.bank.get(id)!.prompt);
+    expect(formatTranscript(mia)).toContain(group.services.learning.bank.get(id)!.prompt);
   }
   expect(await mia.run('/season')).toContain(`Unit ${count} of ${count}: ${added.title}`);
 });
