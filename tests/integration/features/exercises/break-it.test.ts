@@ -4,7 +4,7 @@ import {
   findViolationCausedByMutant,
   listInjectableFaults,
 } from '@quorum/sim/exploration';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
 import { buildFaultPicker } from '../../../../src/features/run-view/fault-picker.ts';
 import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
@@ -25,7 +25,7 @@ import {
   allScenarios as scenarios,
   type TestGroup,
 } from '../../../support/group/index.ts';
-import { linkAccounts, play } from '../../../support/group/steps.ts';
+import { chooseOption, eraseData, linkAccounts } from '../../../support/group/steps.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const tasks = listBreakItTasks(scenarios);
@@ -42,11 +42,6 @@ beforeEach(async () => {
 });
 
 const getSelects = (user: Member) => user.reply!.blocks.filter((block) => block.kind === 'select');
-const chooseOption = (user: Member, id: string) =>
-  user.choose(
-    getSelects(user).find(({ options }) => options.some(({ value }) => value === id))!.placeholder,
-    id,
-  );
 
 const getOwnVariant = async (user: Member, id: string) =>
   getLearnerBreakItVariant(getBreakItTask(scenarios, id), await user.getLearnerId());
@@ -106,9 +101,8 @@ describe('/exercise break', () => {
       group.join('Kim', {}, { platform: 'discord' }),
       group.join('Lee', {}, { platform: 'discord' }),
     ];
-    const handle = vi.spyOn(group.bot, 'handle');
     expect(await playSolution(kim, 'paid-twice')).toMatch(/You broke it.*\[Continue\]/s);
-    const { kind, action, values } = handle.mock.lastCall![0] as Extract<ChatEvent, { kind: 'choose' }>;
+    const { kind, action, values } = kim.lastEvent as Extract<ChatEvent, { kind: 'choose' }>;
     expectRejection(await lee.forge({ kind, action, values }), "isn't available");
     expect(await group.store.bugHuntSolutions.listSolved(await lee.getLearnerId())).toEqual([]);
   });
@@ -180,7 +174,7 @@ describe('/exercise break', () => {
     expect(JSON.parse(ben.readFile('.json')).tables.bugHuntSolutions).toMatchObject([
       { task: 'same-token', encodedMoves: answer },
     ]);
-    await play(ben, '/privacy erase', 'Erase everything');
+    await eraseData(ben);
     expect(await showLeaderboard()).toContain('No one has solved');
   });
 

@@ -10,6 +10,7 @@ import type { DiscordTestUser } from '../../../support/discord/users.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
   answerAndFinish,
+  eraseData,
   linkAccounts,
   loadOwnInterview,
   play,
@@ -49,24 +50,23 @@ const startRound = (options = BEHAVIORAL, ...interviewers: Member[]) =>
   startInterview(ana, options, ...interviewers);
 const exportData = async (member: Member) =>
   JSON.stringify(await group.store.learners.exportData(await member.getLearnerId()));
-const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
 
-async function expectSameReplyAfterRestart(member = ana): Promise<void> {
+async function expectSameReplyAfterRestart(): Promise<void> {
   const { store, services } = group;
   const loadOutcome = async () => [
-    member.read(),
-    await store.behavioralRounds.listByLearner(await member.getLearnerId(), 10),
+    ana.read(),
+    await store.behavioralRounds.listByLearner(await ana.getLearnerId(), 10),
   ];
   const before = await loadOutcome();
   // This bot has no record of earlier deliveries, like one that crashed just before it stored its reply.
   const empty = await openStore('file::memory:');
   const restarted = { ...services, store: { ...store, deliveries: empty.deliveries } };
   const reply = await createBot(allCommands, restarted, silentLog).handle({
-    ...member.lastEvent!,
+    ...ana.lastEvent!,
     crashedAttemptCount: 1,
   });
   await empty.close();
-  expect(toPlainText(reply!.blocks)).toBe(member.replyText);
+  expect(toPlainText(reply!.blocks)).toBe(ana.replyText);
   expect(await loadOutcome()).toEqual(before);
 }
 
@@ -109,7 +109,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await ana.run('/mock stories')).toContain('(1):** Bias for Action');
   expect(page).toContain('[Save to My stories]');
   expect(await exportData(ana)).not.toContain('Good luck');
-  await erase(ana);
+  await eraseData(ana);
   expect(await ana.run('/mock history')).not.toContain('Bias for Action');
 });
 
@@ -346,6 +346,7 @@ describe('with a language model', () => {
       await ana.fill('Answer', { words: GOOD_STORY });
       for (const words of ['next', 'next']) await ana.say(words);
       await ana.run('/mock end');
+      // The debrief offers Ask only with a model. Its own request goes to a server that isn't checked.
       await connectModel([]);
       await ana.press('My debrief');
       const requests = await connectModel(['Say more.']);
@@ -378,10 +379,10 @@ it('lets a partner drive the round and leave feedback, which follows its authorâ
   expect(await exportData(ana)).toMatch(/timing out[\s\S]*Lead with/);
   expect(await exportData(ben)).toContain('Lead with');
   expect(await exportData(ben)).not.toContain('timing out');
-  await erase(ben);
+  await eraseData(ben);
   expect(await exportData(ana)).toContain('timing out');
   expect(await exportData(ana)).not.toContain('Lead with');
-  await erase(ana);
+  await eraseData(ana);
   expect(await group.store.behavioralRounds.get(1)).toBeUndefined();
 });
 

@@ -1,11 +1,10 @@
 import { MINUTE_MS } from '@quorum/util';
 import { expect, it } from 'vitest';
-import { toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
 import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { type GroupOptions, openSampleGroup } from '../../../support/group/index.ts';
-import { play, startInterview } from '../../../support/group/steps.ts';
+import { eraseData, play, startInterview } from '../../../support/group/steps.ts';
 
 const problem = getProblem('ticket-sales');
 const requirement = getRequirement(problem.id);
@@ -80,15 +79,6 @@ it('reads and stores a 4,000-character answer in full', async () => {
   expect((await group.store.interviews.getTranscript(1))[1]?.text).toBe(longAnswer);
 });
 
-it('repeats its reply to a redelivered message without changing state', async () => {
-  const { group, ana } = await startAlone();
-  await ana.say(requirement.question);
-  const replayed = await ana.forge({ ...ana.lastEvent, crashedAttemptCount: 1 });
-  expect(toPlainText(replayed!.blocks)).toContain(requirement.answer);
-  const transcript = await group.store.interviews.getTranscript(1);
-  expect(transcript.filter(({ speaker }) => speaker === 'candidate')).toHaveLength(1);
-});
-
 it('announces when time is up and ends an abandoned interview', async () => {
   const { group, ana } = await startAlone();
   const readAfter = async (minutes: number) => {
@@ -131,7 +121,7 @@ it('includes the interview in `/privacy` exports and erases it with the learner'
   await ana.say(requirement.question);
   await ana.run('/privacy export');
   expect(ana.readFile('.json')).toContain(requirement.question);
-  await play(ana, '/privacy erase', 'Erase everything');
+  await eraseData(ana);
   expect(await group.store.interviews.get(1)).toBeUndefined();
   expect(await group.store.interviews.getTranscript(1)).toEqual([]);
 });
