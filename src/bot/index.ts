@@ -289,13 +289,17 @@ async function getCompletions(
  * reports, or else follows their group's. Every request comes through here, so a handler needs only `getLearnerTimezone`.
  */
 async function resolveLearner(
-  { user, channelRef, timezone }: ChatEvent,
+  { kind, user, channelRef, timezone }: ChatEvent,
   { store, now, followGroupTimezone }: BotServices,
 ): Promise<Learner> {
   const getReportedZone = () => (timezone === undefined ? undefined : resolveTimeZone(timezone));
   const learner = await store.learners.getOrCreate(user, now(), getReportedZone);
   const zone = learner.timezone === undefined ? getReportedZone() : undefined;
-  if (zone === undefined) return followGroupTimezone?.({ learner, user, channelRef }) ?? learner;
+  // Presses and messages are too frequent to look again for a group's zone, which rarely changes.
+  const needsGroup =
+    kind === 'command' || kind === 'submit' || !(learner.preferences?.group || channelRef.isDirect);
+  if (zone === undefined)
+    return (needsGroup ? await followGroupTimezone?.({ learner, user, channelRef }) : undefined) ?? learner;
   await setLearnerTimezone(learner, zone, store);
   return { ...learner, timezone: zone };
 }

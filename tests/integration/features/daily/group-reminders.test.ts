@@ -2,7 +2,6 @@ import { beforeEach, expect, it } from 'vitest';
 import { getLearnerTimezone } from '../../../../src/bot/learner-days.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
-import { privacyActions } from '../../../../src/features/account/actions.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion, play } from '../../../support/group/steps.ts';
 
@@ -116,9 +115,9 @@ it('dates Anki cards in the group’s time zone', async () => {
   expect(new TextDecoder().decode(file?.bytes)).toContain('quorum::due::2027-03-02');
 });
 
-it('follows a change of the group’s time zone for a member who only presses buttons', async () => {
-  await answerPost(ana);
+it('gives the group’s time zone to a member who only presses buttons', async () => {
   await mia.run('/daily post timezone=Tokyo');
-  await ana.forgePress(privacyActions.export.id());
-  expect(getLearnerTimezone(await ana.loadLearner())).toBe('Asia/Tokyo');
+  const cho = group.join('Cho');
+  await cho.press('Study this unit');
+  expect(getLearnerTimezone(await cho.loadLearner())).toBe('Asia/Tokyo');
 });
