@@ -72,12 +72,18 @@ export const directNotice: NoticeMessageKind = {
       },
     };
   },
-  onUndeliverable: ({ subject, learner, details, platform, workspaceId }, { store }) =>
+  // It takes over the key and any earlier attempts, one of which may already have posted it in the thread.
+  onUndeliverable: (
+    { subject, learner, details, dedupeKey, attemptCount, platform, workspaceId },
+    { store },
+  ) =>
     store.outbox.enqueue({
       kind: publicNotice.name,
       subject,
       learner,
       details,
+      dedupeKey,
+      attemptCount: attemptCount - 1,
       place: { platform, workspaceId },
     }),
 };

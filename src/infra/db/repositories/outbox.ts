@@ -69,7 +69,9 @@ export type OutboxMessage<Details = unknown> = Omit<RowOf<typeof outboxTables, '
 };
 
 export interface NewOutboxMessage
-  extends Partial<Pick<OutboxMessage, 'occasion' | 'details' | 'learner' | 'messageId'>> {
+  extends Partial<
+    Pick<OutboxMessage, 'occasion' | 'details' | 'learner' | 'messageId' | 'dedupeKey' | 'attemptCount'>
+  > {
   readonly kind: string;
   readonly subject: string | number;
   /** A channel or, if its kind says where it goes, just the workspace. */
@@ -83,7 +85,7 @@ const STALE = { dueAt: 0, revision: sql`outbox.revision + 1` };
 
 const upsertMessage = prepareQuery((db) => {
   const { outbox } = outboxTables(db);
-  const columns = ['kind', 'subject', 'occasion', 'details', 'learner', 'dedupeKey'] as const;
+  const columns = ['kind', 'subject', 'occasion', 'details', 'learner', 'dedupeKey', 'attemptCount'] as const;
   return db
     .insert(outbox)
     .values({
@@ -114,12 +116,13 @@ export function enqueueMessage(
       details: null,
       learner: null,
       messageId: null,
+      dedupeKey: randomBytes(6).toString('hex'),
+      attemptCount: 0,
       ...message,
       subject: String(subject),
       platform: place.platform,
       workspaceId: place.workspaceId,
       channelRef: 'channel' in place ? place : null,
-      dedupeKey: randomBytes(6).toString('hex'),
     }),
   );
 }

@@ -226,6 +226,29 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     },
   );
 
+  it('doesn’t repeat a notice that 5.0 posted in the thread for someone who blocks direct messages', async () => {
+    const { url } = await createUsedDatabase(engine, 'played');
+    await query(
+      url,
+      `insert into lobby_notices (id, lobby, learner, kind, "attemptCount", "leaseExpiresAt")
+        select 90, id, learner, 'reminder', 1, 0 from lobbies where card like '%m164%'`,
+    );
+    const group = await TestGroup.open({
+      store: await openStore(url),
+      platform: 'slack',
+      startsAt: played.stoppedAt,
+    });
+    const wes = group.join('Wes');
+    group.chat.usersBlockingDms.add('Wes');
+    await group.chat.add(wes.channelRef, { blocks: [] }, { messageId: 'm164' });
+    await group.chat.add(
+      { ...wes.channelRef, thread: 'm164' },
+      { blocks: [text('Reminder')], dedupeKey: 'booking 90' },
+    );
+    await group.advance({ minutes: 5 });
+    expect(wes.read().filter((one) => one.includes('Reminder'))).toHaveLength(1);
+  });
+
   it('gets the schema of a new database, even if several bots start together', async () => {
     const [{ url }, fresh] = [await createUsedDatabase(engine, 'played'), await createEmptyDatabase(engine)];
     await Promise.all([fresh.url, url, ...(engine === 'Postgres' ? [url, url] : [])].map(upgrade));
