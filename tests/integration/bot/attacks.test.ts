@@ -225,7 +225,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['assess', 'tap none write written rate reset', '1:1:x'],
     ['assess', 'revoke', '<certificate>'],
     ['daily', 'start manage content stop stopped setup more early season', '1'],
-    ['daily', 'cancel move restart restarted', '1'],
+    ['daily', 'cancel move repost restart restarted', '1'],
     ['daily', 'manage', '=1'],
     ['daily', 'moderate', '1=post:1'],
     ['daily', 'unshare', 'post:1'],

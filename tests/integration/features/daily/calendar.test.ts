@@ -141,7 +141,7 @@ describe('the automatic pause', () => {
   it.each([true, false])('is announced once if sending fails (delivered: %s)', async (isDelivered) => {
     const post = group.chat.post.bind(group.chat);
     const spy = vi.spyOn(group.chat, 'post').mockImplementation(async (channelRef, reply) => {
-      if (!reply.dedupeKey?.startsWith('pause')) return post(channelRef, reply);
+      if (!toPlainText(reply.blocks).includes('I’ve paused')) return post(channelRef, reply);
       spy.mockRestore();
       if (isDelivered) await post(channelRef, reply);
       throw new Error('timeout');
@@ -149,7 +149,7 @@ describe('the automatic pause', () => {
     await group.advance({ days: 11 });
     await Promise.all([group.advance({ minutes: 1 }), group.tick()]);
     await group.advance({ days: 1 });
-    expect(countNotices()).toBe(1);
+    expect([countNotices(), vi.isMockFunction(group.chat.post)]).toEqual([1, false]);
   });
 });
 

@@ -50,7 +50,7 @@ const tickAt = async (time: number) => {
 const listButtons = (blocks: readonly MessageBlock[]): readonly Button[] =>
   blocks.flatMap((b) => (b.kind === 'buttons' ? b.buttons : []));
 const getLastPost = () => platform.posts.at(-1)!;
-const listQuestions = () => platform.posts.filter(({ dedupeKey }) => dedupeKey?.startsWith('d'));
+const listQuestions = () => platform.posts.filter(({ dedupeKey }) => dedupeKey?.match(/^d\d{4}-/));
 /** Returns the latest post's button for the option with this text. */
 const findOption = (optionText: string): Control => {
   const { blocks } = getLastPost().reply;

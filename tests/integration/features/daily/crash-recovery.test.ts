@@ -118,7 +118,7 @@ async function runWithCrashes(
   }
 
   const description = `${name}: ${platform.posts.map((p) => `${new Date(p.at).toISOString()} ${p.reply.dedupeKey}`)}`;
-  const getPostsOfKind = (kind: string) => platform.posts.filter((p) => p.reply.dedupeKey?.startsWith(kind));
+  const questions = platform.posts.filter((p) => p.reply.dedupeKey?.match(/^d\d{4}-/));
   expect(platform.posts, description).toHaveLength(3);
   expect(
     platform.posts.filter((p) => p.channelRef.thread),
@@ -128,15 +128,15 @@ async function runWithCrashes(
     'Play privately · 2 played',
   );
   expect(
-    getPostsOfKind('d').map((p) => p.reply.dedupeKey?.slice(1, 11)),
+    questions.map((p) => p.reply.dedupeKey?.slice(1, 11)),
     description,
   ).toEqual(DAYS);
   const closed = platform.posts[0]!.edits.map((edit) => toPlainText(edit.blocks));
   expect(closed.at(-1), description).toContain('Closed');
-  expect(getPostsOfKind('d')[1]!.edits, description).toEqual([]);
+  expect(questions[1]!.edits, description).toEqual([]);
   expect(await store.answers.listByLearner(players[0]!.id), description).toHaveLength(1);
   expect((await store.dailyPosts.findByDay(1, DAYS[1]))?.messageId, description).toBe(
-    getPostsOfKind('d')[1]!.messageId,
+    questions[1]!.messageId,
   );
   await store.close();
   return incarnations[0]!.steps;

@@ -46,13 +46,10 @@ const listPosts = async () =>
 const listSlots = async () => (await listPosts()).map(({ season }) => season?.slot);
 const listAll = (channel = 'general') =>
   group.chat.posts.filter(({ channelRef }) => channelRef.channel === channel && !channelRef.thread);
-const listSent = (channel?: string) =>
-  listAll(channel).filter(({ dedupeKey }) => !dedupeKey?.startsWith('a'));
 const readOpenings = (channel?: string) =>
   listAll(channel)
     .map(({ blocks }) => toPlainText(blocks))
     .filter((shown) => /Unit \d+ of/.test(shown));
-const readSent = (channel?: string) => listSent(channel).map(({ reply }) => toPlainText(reply.blocks));
 const listActions = (index: number) =>
   listAll()
     .at(index)!
@@ -220,7 +217,7 @@ describe('a second channel', () => {
     await passDays(1);
     const organizer = inStudy(mia);
     expect(await submitSetup(organizer)).toMatch(OFFER);
-    expect(readSent('study')).toEqual([]);
+    expect(listAll('study')).toEqual([]);
     expect(await submitSetup(organizer)).toMatch(OFFER);
     expect(await organizer.run('/daily post content=season runs=0')).toMatch(OFFER);
     expect(await organizer.fill('Content', { content: ['season'] })).toMatch(OFFER);
