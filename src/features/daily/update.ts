@@ -35,7 +35,9 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
     const thread = canOpenThread ? await planThread(post, services) : undefined;
     return {
       blocks: await (isOpen ? buildChannelPost(post, schedule, services) : buildClosedPost(post, services)),
-      isFinal: true,
+      isEditOnly: !isOpen,
+      // A repost that goes unconfirmed is edited once it has been found.
+      isFinal: !isRepost,
       edit: {
         dedupeKey: getPostDedupeKey(post),
         thread: thread && { ...thread, dedupeKey: `t${day}-${id}` },
@@ -96,5 +98,5 @@ export async function repostOpenPost(
     if ((await deliverNow(open.id, services))?.isDeleted)
       return 'I couldn’t post it just now, but I’ll keep trying.';
   }
-  return 'The post is back in its channel.';
+  return 'The open post is in its channel.';
 }

@@ -96,7 +96,8 @@ function buildCard(
   context: InterviewContext | InterviewServices,
 ): Card | undefined {
   const { id, state, partner } = round;
-  if (!partner && !isUntouched(round)) return undefined;
+  // A closing card outlasts its partner's erasure.
+  if (!partner && !isUntouched(round) && state.cardPosts?.live?.section !== 'over') return undefined;
   if (state.amazon?.hasReachedDesign)
     return { section: 'over', summary: [text(DESIGN_TRANSITION_TEXT)], status: [] };
   if (state.isEnded)

@@ -233,7 +233,7 @@ export async function endCurrentRound(context: InterviewContext): Promise<Reply>
   if (design && (await wasSavedBefore(design, context))) return endByCommand(design, context);
   const [stories] = await store.behavioralRounds.listByLearner(learner.id, 1);
   const wasEnded = stories?.state.handledEvents.some(({ key }) => key === eventKey);
-  const part = stories && wasEnded ? stories : await requireCurrentPart(context);
+  const part = stories && wasEnded ? stories : await requireCurrentPart(context, { prefersOwn: true });
   if (part.learner !== learner.id) return showStatus(part, context);
   return isDesign(part) ? endByCommand(part, context) : playRoundMove(part, { type: 'end' }, context);
 }

@@ -1,6 +1,6 @@
 /** `/mock status`, for any kind of round and any role in it. */
 
-import { compact } from 'es-toolkit';
+import { compact, sortBy } from 'es-toolkit';
 import { canReadChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
@@ -26,17 +26,25 @@ import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from '../views/de
  * Returns the running round that `/mock status` and `/mock end` refer to, whatever the requester's role in it. Of several,
  * that is the one in this conversation, or else the one that started last.
  *
+ * @param options.prefersOwn Puts a round in which they are the candidate before a later one.
  * @throws UserError if there is none.
  */
-export async function requireCurrentPart(context: InterviewContext): Promise<RoundPart> {
+export async function requireCurrentPart(
+  context: InterviewContext,
+  { prefersOwn = false } = {},
+): Promise<RoundPart> {
   const { store, learner, channelRef, now } = context;
   const parts: RoundPart[] = compact([await store.interviews.findActive(learner.id)]);
   parts.push(...(await store.interviews.listJoined(learner.id)));
   for (const round of await store.behavioralRounds.listActive())
     if ([round.learner, ...(await listInterviewers(round, context))].includes(learner.id)) parts.push(round);
   const running = parts.filter((part) => !isPartOver(part, now()));
-  const isHere = (part: RoundPart) => Number(isSameConversation(part.channelRef, channelRef));
-  for (const part of running.sort((a, b) => isHere(b) - isHere(a) || b.at - a.at))
+  const ranked = sortBy(running, [
+    (part) => Number(!isSameConversation(part.channelRef, channelRef)),
+    (part) => Number(prefersOwn && part.learner !== learner.id),
+    (part) => -part.at,
+  ]);
+  for (const part of ranked)
     if (part.learner === learner.id || (await canReadChannel(getCardAudience(part.channelRef), context)))
       return part;
   throw new UserError(

@@ -3,7 +3,7 @@
 import { type Learner, ONLY_MESSAGE } from '../../../infra/db/index.ts';
 import { recordAchievement, recordPractice } from '../../practice/index.ts';
 import type { InterviewServices } from '../services.ts';
-import { abandonRound } from '../state/behavioral.ts';
+import { abandonRound, type BehavioralRoundState } from '../state/behavioral.ts';
 import { hasWholeStory, isDesignCompleted, isTeamRoundCompleted } from '../state/credit-rules.ts';
 import { beganAsTeam } from '../state/design.ts';
 import type { Attendance } from '../store/attendance.ts';
@@ -136,10 +136,14 @@ export const applyUpdateAndConclude = (
   });
 
 /** Ends stories that no move has ended, and concludes them. It is safe to repeat. */
-export const closeStories = (id: number, services: InterviewServices): Promise<void> =>
+export const closeStories = (
+  id: number,
+  services: InterviewServices,
+  changes: Pick<BehavioralRoundState, 'feedbackStage'> = {},
+): Promise<void> =>
   services.store.transaction(async () => {
     const closed = await services.store.behavioralRounds.update(id, ({ state }) => ({
-      state: abandonRound(state, services.now()),
+      state: abandonRound({ ...state, ...changes }, services.now()),
     }));
     if (closed) await concludeIfOver(closed.round, services);
   });

@@ -1,5 +1,6 @@
 /** Pauses a round whose thread the bot can no longer use, or ends it if the bot was removed. */
 
+import { MINUTE_MS } from '@quorum/util';
 import { listUserIds } from '../../../bot/access.ts';
 import type { RemovedChannelPredicate } from '../../../bot/command.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
@@ -8,9 +9,11 @@ import { findInterviewProblem } from '../../../content/problems/index.ts';
 import type { InterviewServices } from '../services.ts';
 import { nameRound, updateAmazonPart } from '../state/behavioral.ts';
 import { formatCurrentPrompt } from '../state/behavioral-machine.ts';
+import { resumeStories } from '../state/behavioral-timer.ts';
 import { setClockStatus } from '../state/clock.ts';
 import { isInterviewOver } from '../state/design.ts';
 import { endInterview } from '../state/design-transitions.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   getSubject,
   isDesign,
@@ -47,10 +50,7 @@ export function pauseForLostThread(
       }));
     else
       await store.behavioralRounds.update(id, ({ state }) => ({
-        state: updateAmazonPart(
-          { ...state, hasLostThread: true },
-          { pausedAt: state.amazon?.pausedAt ?? at },
-        ),
+        state: updateAmazonPart({ ...state, lostThreadAt: at }, { pausedAt: state.amazon?.pausedAt ?? at }),
       }));
     await store.outbox.enqueue({
       kind: lostThreadNotice.name,
@@ -62,7 +62,24 @@ export function pauseForLostThread(
   });
 }
 
-/** Its details are the reason. A candidate who is alone goes on in the conversation that this arrives in. */
+const THREAD_CHECK_MINUTES = 5;
+
+/** Stories can go without a time call, whose failure would reveal a lost thread, so theirs is checked every few minutes. */
+export async function checkStoriesThread(round: BehavioralRound, services: InterviewServices): Promise<void> {
+  const { store, now, messenger } = services;
+  const { id, at, state, channelRef } = round;
+  // A round in which the bot could never post runs on its replies, and has no thread to lose.
+  if (channelRef.isDirect || !state.cardPosts?.count) return;
+  if (Math.floor((now() - at) / MINUTE_MS) % THREAD_CHECK_MINUTES !== 0) return;
+  const reason = await messenger(channelRef.platform)?.checkCanPost(channelRef);
+  if (reason && !state.lostThreadAt) await pauseForLostThread(round, reason, services);
+  if (!reason && state.lostThreadAt)
+    await store.behavioralRounds.update(id, (stored) => ({
+      state: resumeStories({ ...stored.state, lostThreadAt: undefined }, now()),
+    }));
+}
+
+/** Its details are the reason. */
 export const lostThreadNotice: MessageKind<InterviewServices, string> = {
   name: 'lost-thread',
   async render({ subject, details: reason }, services) {
@@ -72,21 +89,26 @@ export const lostThreadNotice: MessageKind<InterviewServices, string> = {
     const { platform, workspaceId } = part.channelRef;
     const [id] = await listUserIds(part.learner, part.channelRef, store);
     const candidate = await store.learners.get(part.learner);
-    const blocks = buildLostThreadBlocks(part, reason);
+    const blocks = buildLostThreadBlocks(part, reason, await canMoveToDirect(part, services));
     if (id === undefined || !candidate || !blocks) return undefined;
     return {
       to: { platform, workspaceId, id, name: candidate.name },
       blocks,
       isFinal: true,
-      onSent: isTeamPart(part) ? undefined : ({ channelRef }) => moveRound(part, channelRef, services),
+      onSent: ({ channelRef }) => moveToDirect(part, channelRef, services),
     };
   },
 };
 
-function buildLostThreadBlocks(part: RoundPart, reason: string): MessageBlock[] | undefined {
+/** Returns `undefined` if the round has gone on since it was paused. */
+function buildLostThreadBlocks(
+  part: RoundPart,
+  reason: string,
+  isMoving: boolean,
+): MessageBlock[] | undefined {
   const explain = (round: string, next: string) =>
     text(
-      `I can no longer use the thread for your ${round}. ${reason} The interview is paused.${isTeamPart(part) ? '' : ` ${next} to pick up where you left off.`}`,
+      `I can no longer use the thread for your ${round}. ${reason} The interview is paused.${isMoving ? ` ${next} to pick up where you left off.` : ''}`,
     );
   if (isDesign(part)) {
     const problem = findInterviewProblem(part.state);
@@ -96,6 +118,7 @@ function buildLostThreadBlocks(part: RoundPart, reason: string): MessageBlock[] 
       buildInterviewControls(part, problem),
     ];
   }
+  if (part.state.activeAt > (part.state.lostThreadAt ?? 0)) return undefined;
   const controls = part.partner
     ? [buttons(...listPartnerControls(part, 'candidate'))]
     : buildRoundButtons({ ...part, channelRef: { ...part.channelRef, isDirect: true } });
@@ -106,11 +129,21 @@ function buildLostThreadBlocks(part: RoundPart, reason: string): MessageBlock[] 
   ];
 }
 
-async function moveRound(
+/** A candidate who is alone goes on in a direct message, unless their other round is listening there. */
+const canMoveToDirect = async (part: RoundPart, services: InterviewServices): Promise<boolean> =>
+  !isTeamPart(part) &&
+  !(await listActiveParts(services)).some(
+    (other) =>
+      other.learner === part.learner && other.channelRef.isDirect && getSubject(other) !== getSubject(part),
+  );
+
+async function moveToDirect(
   part: RoundPart,
   channelRef: ChannelRef,
-  { store, now }: InterviewServices,
+  services: InterviewServices,
 ): Promise<void> {
+  const { store, now } = services;
+  if (!(await canMoveToDirect(part, services))) return;
   const binding = { command: 'mock', subject: getSubject(part), learner: part.learner, at: now() };
   await store.threads.assign(channelRef, binding);
   await (isDesign(part) ? store.interviews : store.behavioralRounds).setChannel(part.id, channelRef);
@@ -136,6 +169,6 @@ export async function endRoundsInRemovedChannels(
               lines: [{ speaker: 'interviewer', text: REMOVAL_TEXT, at }],
             },
       );
-    else await closeStories(part.id, services);
+    else await closeStories(part.id, services, { feedbackStage: 'closed' });
   }
 }

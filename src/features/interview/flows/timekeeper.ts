@@ -1,7 +1,7 @@
 /** Runs once a minute for every kind of round. It calls time and outages, notices lost threads, and ends what was abandoned. */
 
-import { MINUTE_MS } from '@quorum/util';
 import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { DEFAULT_TURN_TIMEOUT_MS } from '../../../infra/llm/interviewer-model.ts';
@@ -28,13 +28,11 @@ import {
 import { buildEndBlocks, listRefundButtons } from '../views/behavioral.ts';
 import { highlightFirst } from '../views/controls.ts';
 import { buildInterviewEndBlocks, buildTimeAlertButtons } from '../views/design.ts';
+import { getInterviewTitle } from '../views/names.ts';
 import { concludeIfOver } from './conclude.ts';
 import { departureNotice } from './departures.ts';
 import { feedbackFollowUp } from './feedback-reminder.ts';
-import { lostThreadNotice, pauseForLostThread } from './lost-thread.ts';
-
-/** Stories can go without a time call, whose failure would reveal a lost thread, so theirs is checked this often. */
-const THREAD_CHECK_MINUTES = 5;
+import { checkStoriesThread, lostThreadNotice, pauseForLostThread } from './lost-thread.ts';
 
 interface TickResult {
   readonly part: RoundPart;
@@ -77,21 +75,18 @@ async function tickRound(before: RoundPart, services: InterviewServices): Promis
   // This also repairs a team's card after a failed post.
   const needsSync = hasCard(part) && (call || (isTeam && isRunning(part, now())));
   const unposted = needsSync ? await syncRoundCard(part, services) : [];
-  if (!isRunning(part, now()) || !((isTeam && call && unposted.length > 0) || isThreadCheckDue(part, now())))
-    return;
-  const reason = await messenger(part.channelRef.platform)?.checkCanPost(part.channelRef);
+  if (!isRunning(part, now())) return;
+  const reason =
+    isTeam &&
+    call &&
+    unposted.length > 0 &&
+    (await messenger(part.channelRef.platform)?.checkCanPost(part.channelRef));
   if (reason) await pauseForLostThread(part, reason, services);
+  else if (!isDesign(part)) await checkStoriesThread(part, services);
 }
 
 const isRunning = (part: RoundPart, now: number): boolean =>
   isDesign(part) ? part.state.clock.status === 'running' : isHoldingThread(part.state, now);
-
-/** A round in which the bot could never post runs on its replies, and has no thread to lose. */
-const isThreadCheckDue = (part: RoundPart, now: number): boolean =>
-  !isDesign(part) &&
-  Boolean(part.state.cardPosts?.count) &&
-  !part.state.hasLostThread &&
-  Math.floor((now - part.at) / MINUTE_MS) % THREAD_CHECK_MINUTES === 0;
 
 async function saveDesignTick(
   { id }: InterviewRecord,
@@ -131,10 +126,9 @@ const timeCall: MessageKind<InterviewServices, TimeCall> = {
   async render({ subject, details: call }, services) {
     const part = await loadPart(subject, services);
     if (!part || (call.kind !== 'end' && isPartOver(part, services.now()))) return undefined;
-    const controls = isDesign(part)
-      ? buildDesignControls(part, call)
-      : await buildStoryControls(part, call, services);
-    return controls && { to: part.channelRef, blocks: [text(call.text), ...controls], isFinal: true };
+    const owner = (await services.store.threads.getOwner(part.channelRef))?.subject;
+    const blocks = isDesign(part) ? buildDesignCall(part, call, owner) : buildStoriesCall(part, call, owner);
+    return blocks && { to: part.channelRef, blocks, isFinal: true };
   },
   async onUndeliverable({ subject }, services, reason) {
     const part = await loadPart(subject, services);
@@ -142,32 +136,42 @@ const timeCall: MessageKind<InterviewServices, TimeCall> = {
   },
 };
 
-/** Returns what goes under a call, or `undefined` if the call is no longer true. */
-function buildDesignControls(record: InterviewRecord, call: TimeCall): MessageBlock[] | undefined {
-  if (call.kind === 'end') return buildInterviewEndBlocks(record.id);
+/**
+ * Returns `undefined` if the call is no longer true.
+ *
+ * @param owner The subject of the thread, which a later round may have taken.
+ */
+function buildDesignCall(
+  record: InterviewRecord,
+  call: TimeCall,
+  owner?: string,
+): MessageBlock[] | undefined {
+  if (call.kind === 'end') {
+    const isLate = owner !== undefined && owner !== getSubject(record);
+    const words = isLate
+      ? `Your earlier *${escapeDisplayName(getInterviewTitle(record))}* interview has ended.`
+      : call.text;
+    return [text(words), ...buildInterviewEndBlocks(record.id)];
+  }
   const { clock } = record.state;
   const isTrue =
     call.kind === 'outage'
       ? clock.downtimeMs > 0
       : describeLimit(clock, getSectionId(record.state)) === call.text;
-  return isTrue && clock.status === 'running' ? [buildTimeAlertButtons(record)] : undefined;
+  return isTrue && clock.status === 'running' ? [text(call.text), buildTimeAlertButtons(record)] : undefined;
 }
 
-/** Like `buildDesignControls`, for stories. */
-async function buildStoryControls(
+/** Like `buildDesignCall`, for stories. */
+function buildStoriesCall(
   round: BehavioralRound,
-  { kind }: TimeCall,
-  { store }: InterviewServices,
-): Promise<MessageBlock[] | undefined> {
-  const { channelRef, state } = round;
-  // An assistant finds out in the result of its next call.
-  if (PLATFORM_TRAITS[channelRef.platform].isReadByModel) return undefined;
-  // Another interview may have taken the thread.
+  { kind, text: words }: TimeCall,
+  owner?: string,
+): MessageBlock[] | undefined {
+  // An assistant learns of the time and the end in the result of its next call.
+  if (PLATFORM_TRAITS[round.channelRef.platform].isReadByModel && kind !== 'outage') return undefined;
   if (kind === 'end')
-    return (await store.threads.getOwner(channelRef))?.subject === getSubject(round)
-      ? buildEndBlocks(round)
-      : undefined;
+    return owner === getSubject(round) ? [text(words), ...buildEndBlocks(round)] : undefined;
   const refund = listRefundButtons(round);
-  if (kind === 'outage' ? refund.length === 0 : !state.amazon?.isTimeAnnounced) return undefined;
-  return refund.length > 0 ? [buttons(...highlightFirst(...refund))] : [];
+  if (kind === 'outage' ? refund.length === 0 : !round.state.amazon?.isTimeAnnounced) return undefined;
+  return [text(words), ...(refund.length > 0 ? [buttons(...highlightFirst(...refund))] : [])];
 }

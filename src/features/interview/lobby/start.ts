@@ -85,7 +85,8 @@ export const startFromLobby = (
 /** The thread goes under the card, whose message is unknown if posting it was interrupted. */
 async function finishPostingCard(lobby: Lobby, context: InterviewContext): Promise<Lobby> {
   if (!lobby.card || lobby.card.message) return lobby;
-  await context.store.lobbies.markCardStale(lobby.id);
+  // Any update makes the card due at once, even if it is waiting for a retry.
+  await context.store.lobbies.update(lobby.id, {});
   await deliverDueMessages([lobbyCard], context, lobby.id);
   return loadLobby(lobby.id, context);
 }

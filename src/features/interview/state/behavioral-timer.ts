@@ -15,7 +15,8 @@ import { callOutage, measureOutageMs, NO_OUTAGE_TEXT, type TimeCall } from './cl
 export function describeStoryTime(state: BehavioralRoundState, now: number): string {
   const { amazon, plan } = state;
   if (!amazon) return 'It has no time limit.';
-  const minutes = Math.ceil((amazon.storiesEndAt - (amazon.pausedAt ?? now)) / MINUTE_MS);
+  if (amazon.pausedAt) return 'The timer is paused until your next answer or press.';
+  const minutes = Math.ceil((amazon.storiesEndAt - now) / MINUTE_MS);
   if (minutes > 0) return `The design is due to start in ${formatCountWithNoun(minutes, 'minute')}.`;
   return getCurrentStory(state).number < plan.length
     ? 'Time is up for the stories. Finish this one, and keep the next one short.'
@@ -29,22 +30,22 @@ export function tickStories(
 ): { state: BehavioralRoundState; call?: TimeCall } {
   const { amazon, isEnded } = state;
   if (isEnded) return { state };
-  if (isRoundOver(state, now))
-    return {
-      state: abandonRound(state, now),
-      call: { kind: 'end', text: 'This round ended after a day without activity.' },
-    };
-  if (!amazon || amazon.isTimeAnnounced || amazon.pausedAt) return { state };
-  const { lastSeenAt = now, downtimeMs = 0, storiesEndAt } = amazon;
-  if (!isHoldingThread(state, lastSeenAt)) return { state };
+  const { lastSeenAt = now, downtimeMs = 0, storiesEndAt = 0 } = amazon ?? {};
+  const isTimed = amazon && !amazon.isTimeAnnounced && !amazon.pausedAt && isHoldingThread(state, lastSeenAt);
   const seen = updateAmazonPart(state, { lastSeenAt: now });
   const outageMs = measureOutageMs(lastSeenAt, now);
-  if (outageMs > 0)
+  if (isTimed && outageMs > 0)
     // Nobody could be heard meanwhile, so the silence starts over.
     return {
       state: updateAmazonPart({ ...seen, activeAt: now }, { downtimeMs: downtimeMs + outageMs }),
       call: callOutage(outageMs),
     };
+  if (isRoundOver(state, now))
+    return {
+      state: abandonRound(state, now),
+      call: { kind: 'end', text: 'This round ended after a day without activity.' },
+    };
+  if (!isTimed) return { state };
   if (now < storiesEndAt) return { state: seen };
   return {
     state: updateAmazonPart(seen, { isTimeAnnounced: true }),

@@ -67,7 +67,7 @@ interface AmazonPart extends ProblemChoice {
   readonly lastSeenAt?: number;
   /** How long the timer ran while the bot was offline, until that is refunded. */
   readonly downtimeMs?: number;
-  /** When the bot paused the timer because it had lost the thread. Any move resumes it. */
+  /** When the bot paused the timer because it had lost the thread. Any move resumes it, and so does the thread's return. */
   readonly pausedAt?: number | undefined;
   /** Set by the move that leaves the last story. `interviewId` is set in the same transaction. */
   readonly hasReachedDesign?: true;
@@ -106,8 +106,8 @@ export interface BehavioralRoundState {
   readonly isEnded?: true;
   /** When it ended, if no move ended it. */
   readonly closedAt?: number;
-  /** Set once the candidate has been told that the bot can't post in the thread. */
-  readonly hasLostThread?: true;
+  /** When the bot found that it couldn't post in the thread, until it can again. */
+  readonly lostThreadAt?: number | undefined;
   readonly feedbackStage?: FeedbackStage;
   /** Set once the candidate has been told that the bot can't read their messages. */
   readonly hasUnreadText?: true;

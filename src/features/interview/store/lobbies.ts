@@ -225,12 +225,12 @@ export function createLobbyRepository(database: Database) {
           await enqueueMessage(tx, { ...message, subject: id, learner, details });
         }
       }),
-    /** Makes a card due now, even if it is waiting for a retry. */
+    /** Makes a card due, unless it is waiting for a retry. */
     markCardStale: (id: number): Promise<void> =>
       database.write((db) =>
         markMessagesStale(
           db,
-          matchSubjects([LOBBY_MESSAGES.card], sql`select id from lobbies where id = ${id}`),
+          sql`kind = ${LOBBY_MESSAGES.card} and subject = ${String(id)} and "dueAt" is null`,
         ),
       ),
     /** Deletes the lobbies that ended or closed before this time, and the outbox's rows for them. */

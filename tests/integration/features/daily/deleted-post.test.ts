@@ -1,3 +1,4 @@
+import { DAY_MS } from '@quorum/util';
 import { expect, it, vi } from 'vitest';
 import { TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion } from '../../../support/group/steps.ts';
@@ -41,4 +42,15 @@ it.each(['/setup schedules', '/daily now'])('lets an organizer post it again fro
   ]);
   await group.advance({ days: 1 });
   expect(ben.read().join()).toContain('Closed · 1 played');
+});
+
+it('drops a repost that couldn’t go out before the question closed', async () => {
+  const { group, mia } = await deleteOpenPost();
+  await mia.run('/daily');
+  group.chat.blockedChannels.set('general', 'I may not post here.');
+  expect(await mia.press('Post it again')).toContain('keep trying');
+  group.now += DAY_MS;
+  group.chat.blockedChannels.clear();
+  await group.advance({ minutes: 2 });
+  expect(mia.read().join()).not.toContain('Closed');
 });

@@ -1,10 +1,10 @@
 /** What every kind of round has in common: time calls, outages, lost threads, reminders and `/mock status`. */
 
-import { MINUTE_MS } from '@quorum/util';
+import { formatCountWithNoun, MINUTE_MS } from '@quorum/util';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
-import { holdInterview, play, startInterview } from '../../../support/group/steps.ts';
+import { eraseData, holdInterview, play, startInterview } from '../../../support/group/steps.ts';
 
 const ROUNDS = ['chat', 'behavioral', 'amazon'];
 
@@ -65,6 +65,17 @@ describe('a message that fails to post', () => {
   });
 });
 
+it('says which interview has ended if the next one has begun in the same conversation', async () => {
+  const direct = ana.openDirectMessages();
+  await direct.run('/mock start chat');
+  const recover = refuse('My debrief');
+  await group.advance({ minutes: 77 });
+  await direct.run('/mock start payments');
+  recover();
+  await group.advance({ minutes: 2 });
+  expect(direct.read().at(-1)).toMatch(/^Your earlier .* interview has ended/);
+});
+
 describe('an outage', () => {
   async function goOffline(minutes: number) {
     await group.advance({ minutes: 2 });
@@ -73,13 +84,13 @@ describe('an outage', () => {
     await group.tick();
   }
 
-  it.each([30, 90])('offers %i minutes back to the stories, alone or in a pair', async (minutes) => {
+  it.each([30, 90, 26 * 60])('offers %i minutes back to the stories, alone or in a pair', async (minutes) => {
     const cho = group.join('Cho', {}, { channel: 'solo' });
     await startInterview(cho, 'amazon');
     await startInterview(ana, 'amazon', ben);
     await goOffline(minutes);
     for (const member of [ana, cho]) {
-      expect(member.read().at(-1)).toContain(`I was offline for ${minutes} minutes`);
+      expect(member.read().at(-1)).toContain(`I was offline for ${formatCountWithNoun(minutes, 'minute')}`);
       expect(readMatching(member, 'Time is up')).toEqual([]);
     }
     await group.advance({ minutes: 1 });
@@ -121,6 +132,46 @@ describe('a lost thread', () => {
   it.each(ROUNDS)('tells the candidate of a pair’s %s round once', (options) => loseThread(options, ben));
 });
 
+describe('stories whose thread is lost', () => {
+  const block = () => group.chat.blockedChannels.set('general', 'I may not post here.');
+
+  it('leave a direct message to the interview that is running there', async () => {
+    await startInterview(ana, 'behavioral');
+    const direct = ana.openDirectMessages();
+    await direct.run('/mock start chat');
+    block();
+    await group.advance({ minutes: 6 });
+    expect(readMatching(direct, 'no longer use')).toEqual([expect.not.stringContaining('Reply here')]);
+    await direct.say('How large is a group?');
+    expect(JSON.stringify(await group.store.interviews.getTranscript(1))).toContain('How large');
+  });
+
+  it('stay where they are if the candidate went on before the notice got out', async () => {
+    await startInterview(ana, 'amazon');
+    block();
+    const recover = refuse('no longer use');
+    await group.advance({ minutes: 6 });
+    group.chat.blockedChannels.clear();
+    await ana.say('Let me think.');
+    recover();
+    await group.advance({ minutes: 10 });
+    expect(readDirect()).toEqual([]);
+  });
+
+  it('resume for a pair once it is back, and report a second loss', async () => {
+    await startInterview(ana, 'amazon', ben);
+    block();
+    await group.advance({ minutes: 8 });
+    expect(await ben.run('/mock status')).toContain('paused');
+    group.chat.blockedChannels.clear();
+    await group.advance({ minutes: 4 });
+    expect(await ben.run('/mock status')).toContain('due to start in 18 minutes');
+    block();
+    await group.advance({ minutes: 5 });
+    expect(readDirect()).toHaveLength(2);
+  });
+});
+
 describe('feedback', () => {
   const readReminders = () =>
     group.chat.posts.filter(({ reply }) => /A reminder/.test(toPlainText(reply.blocks)));
@@ -131,6 +182,13 @@ describe('feedback', () => {
     expect(readReminders()).toEqual([]);
     await group.advance({ hours: 26 });
     expect(readReminders()).toMatchObject([{ notified: ['Ben'] }]);
+  });
+
+  it('isn’t asked of a partner who has erased their data, and the candidate keeps their button', async () => {
+    await holdInterview(ana, 'behavioral', ben);
+    await eraseData(ben);
+    await group.advance({ hours: 28 });
+    expect([readReminders(), readMatching(ana, '[My debrief]').length]).toEqual([[], 1]);
   });
 
   it('isn’t asked for again once the stories have it', async () => {
@@ -157,6 +215,14 @@ describe('/mock status', () => {
     await expect(group.join('Cho').run('/mock status')).rejects.toThrow('don’t have an interview');
     group.chat.nonMembers.add('Ben');
     await expect(ben.openDirectMessages().run('/mock status')).rejects.toThrow('don’t have an interview');
+  });
+
+  it('follows a later seat, whereas /mock end keeps to the member’s own round', async () => {
+    await startInterview(ben, 'payments');
+    await group.advance({ minutes: 1 });
+    await startInterview(ana, 'chat', ben);
+    expect(await ben.run('/mock status')).toContain('[Interviewer guide]');
+    expect(await ben.run('/mock end')).toContain('[My debrief]');
   });
 
   it('prefers the round in this thread to one that started later', async () => {
