@@ -128,7 +128,7 @@ const describeOwnProblem = (own: { id: string; title: string; state: OwnProblemS
   notes: [OWN_PROBLEM_STATE_LABELS[own.state]],
 });
 
-function listQuizzes({ topics, due, hasWeakSpots }: ProgressOverview): PracticeItem[] {
+function listQuizzes({ topics, due, hasMissedQuestions }: ProgressOverview): PracticeItem[] {
   const quiz = { section: 'Mixed quizzes', status: 'not-started' } as const;
   return [
     due > 0 && {
@@ -138,9 +138,9 @@ function listQuizzes({ topics, due, hasWeakSpots }: ProgressOverview): PracticeI
       summary: `${formatCountWithNoun(due, 'question')} that you are about to forget`,
     },
     { ...quiz, title: 'Quick quiz', path: '/quiz?mode=quiz', summary: 'New questions from all topics' },
-    hasWeakSpots && {
+    hasMissedQuestions && {
       ...quiz,
-      title: 'Weak spots',
+      title: 'Missed questions',
       path: '/quiz?mode=weak',
       summary: 'Another try at questions that you missed',
     },

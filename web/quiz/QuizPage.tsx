@@ -18,7 +18,7 @@ const REVIEW_MODES = ['review', 'extra'];
 const TITLES = new Map([
   ['review', 'Review'],
   ['extra', 'Review'],
-  ['weak', 'Weak spots'],
+  ['weak', 'Missed questions'],
 ]);
 
 export default function QuizPage() {

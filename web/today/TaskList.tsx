@@ -33,6 +33,7 @@ const TASK_ICONS = {
   exercise: Code,
   practice: ListChecks,
   review: Repeat,
+  reread: BookOpen,
   mock: Mic,
   behavioral: MessagesSquare,
 };

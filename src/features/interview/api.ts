@@ -286,7 +286,11 @@ export type InterviewApi = {
     input: SketchResult;
     output: Pick<SketchResult, 'pointIds'> & { readonly notice?: string };
   };
-  'mock/sketches': { input: NoInput; output: { readonly sketches: readonly SketchResult[] } };
+  /** Lists the finished sketches. Ticks from an earlier day are left out, so that another attempt starts without them. */
+  'mock/sketches': {
+    input: NoInput;
+    output: { readonly sketches: readonly (Pick<SketchResult, 'problem'> & Partial<SketchResult>)[] };
+  };
   /** Other people's finished design interviews that the user joined and can still read, newest first. */
   'mock/attended': {
     input: NoInput;

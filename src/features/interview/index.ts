@@ -37,6 +37,7 @@
 
 export { MY_STORIES_BUTTON } from './actions.ts';
 export type { InterviewApi } from './api.ts';
+export { loadProblemResults, type ProblemResult } from './debrief/problem-results.ts';
 export { buildStoryInventory } from './flows/story-inventory.ts';
 export { withdrawFromInterviews } from './lobby/erasure.ts';
 export type { InterviewServices, InterviewUnitSource } from './services.ts';

@@ -15,6 +15,7 @@ export interface PlanTask {
     | 'exercise'
     | 'practice'
     | 'review'
+    | 'reread'
     | 'mock'
     | 'behavioral';
   /** Identifies the task for `plan/skip`. */
@@ -119,8 +120,6 @@ export interface ProgressOverview {
   /** What follows the percentage, such as `of your plan`. */
   readonly caption: string;
   readonly units: readonly UnitProgress[];
-  /** Memory, weak topics, bugs and stories, each only if there is something to say. */
-  readonly details: readonly { readonly title: string; readonly text: string; readonly path?: string }[];
   /** `seen` and `total` count questions. */
   readonly topics: readonly {
     readonly id: string;
@@ -131,13 +130,65 @@ export interface ProgressOverview {
   /** The number of questions that a review would ask today. */
   readonly due: number;
   /** Whether a quiz in the `weak` mode would have questions. */
-  readonly hasWeakSpots: boolean;
+  readonly hasMissedQuestions: boolean;
   readonly hasPracticedToday: boolean;
   readonly streak: { readonly length: number; readonly freezes: number };
   readonly points: { readonly week: number; readonly all: number };
 }
 
-export type ProgressApi = { 'progress/overview': { input: object; output: ProgressOverview } };
+/** One of the things that matter most. Its `text` is Markdown, except that advice is plain text. */
+export interface WeakSpot {
+  readonly kind: 'advice' | 'problem' | 'topics' | 'bugs' | 'stories';
+  readonly problemId?: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+export interface WeakProblem {
+  readonly id: string;
+  readonly title: string;
+  /** A sentence without its period, such as `You still miss 3 of 9 points`. */
+  readonly result: string;
+  /** In Markdown, as is the `summary` of the model answer. */
+  readonly missedPoints: readonly { readonly term: string; readonly text: string }[];
+  readonly summary?: string;
+  /** The notes of the learner's sketch, in plain text. */
+  readonly notes?: string;
+}
+
+/** A topic or a kind of bug, and the app path at which to work on it. */
+interface WeakSubject {
+  readonly name: string;
+  readonly detail: string;
+  readonly path: string;
+}
+
+/** Every list starts with the weakest. What people wrote is plain text. */
+export interface WeakSpots {
+  /** At most three. */
+  readonly priorities: readonly WeakSpot[];
+  readonly focus?: string;
+  readonly latestAdvice?: {
+    readonly title: string;
+    readonly advice: readonly { readonly author: string; readonly text: string }[];
+  };
+  readonly problems: readonly WeakProblem[];
+  readonly topics: readonly WeakSubject[];
+  readonly bugs: readonly WeakSubject[];
+  /** A sentence on how much the learner remembers, once they have been asked anything. */
+  readonly memory?: string;
+  /** The Leadership Principles that have no story. */
+  readonly principles: readonly string[];
+}
+
+export type ProgressApi = {
+  'progress/overview': { input: object; output: ProgressOverview };
+  'progress/priorities': { input: object; output: Pick<WeakSpots, 'priorities'> };
+  /** On a plan's last day, this completes the task to reread it. */
+  'progress/weak-spots': { input: object; output: WeakSpots };
+  /** Starts a session of the questions whose points are still missed, for the `quiz/…` endpoints. */
+  'progress/practice': { input: { problem: string }; output: { sessionId: number } };
+};
 
 export interface PlanList {
   readonly skipped: readonly PlanTask[];

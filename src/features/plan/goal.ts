@@ -58,6 +58,8 @@ export async function saveStudyGoal(
   const startedOn = findActiveGoal(learner, now)?.startedOn ?? today;
   const reset = {
     dayPlan: null,
+    // Another date has another last week.
+    ...(interviewDate !== learner.interviewDate && { repeats: null }),
     planRestDays: learner.preferences?.planRestDays?.filter((day) => day <= today) ?? null,
   };
   await store.transaction(async () => {

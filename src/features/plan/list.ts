@@ -1,4 +1,5 @@
 /** Turns the syllabus's priorities for the learner's level into tasks. The list has no calendar. */
+
 import { requireDefined } from '@quorum/util';
 import { sortBy, uniqBy } from 'es-toolkit/array';
 import { createUnitButton } from '../../bot/links.ts';
@@ -14,6 +15,7 @@ import {
 import { getCurriculum, type Lesson } from '../course/index.ts';
 import { trackBehavioralRounds } from './behavioral-tasks.ts';
 import type { StudyHistory } from './history.ts';
+import { trackRepeats } from './last-week.ts';
 import {
   trackBugLessons,
   trackExercises,
@@ -46,6 +48,8 @@ export interface StudyList {
   readonly tasks: readonly StudyTask[];
   /** What is still to do about the learner's own designs, including what they skipped. It comes on top of the plan. */
   readonly remedies: readonly StudyTask[];
+  /** The weak problems that the plan's last week brings back, including those that are completed or skipped. */
+  readonly repeats: readonly StudyTask[];
   /** Everything that the learner has completed, on the list or not, oldest first. Reviews are left out. */
   readonly completedTasks: readonly CompletedStudyTask[];
 }
@@ -91,7 +95,9 @@ export async function buildStudyList(
     ({ problem, followUp }) => followUp <= 1 && getProblemCatalog().find(problem),
   );
   const remedies = trackBugLessons(history);
+  const repeats = trackRepeats(history);
   const completedTasks = [
+    ...repeats,
     ...tasks.filter(({ kind }) => ['simulation', 'reading', 'quiz', 'lesson'].includes(kind)),
     ...remedies,
     ...notation,
@@ -115,6 +121,7 @@ export async function buildStudyList(
   }));
   return {
     tasks: firstDesign < 0 ? tasks : tasks.toSpliced(firstDesign, 0, ...neededNotation),
+    repeats,
     remedies: remedies.filter((task) => !isCompleted(task)),
     completedTasks: sortBy(
       uniqBy(completedTasks, ({ kind, id, completedAt }) => `${kind} ${id} ${completedAt}`),

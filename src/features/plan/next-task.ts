@@ -18,8 +18,11 @@ const EXAM: StudyTask = {
   note: 'It shows what you know, and counts toward your certificate.',
 };
 
-const listPlannedTasks = ({ plan }: StudyState): StudyTask[] =>
-  plan ? [...plan.openToday, ...plan.days.slice(1).flatMap(({ tasks }) => tasks)] : [];
+/** Rereading Weak spots can't be done ahead, because it counts only on the last day. */
+function listPlannedTasks({ plan }: StudyState): StudyTask[] {
+  const later = plan?.days.slice(1).flatMap(({ tasks }) => tasks) ?? [];
+  return [...(plan?.openToday ?? []), ...later.filter(({ kind }) => kind !== 'reread')];
+}
 
 /** Returns the running season's unit, or else the plan's next, or else the first that is unfinished. */
 export function findCurrentUnit(state: StudyState): MarkedUnit {

@@ -1,5 +1,7 @@
 /** Loads everything that the card, progress and the plan show. */
+
 import { formatCountWithNoun } from '@quorum/util';
+import { sortBy } from 'es-toolkit/array';
 import { isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { addDays } from '../../lib/time/index.ts';
@@ -7,6 +9,7 @@ import { REVIEWS_PER_MINUTE } from '../practice/index.ts';
 import { createPlanCutter, type PlanCutter } from './cut.ts';
 import { type ActiveGoal, findActiveGoal } from './goal.ts';
 import { loadStudyHistory, type StudyHistory, type StudyRequest } from './history.ts';
+import { chooseRepeats, createRereadTask } from './last-week.ts';
 import { buildStudyList, OPENING_LESSONS, type StudyList } from './list.ts';
 import { type MarkedUnit, markUnits } from './marks.ts';
 import { buildSchedule, type ScheduledDay } from './schedule.ts';
@@ -42,7 +45,7 @@ export interface StudyState {
 
 /** With a plan, this also saves its rest days and, once a day, that day's list, so that results change only later days. */
 export async function loadStudyState(request: StudyRequest): Promise<StudyState> {
-  const history = await loadStudyHistory(request);
+  const history = await chooseRepeats(await loadStudyHistory(request), request);
   const units = markUnits(history);
   const list = await buildStudyList(units, history);
   const goal = findActiveGoal(request.learner, history.now);
@@ -71,7 +74,7 @@ async function buildPlan(
   const completedTasks = list.completedTasks.filter(({ day }) => day >= startedOn);
   const keptTasks = cutter.cut(today).tasks;
   const absence = learner.preferences?.goal && findAbsence(goal, cutter, keptTasks, history);
-  const days = buildSchedule(
+  const schedule = buildSchedule(
     cutter,
     {
       today,
@@ -84,6 +87,12 @@ async function buildPlan(
         .filter(({ day }) => !completedTasks.some((task) => task.kind === 'mock' && task.day === day)),
     },
     history,
+  );
+  const reread = createRereadTask(goal);
+  const isReread = schedule.length === 1 && learner.preferences?.rereadOn === today;
+  const closing = isReread || skippedKeys.has(getTaskKey(reread)) ? [] : [reread];
+  const days = schedule.map((one) =>
+    one === schedule.at(-1) ? { ...one, tasks: [...one.tasks, ...closing] } : one,
   );
   await saveDays(days, today, request);
   const reviewedCount = history.answers.filter(({ day, mode }) => day === today && mode === 'review').length;
@@ -103,8 +112,12 @@ async function buildPlan(
     completedToday: [
       ...completedTasks.filter(({ day }) => day === today),
       ...(reviewedCount > 0 && !isReviewDue ? [createReviewTask(reviewedCount, today)] : []),
+      ...(isReread ? [reread] : []),
     ],
-    openToday: [...(days[0]?.tasks ?? []), ...(isReviewDue ? [review] : [])],
+    openToday: sortBy(
+      [...(days[0]?.tasks ?? []), ...(isReviewDue ? [review] : [])],
+      [(task) => task === reread],
+    ),
     dueCount,
     tradableTasks: history.hasPassedExam ? cutter.openTasks.filter(isBasic) : [],
     absence,

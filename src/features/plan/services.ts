@@ -20,7 +20,7 @@ export interface PlanSources {
     Pick<ExamServices['store'], 'exams'> &
     Pick<
       InterviewServices['store'],
-      'attendance' | 'behavioralRounds' | 'lobbies' | 'savedStories' | 'sketches'
+      'attendance' | 'behavioralRounds' | 'drafts' | 'interviews' | 'lobbies' | 'savedStories' | 'sketches'
     > & {
       readonly designSubmissions: DesignSubmissionRepository;
       readonly questionReports: QuestionReportRepository;

@@ -3,6 +3,7 @@ import { UserError } from '../../bot/command.ts';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { BEHAVIORAL_ROUND } from './behavioral-tasks.ts';
 import { listRoundKeys } from './cut.ts';
+import { createRereadTask } from './last-week.ts';
 import { listSuggestions } from './next-task.ts';
 import { loadStudyPlan, loadStudyState, type StudyState } from './plan.ts';
 import { createFinalRound } from './problem-tasks.ts';
@@ -65,7 +66,7 @@ async function saveSkips(
 
 function listSkippableTasks(state: StudyState): StudyTask[] {
   const goal = state.plan?.goal;
-  const rounds = goal
+  const planned = goal
     ? [
         ...listRoundKeys(goal).map((key, index) => ({
           ...BEHAVIORAL_ROUND,
@@ -73,10 +74,12 @@ function listSkippableTasks(state: StudyState): StudyTask[] {
           title: `Behavioral round ${index + 1}`,
         })),
         createFinalRound(goal.interviewDate, goal.level),
+        createRereadTask(goal),
+        ...state.list.repeats.filter((task) => !isCompleted(task)),
       ]
     : [];
   return uniqBy(
-    [...listSuggestions(state), ...rounds, ...state.list.tasks.filter((task) => !isCompleted(task))],
+    [...listSuggestions(state), ...planned, ...state.list.tasks.filter((task) => !isCompleted(task))],
     getTaskKey,
   );
 }

@@ -20,7 +20,7 @@ import type { ReminderPlanSource, UnitQuestionSource } from '../daily/index.ts';
 import type { InterviewUnitSource } from '../interview/index.ts';
 import { LEVEL_NAMES } from '../interview/index.ts';
 import { countDaysUntil, type StudyPlanAdvisor } from '../practice/index.ts';
-import { planActions } from './actions.ts';
+import { planActions, WEAK_SPOTS_BUTTON } from './actions.ts';
 import { getWeeklyTaskMinutes, isCramPlan } from './calendar.ts';
 import { loadStudyHistory } from './history.ts';
 import { chooseInterviewUnit } from './interview-unit.ts';
@@ -32,7 +32,8 @@ import type { PlanSources } from './services.ts';
 import { getTaskKey, isInterview, isProblemTask, type StudyTask, sumMinutes } from './task.ts';
 
 /** The longest select menu that every platform can show. */
-const SELECT_LIMITS = { options: 25, label: 75 };
+export const MAX_MENU_OPTIONS = 25;
+const MAX_OPTION_LENGTH = 75;
 /** A week of full-time study has to fit in one plain Discord message, which has 2,000 characters with its heading. */
 const MAX_WEEK_LENGTH = 1900;
 /** A plan that uses less than this share of the learner's time says so. */
@@ -83,7 +84,7 @@ export function buildNoPlanBlocks(learner: Learner, now: number): MessageBlock[]
     return [
       heading('Your interview is today'),
       text('Nothing is planned for today. Clarify the requirements first, think out loud, and good luck!'),
-      buttons({ action, label: 'Plan for another interview' }),
+      buttons(WEAK_SPOTS_BUTTON, { action, label: 'Plan for another interview' }),
     ];
   return [
     heading('Plan for your interview'),
@@ -93,6 +94,7 @@ export function buildNoPlanBlocks(learner: Learner, now: number): MessageBlock[]
     buttons(
       { ...SET_UP_PLAN_BUTTON, action, style: 'primary' },
       { ...createUnitButton(), label: 'Study without a date' },
+      WEAK_SPOTS_BUTTON,
     ),
   ];
 }
@@ -103,8 +105,8 @@ export function buildMenu(
   choices: readonly { value: string; label: string }[],
 ): MessageBlock[] {
   const options = uniqBy(choices, ({ value }) => value)
-    .slice(0, SELECT_LIMITS.options)
-    .map(({ value, label }) => ({ value, label: truncateAtWord(label, SELECT_LIMITS.label) }));
+    .slice(0, MAX_MENU_OPTIONS)
+    .map(({ value, label }) => ({ value, label: truncateAtWord(label, MAX_OPTION_LENGTH) }));
   return options.length > 0 ? [{ kind: 'select', action, placeholder, options }] : [];
 }
 
@@ -141,7 +143,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
     ),
     ...(plan.today <= goal.startedOn ? [text(describeCoverage(plan))] : []),
     ...describeChanges(plan).map(text),
-    ...(days.length === 1 && days[0]?.tasks.every(isInterview)
+    ...(days.length === 1 && days[0]?.tasks.every((one) => isInterview(one) || one.kind === 'reread')
       ? [text('There’s no time for new material, so rehearse what you know and get a good night’s sleep.')]
       : []),
     ...(lines.length > 0 ? [text(lines.join('\n'))] : []),
@@ -177,6 +179,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
             },
           ]
         : []),
+      ...(task?.kind === 'reread' ? [] : [WEAK_SPOTS_BUTTON]),
       { ...TODAY_BUTTON, label: 'Refresh' },
       createEditButton(plan),
     ),
@@ -205,7 +208,7 @@ export function describeTrade({ tradableTasks, omittedTasks }: StudyPlan): strin
 function describeCoverage({ days, completedTasks }: StudyPlan): string {
   const problems = uniqBy(
     [...completedTasks, ...days.flatMap(({ tasks }) => tasks)].filter(isProblemTask),
-    getTaskKey,
+    (task) => task.id || getTaskKey(task),
   );
   const sketchCount = problems.filter(({ kind }) => kind === 'sketch').length;
   const sketchNote = sketchCount > 0 ? `, ${sketchCount} by sketching and then reading the model answer` : '';

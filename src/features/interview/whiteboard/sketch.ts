@@ -42,7 +42,7 @@ export async function revealModelAnswer(problem: Problem, context: InterviewCont
 }
 
 /** Ten minutes are enough for the design, the central question and the hard part, if that is another question. */
-function listSketchQuestions(problem: Problem): AgendaQuestion[] {
+export function listSketchQuestions(problem: Problem): AgendaQuestion[] {
   const { deepDives, hardPart } = problem.rubric.agenda;
   const ids = ['design', Object.keys(deepDives)[0], hardPart];
   return listAgendaQuestions(problem).filter(({ id }) => ids.includes(id));
@@ -93,6 +93,8 @@ export async function finishSketch(
   if (!(await store.designSubmissions.listViewedProblems(learner.id)).includes(problem.id))
     throw new UserError(`Read the model answer first, with \`/mock problems ${problem.id}\`.`);
   const pointIds = listSketchPoints(problem).flatMap(({ id }) => (tickedIds.includes(id) ? id : []));
+  const { repeats } = learner.preferences ?? {};
+  const repeat = repeats?.problemIds.includes(problem.id) ? repeats : undefined;
   const results = listSketchQuestions(problem).map(({ id, points }) => {
     const missed = points.filter((point) => !pointIds.includes(point.id));
     return {
@@ -102,15 +104,15 @@ export async function finishSketch(
       isRecalled: missed.length === 0,
       // A review expects only the points up to its level.
       level: Math.max(getTargetLevel(learner), ...missed.map(({ level }) => level)),
-      // Sending the same ticks again records nothing.
-      key: `sketch:${learner.id}:${missed.map((point) => point.id).join()}`,
+      // Sending the same ticks again records nothing, unless the plan has since asked for the sketch again.
+      key: `sketch:${learner.id}:${missed.map((point) => point.id).join()}${repeat ? `:${repeat.chosenAt}` : ''}`,
     };
   });
   const award = await store.transaction(async () => {
     const finished = await store.sketches.listByLearner(learner.id);
     // Otherwise, one press of an old button each day would keep a streak.
     const isFirst = !finished.some((sketch) => sketch.problem === problem.id);
-    const earned = isFirst && (await recordFinishedProblem(problem.id, context, now()));
+    const earned = isFirst && !repeat && (await recordFinishedProblem(problem.id, context, now()));
     for (const result of results) await recordDeepDiveResult(result, learner.id, context);
     await store.sketches.save(learner.id, { problem: problem.id, at: now(), pointIds });
     return earned;

@@ -57,6 +57,10 @@ interface StudyPreferences {
   /** Set from when the platform refuses a daily reminder until the learner has been told. */
   readonly hasUndeliveredReminder?: true;
   readonly goal?: StudyGoal;
+  /** The weak problems that the plan's last week brings back as sketches, and when they were chosen, in epoch milliseconds. */
+  readonly repeats?: { readonly chosenAt: number; readonly problemIds: readonly string[] };
+  /** The local date on which the learner last did a plan's last task, which is to reread Weak spots. */
+  readonly rereadOn?: string;
   /** The keys of the study plan's tasks that the learner has skipped. They outlast the goal. */
   readonly skippedTasks?: readonly string[];
   /** The local dates on which the study plan has no tasks. They don't break a streak. */

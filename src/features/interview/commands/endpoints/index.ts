@@ -37,7 +37,13 @@ import {
   roundRoomPolicy,
 } from '../policies.ts';
 import { loadInterviewSheet, loadLobbySheet } from '../sheet.ts';
-import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
+import {
+  describeProblem,
+  drawAnswerFigure,
+  listProblems,
+  listSketches,
+  loadProblemAnswer,
+} from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
 import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './room-list.ts';
 import {
@@ -103,7 +109,7 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
   'mock/sketches': {
     input: noInput,
     policy: allowAll,
-    run: async (_input, { store, learner }) => ({ sketches: await store.sketches.listByLearner(learner.id) }),
+    run: async (_input, context) => ({ sketches: await listSketches(context) }),
   },
   'mock/interviews': { input: noInput, policy: allowAll, run: (_input, context) => listInterviews(context) },
   'mock/attended': {

@@ -1,6 +1,7 @@
 /** Describes the problems for the web app. Only an answer has any of the rubric's points. */
 
 import { UserError } from '../../../../bot/command.ts';
+import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import {
   getProblemCatalog,
   MODEL_ANSWER_SECTIONS,
@@ -88,4 +89,12 @@ export async function drawAnswerFigure(
   if (!figure) throw new UserError('That figure no longer exists. Please reload the page.');
   await revealModelAnswer(problem, context);
   return encodeImage((await renderFigure(figure, context.workers, theme)).picture);
+}
+
+export async function listSketches({ store, learner, now }: InterviewContext) {
+  const isToday = (at: number) => getLearnerStudyDate(learner, at) === getLearnerStudyDate(learner, now());
+  return (await store.sketches.listByLearner(learner.id)).map(({ problem, at, retickedAt, pointIds }) => ({
+    problem,
+    pointIds: isToday(retickedAt ?? at) ? pointIds : undefined,
+  }));
 }

@@ -1,55 +1,83 @@
 import { formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
 import * as z from 'zod';
+import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../../bot/command.ts';
-import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { createUnitButton, crossFeatureActions } from '../../../../bot/links.ts';
-import { buildTimezonePrompt } from '../../../../bot/timezone-prompt.ts';
 import {
   disambiguateName,
   escapeDisplayName,
   formatNameWithLearnerId,
   getLookalikeNameKey,
 } from '../../../../chat/display-names.ts';
-import {
-  buttons,
-  footnote,
-  heading,
-  type MessageBlock,
-  privateReply,
-  type Reply,
-  text,
-} from '../../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
+import { buttons, heading, privateReply, type Reply, text } from '../../../../chat/index.ts';
 import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
 import { showTurnout, TURNOUT_BUTTON } from '../../../daily/index.ts';
-import type { LearnerProgress } from '../../../practice/index.ts';
-import type { ProgressApi, ProgressOverview } from '../../api.ts';
-import { profileBugs } from '../../bugs.ts';
+import { type LearnerProgress, renderQuizItem } from '../../../practice/index.ts';
+import { progressActions, WEAK_SPOTS_BUTTON } from '../../actions.ts';
+import type { ProgressApi, WeakSpots } from '../../api.ts';
 import { buildNextTaskBlocks } from '../../card.ts';
 import { loadStudyHistory } from '../../history.ts';
+import { recordReread } from '../../last-week.ts';
 import { markUnits, measureMarks } from '../../marks.ts';
 import { chooseNextTask } from '../../next-task.ts';
 import { loadProgress } from '../../progress.ts';
 import { buildMarkGrid } from '../../progress-view.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
-
-const { quiz: quizActions, review: reviewActions, puzzle: puzzleActions } = crossFeatureActions;
+import { loadWeakSpots, practiceMissedQuestions, practiceProblem } from '../../weak-spots.ts';
+import { buildWeakSpotBlocks } from '../../weak-spots-view.ts';
 
 const progressCommand: Command<PlanServices> = defineCommandGroup({
   name: 'progress',
   synonyms: ['stats', 'dashboard'],
   readOnly: true,
-  summary: 'See your marks in each unit, what you remember and what to do next.',
+  summary: 'See your marks in each unit, your weak spots and what to do next.',
   private: true,
   defaultSubcommand: 'me',
-  examples: ['/progress', '/progress bugs', '/progress group'],
+  examples: ['/progress', '/progress weak', '/progress group'],
   endpoints: defineEndpoints<ProgressApi, PlanServices>({
     'progress/overview': {
       input: z.object({}),
       policy: allowAll,
       run: async (_input, context) => (await loadProgress(context)).overview,
+    },
+    'progress/priorities': {
+      input: z.object({}),
+      policy: allowAll,
+      run: async (_input, context) => ({ priorities: (await loadWeakSpots(context)).priorities }),
+    },
+    'progress/weak-spots': {
+      input: z.object({}),
+      policy: allowAll,
+      run: (_input, context) => readWeakSpots(context),
+    },
+    'progress/practice': {
+      input: z.object({ problem: z.string().max(100) }),
+      policy: allowAll,
+      run: async ({ problem }, context) => ({
+        sessionId: (await practiceProblem(problem, context)).sessionItem.session.id,
+      }),
+    },
+  }),
+  actions: bindActionHandlers(progressActions, {
+    weak: { policy: allowAll, ackMode: 'private', run: (_interaction, context) => showWeakSpots(context) },
+    page: {
+      policy: allowAll,
+      ackMode: 'update',
+      run: ({ args, selectedValues: [pageId = args.pageId] }, context) => showWeakSpots(context, pageId),
+    },
+    practice: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: async ({ args }, context) =>
+        privateReply(...(await renderQuizItem(await practiceProblem(args.problemId, context), context))),
+    },
+    drill: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: async (_interaction, context) =>
+        privateReply(...(await renderQuizItem(await practiceMissedQuestions(context), context))),
     },
   }),
   subcommands: {
@@ -69,29 +97,12 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
         return showMemberProgress(await findMember(member, context), context);
       },
     }),
-    details: defineSubcommand({
-      summary: 'See what you remember, your weak spots and your stories',
+    weak: defineSubcommand({
+      summary: 'Reread your advice, the points that you still miss and your weak topics',
       private: true,
       policy: allowAll,
       input: z.object({}),
-      async run(_input, context) {
-        const { overview, memory } = await loadProgress(context);
-        const { learner, now } = context;
-        return privateReply(
-          heading('Your progress in detail'),
-          ...buildDetailBlocks(overview, memory),
-          ...(learner.timezone === undefined && memory.seenCount > 0
-            ? buildTimezonePrompt(learner, now())
-            : []),
-        );
-      },
-    }),
-    bugs: defineSubcommand({
-      summary: 'See which kinds of bug you spot in puzzles and which you write',
-      private: true,
-      policy: allowAll,
-      input: z.object({}),
-      run: (_input, context) => showBugs(context),
+      run: (_input, context) => showWeakSpots(context),
     }),
     group: defineSubcommand({
       summary: 'See how many members played, wrote and interviewed in the last four weeks',
@@ -109,14 +120,12 @@ async function showOwnProgress(context: PlanContext): Promise<Reply> {
   const { state, memory, overview } = await loadProgress(context);
   const { percent, caption, units, due } = overview;
   const task = chooseNextTask(state);
-  // The grid leaves no room for the details on a phone. An assistant gets them at once, which saves it a call.
-  const { isReadByModel } = PLATFORM_TRAITS[context.channelRef.platform];
   const otherButtons = [
     createUnitButton(),
     ...(due > 0 && task?.kind !== 'review'
-      ? [{ action: reviewActions.start.id(), label: `Review ${due} due` }]
+      ? [{ action: crossFeatureActions.review.start.id(), label: `Review ${due} due` }]
       : []),
-    ...(isReadByModel ? [] : [createSubcommandButton('/progress details', 'Details')]),
+    WEAK_SPOTS_BUTTON,
     ...(context.channelRef.isDirect ? [] : [TURNOUT_BUTTON]),
   ];
   return privateReply(
@@ -130,23 +139,16 @@ async function showOwnProgress(context: PlanContext): Promise<Reply> {
       ].join('\n'),
     ),
     buttons(...otherButtons),
-    ...(isReadByModel ? buildDetailBlocks(overview, memory) : []),
   );
 }
 
-function buildDetailBlocks({ details }: ProgressOverview, memory: LearnerProgress): MessageBlock[] {
-  const drill = buildDrillActionId(memory.weakestQuestions.map(({ question }) => question.id));
-  return [
-    text(
-      details.map((detail) => `**${detail.title}:** ${detail.text}`).join('\n') ||
-        'Answer a few questions with `/quiz` to see what you remember.',
-    ),
-    buttons(
-      ...(drill ? [{ action: drill, label: 'Practice weak spots' }] : []),
-      createSubcommandButton('/progress bugs', 'Bugs I spot and write'),
-    ),
-  ];
+async function readWeakSpots(context: PlanContext): Promise<WeakSpots> {
+  await recordReread(context);
+  return loadWeakSpots(context);
 }
+
+const showWeakSpots = async (context: PlanContext, pageId?: string): Promise<Reply> =>
+  privateReply(...buildWeakSpotBlocks(await readWeakSpots(context), pageId, context));
 
 function formatPointsAndStreak({
   points,
@@ -155,28 +157,6 @@ function formatPointsAndStreak({
   const freezes =
     remainingFreezes > 0 ? `, ${formatCountWithNoun(remainingFreezes, 'streak freeze')} left` : '';
   return `Points: **${points.week}** this week, **${formatThousands(points.all)}** total · ${lengthDays > 0 ? `${lengthDays}-day streak${freezes}` : 'no streak'}`;
-}
-
-async function showBugs(context: PlanContext): Promise<Reply> {
-  const lines = profileBugs(await loadStudyHistory(context)).map(
-    ({ name, playedCount, spottedCount, writtenCount }) => {
-      const facts = [
-        playedCount > 0 && `Spotted ${spottedCount} of ${playedCount}.`,
-        writtenCount > 0 && `Written in ${formatCountWithNoun(writtenCount, 'problem')}.`,
-      ];
-      return `- **${name}:** ${facts.filter(Boolean).join(' ')}`;
-    },
-  );
-  return privateReply(
-    heading('Bugs you spot and write'),
-    text(
-      lines.join('\n') || 'There’s nothing to show until you finish a puzzle or the judge rejects a design.',
-    ),
-    buttons({ action: puzzleActions.review.id(), label: 'Play a puzzle', style: 'primary' }),
-    footnote(
-      'You spot a bug when your first attempt at a puzzle makes the right call and breaks the design. You write one when the judge rejects your design for it.',
-    ),
-  );
 }
 
 /** Resolves a member given as an id, a mention or, on platforms without ids to type, a name. */
@@ -233,14 +213,4 @@ async function showMemberProgress(other: Learner, context: PlanContext): Promise
     ...buildMarkGrid(units),
     text(formatPointsAndStreak(memory)),
   );
-}
-
-/** Includes as many questions as fit in an action id. */
-function buildDrillActionId(ids: readonly string[]): string | undefined {
-  let actionId: string | undefined;
-  for (let count = 1; count <= ids.length; count++) {
-    const args = { questionIds: ids.slice(0, count) };
-    if (quizActions.drill.canFit(args)) actionId = quizActions.drill.id(args);
-  }
-  return actionId;
 }

@@ -203,7 +203,7 @@ async function startSession(
       weakestQuestions.map(({ question }) => question.id),
       now(),
     );
-    return item ? { item: toQuizItemArgs(item) } : { message: 'You have no weak spots right now.' };
+    return item ? { item: toQuizItemArgs(item) } : { message: 'You have no missed questions right now.' };
   }
   const isExtra = mode === 'extra';
   const count = options.count ?? REVIEW_LENGTHS[isExtra ? 'extra' : 'standard'];

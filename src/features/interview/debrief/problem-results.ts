@@ -1,0 +1,100 @@
+/** Works out which points of each problem a learner still misses, from their sketches, debriefs and reviews. */
+
+import { sortBy, uniqBy } from 'es-toolkit';
+import { findInterviewProblem, type Problem, type RubricPoint } from '../../../content/problems/index.ts';
+import { type AnswerSummary, formatDeepDiveCardId } from '../../practice/index.ts';
+import { isInterviewOver } from '../state/design.ts';
+import { listPointResults } from '../state/point-results.ts';
+import type { InterviewRecord, InterviewRepository } from '../store/interviews.ts';
+import type { FinishedSketch } from '../store/sketches.ts';
+import { listSketchQuestions } from '../whiteboard/sketch.ts';
+
+const MAX_INTERVIEWS = 200;
+
+interface AssessedPoint {
+  readonly problem: Problem;
+  readonly point: RubricPoint;
+  /** The review card of the question in which the point was expected. */
+  readonly questionId: string;
+  readonly isMissed: boolean;
+  /** When the sketch was ticked or the interview began, in epoch milliseconds. */
+  readonly at: number;
+}
+
+export interface ProblemResult {
+  readonly problem: Problem;
+  /** The number of different points that anyone assessed, which is at least 1. */
+  readonly assessedCount: number;
+  /** The points that are still missed, starting with the essential ones. */
+  readonly missed: readonly Pick<AssessedPoint, 'point' | 'questionId'>[];
+}
+
+function assessSketch({ problem: id, pointIds, at, retickedAt }: FinishedSketch): AssessedPoint[] {
+  const problem = findInterviewProblem({ problem: id });
+  if (!problem) return [];
+  return listSketchQuestions(problem).flatMap((question) =>
+    question.points.map((point) => ({
+      problem,
+      point,
+      questionId: formatDeepDiveCardId(problem.id, question.id),
+      isMissed: !pointIds.includes(point.id),
+      at: retickedAt ?? at,
+    })),
+  );
+}
+
+function assessInterview({ state, at }: InterviewRecord): AssessedPoint[] {
+  const problem = isInterviewOver(state) && findInterviewProblem(state);
+  // A member's own question has no vetted answer to reread.
+  if (!problem || problem.general) return [];
+  return listPointResults(state, problem)
+    .filter(({ outcome }) => outcome !== 'unassessed')
+    .map(({ topic, point, outcome }) => ({
+      problem,
+      point,
+      questionId: formatDeepDiveCardId(problem.id, topic.id),
+      isMissed: outcome === 'missed',
+      at,
+    }));
+}
+
+/**
+ * Lists the problems that have an assessed point, starting with the largest share still missed. A point's latest
+ * assessment decides, and a miss is cleared by passing its question afterward.
+ *
+ * @param history The learner's finished sketches, and their answers from oldest to newest.
+ */
+export async function loadProblemResults(
+  history: {
+    readonly learner: { readonly id: number };
+    readonly sketches: readonly FinishedSketch[];
+    readonly answers: readonly AnswerSummary[];
+  },
+  interviews: Pick<InterviewRepository, 'listByLearner'>,
+): Promise<ProblemResult[]> {
+  // Every assessment is logged too, so ticks that were changed after a pass outrank it.
+  const latestResults = new Map(
+    history.answers
+      .filter(({ score, mode }) => score >= 1 || mode === 'interview')
+      .map((row) => [row.question, row]),
+  );
+  const isCleared = ({ questionId, at }: AssessedPoint) => {
+    const result = latestResults.get(questionId);
+    return result !== undefined && result.score >= 1 && result.at >= at;
+  };
+  const assessments = [
+    ...history.sketches.flatMap(assessSketch),
+    ...(await interviews.listByLearner(history.learner.id, MAX_INTERVIEWS)).flatMap(assessInterview),
+  ];
+  const newestFirst = sortBy(assessments, [({ at }) => -at]);
+  const results = [...Map.groupBy(newestFirst, ({ problem }) => problem)].map(([problem, all]) => {
+    const assessed = uniqBy(all, ({ point }) => point.id);
+    const missed = assessed.filter((one) => one.isMissed && !isCleared(one));
+    return {
+      problem,
+      assessedCount: assessed.length,
+      missed: sortBy(missed, [({ point }) => point.weight !== 'must']),
+    };
+  });
+  return sortBy(results, [(one) => -one.missed.length / one.assessedCount, (one) => -one.missed.length]);
+}

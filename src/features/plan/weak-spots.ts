@@ -1,0 +1,190 @@
+/** Gathers what a learner should reread before their interview. It is all derived from what the activities recorded. */
+
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { compact, partition, sortBy, uniq } from 'es-toolkit/array';
+import { sumBy } from 'es-toolkit/math';
+import { UserError } from '../../bot/command.ts';
+import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
+import { getSketchDraftName } from '../../lib/drafts.ts';
+import {
+  buildStoryInventory,
+  loadLatestAdvice,
+  loadProblemResults,
+  type ProblemResult,
+} from '../interview/index.ts';
+import type { LearnerProgress, QuizItem } from '../practice/index.ts';
+import type { WeakProblem, WeakSpot, WeakSpots } from './api.ts';
+import { describeWeakBugs } from './bugs.ts';
+import { loadStudyHistory, type StudyHistory } from './history.ts';
+import { isWeak } from './last-week.ts';
+import { trackProblem } from './problem-tasks.ts';
+import type { PlanContext } from './services.ts';
+
+/** A topic is weak if the learner would recall less than this share of what they were asked about it. */
+const WEAK_RECALL = 0.7;
+const MAX_TOPICS = 5;
+const PRIORITY_COUNT = 3;
+/** A priority names this many points, topics or principles, so that three of them fit a phone's screen. */
+const MAX_NAMES = 3;
+
+function formatNames(names: readonly string[]): string {
+  const otherCount = names.length - MAX_NAMES;
+  return joinWithAnd(otherCount > 1 ? [...names.slice(0, MAX_NAMES), `${otherCount} more`] : names);
+}
+
+/** A problem that the learner is being interviewed on is left out, because its points would give the answer away. */
+async function loadTriedProblems(
+  history: StudyHistory,
+  { store, learner }: PlanContext,
+): Promise<ProblemResult[]> {
+  const [results, running] = await Promise.all([
+    loadProblemResults(history, store.interviews),
+    store.interviews.findActive(learner.id),
+  ]);
+  const unassessed = getProblemCatalog()
+    .problems.filter(
+      (problem) => isFinished(problem, history) && !results.some((one) => one.problem === problem),
+    )
+    .map((problem) => ({ problem, assessedCount: 0, missed: [] }));
+  return [...results, ...unassessed].filter(({ problem }) => problem.id !== running?.state.problem);
+}
+
+const isFinished = ({ id }: Problem, history: StudyHistory): boolean =>
+  trackProblem(id, history).completedAt !== undefined;
+
+function describeResult({ missed, assessedCount }: ProblemResult): string {
+  if (assessedCount === 0) return 'None of its points has been assessed';
+  const points = formatCountWithNoun(assessedCount, 'point');
+  return missed.length > 0 ? `You still miss ${missed.length} of ${points}` : `You miss none of ${points}`;
+}
+
+async function describeProblem(
+  result: ProblemResult,
+  history: StudyHistory,
+  { store, learner }: PlanContext,
+): Promise<WeakProblem> {
+  const { id, title, modelAnswer } = result.problem;
+  const [draft] = await store.drafts.listVersions(learner.id, getSketchDraftName(id));
+  // Whoever stopped an interview early is advised to take it again, which the summary would spoil.
+  const hasSummary = isFinished(result.problem, history) || history.viewedAnswerIds.includes(id);
+  return {
+    id,
+    title,
+    result: describeResult(result),
+    missedPoints: result.missed.map(({ point: { term, text } }) => ({ term, text })),
+    summary: hasSummary ? modelAnswer.Summary.map(({ above }) => above.trim()).join('\n\n') : undefined,
+    notes: draft?.text?.trim() || undefined,
+  };
+}
+
+function listWeakTopics({ topics }: LearnerProgress): WeakSpots['topics'] {
+  // The count is rounded as it is shown, or a topic could be weak at "1 of 1".
+  const weak = topics.filter((one) => Math.round(one.recalledCount) < WEAK_RECALL * one.seenCount);
+  return sortBy(weak, [(one) => one.recalledCount - one.seenCount])
+    .slice(0, MAX_TOPICS)
+    .map(({ topic, recalledCount, seenCount }) => ({
+      name: topic.title,
+      detail: `You would remember ${Math.round(recalledCount)} of ${formatCountWithNoun(seenCount, 'question')}.`,
+      path: `/quiz?topic=${topic.id}`,
+    }));
+}
+
+function describeMemory({ topics, seenCount }: LearnerProgress): string | undefined {
+  if (seenCount === 0) return undefined;
+  const recalledCount = Math.round(sumBy(topics, (one) => one.recalledCount));
+  return `You would remember about ${recalledCount} of the ${formatCountWithNoun(seenCount, 'question')} that you were asked.`;
+}
+
+/** A person's advice comes first. A problem with only a few missed points matters less than a weak topic. */
+function choosePriorities(
+  { focus, latestAdvice, topics, bugs, principles }: Omit<WeakSpots, 'priorities' | 'problems'>,
+  results: readonly ProblemResult[],
+): WeakSpot[] {
+  const [weak, others] = partition(
+    results.filter(({ missed }) => missed.length > 0),
+    isWeak,
+  );
+  const describe = (result: ProblemResult): WeakSpot => ({
+    kind: 'problem',
+    problemId: result.problem.id,
+    title: result.problem.title,
+    text: `${describeResult(result)}: ${formatNames(result.missed.map(({ point }) => point.term))}.`,
+  });
+  const describeList = (kind: WeakSpot['kind'], title: string, names: readonly string[]) =>
+    names.length > 0 && { kind, title, text: `${formatNames(names)}.` };
+  const advice = focus ?? latestAdvice?.advice[0]?.text;
+  return compact<WeakSpot | false | '' | undefined>([
+    advice && { kind: 'advice', title: focus ? 'Your focus' : 'Your latest advice', text: advice },
+    ...weak.map(describe),
+    describeList(
+      'topics',
+      'Weak topics',
+      topics.map(({ name }) => name),
+    ),
+    describeList(
+      'bugs',
+      'Bugs to watch for',
+      bugs.map(({ name }) => name),
+    ),
+    ...others.map(describe),
+    describeList('stories', 'Principles without a story', principles),
+  ]).slice(0, PRIORITY_COUNT);
+}
+
+export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
+  const { learner, learning, channelRef, now } = context;
+  const history = await loadStudyHistory(context);
+  const [memory, results, latestAdvice] = await Promise.all([
+    learning.getProgress(learner, getWorkspaceScope(channelRef), now()),
+    loadTriedProblems(history, context),
+    loadLatestAdvice(learner.id, context),
+  ]);
+  const rest = {
+    focus: learner.preferences?.focus,
+    latestAdvice,
+    topics: listWeakTopics(memory),
+    bugs: describeWeakBugs(history),
+    memory: describeMemory(memory),
+    principles: buildStoryInventory(history.savedStories, history.behavioralRounds).missing,
+  };
+  return {
+    ...rest,
+    priorities: choosePriorities(rest, results),
+    problems: await Promise.all(results.map((result) => describeProblem(result, history, context))),
+  };
+}
+
+/**
+ * Asks the questions whose points the learner still misses in a problem.
+ *
+ * @throws UserError if there are none.
+ */
+export async function practiceProblem(problemId: string, context: PlanContext): Promise<QuizItem> {
+  const results = await loadTriedProblems(await loadStudyHistory(context), context);
+  const missed = results.find(({ problem }) => problem.id === problemId)?.missed ?? [];
+  const questionIds = uniq(missed.map(({ questionId }) => questionId));
+  const item = await context.learning.startDrill(context.learner, questionIds, context.now());
+  if (!item)
+    throw new UserError(
+      'That problem has no missed points to practice right now. Open Weak spots again with `/progress weak`.',
+    );
+  return item;
+}
+
+/** @throws UserError if the learner is unlikely to forget any question. */
+export async function practiceMissedQuestions({
+  learning,
+  learner,
+  channelRef,
+  now,
+}: PlanContext): Promise<QuizItem> {
+  const { weakestQuestions } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
+  const item = await learning.startDrill(
+    learner,
+    weakestQuestions.map(({ question }) => question.id),
+    now(),
+  );
+  if (!item) throw new UserError('You have no missed questions right now. Use `/quiz` for new ones.');
+  return item;
+}
