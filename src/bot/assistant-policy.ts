@@ -45,6 +45,10 @@ const RESTRICTIONS = {
     message:
       'Your saved stories are private, even from your assistant. Open My stories in the web app, Discord or Slack.',
   },
+  /** A focus is in the member's own words, and goes to a model only when they share it with an interview. */
+  'use-focus': {
+    message: 'Your focus is private until you share it. Set it or share it in the web app, Discord or Slack.',
+  },
   /** An assistant writes its own answers and translations. */
   'use-language-model': {},
 } satisfies Record<string, Restriction>;

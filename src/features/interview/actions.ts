@@ -224,6 +224,9 @@ const ownActions = defineActions('mock', {
   /** `feedback` opens an interviewer's form, and `feedback-sent` handles its submission. */
   feedback: interviewArgs,
   'feedback-sent': interviewArgs,
+  /** `focus` opens the form for a member's focus, and `focus-saved` handles its submission. See `FocusSource`. */
+  focus: interviewArgs.extend(roundArgs.shape).partial(),
+  'focus-saved': noArgs,
   /** With `leave`, a participant gives up their seat. With `alone`, the candidate goes on without any of them. */
   leave: interviewArgs,
   alone: interviewArgs,

@@ -88,6 +88,22 @@ export interface Debrief {
   readonly askNotice?: string;
 }
 
+/** What one interviewer said to change. Both fields are plain text. */
+export interface Advice {
+  readonly author: string;
+  readonly text: string;
+}
+
+/** `title` names the round in plain text, `at` is its start in epoch milliseconds, and `advice` is never empty. */
+export interface RoundAdvice {
+  readonly title: string;
+  readonly at: number;
+  readonly advice: readonly Advice[];
+}
+
+/** Names the debrief whose advice the focus form shows. Without either ID, or any advice there, it shows the latest. */
+export type FocusSource = { readonly interviewId?: number; readonly roundId?: number };
+
 /** `option` answers the question at `index`, provided that it still has this hash. */
 export interface QuizMove {
   readonly interviewId: number;
@@ -120,6 +136,10 @@ export type DebriefApi = {
   'mock/practice': { input: DebriefRef; output: { readonly sessionId: number } };
   /** Show the debrief's `askNotice` first. It can take two minutes, and `label` says whose opinion the answer is. */
   'mock/ask-about': { input: DebriefRef & { readonly question: string }; output: Passage };
+  /** Returns the user's focus in plain text, and what to show above the form for it. */
+  'mock/focus': { input: FocusSource; output: { readonly focus?: string; readonly about: string } };
+  /** An empty text clears the focus. */
+  'mock/set-focus': { input: { readonly focus: string }; output: { readonly focus?: string } };
   'mock/quiz': { input: QuizMove; output: QuizStep };
   /** Returns what the judge finds in the colleague's design. The diagram is a data URL, with its size in pixels. */
   'mock/colleague-trace': {

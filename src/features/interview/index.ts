@@ -37,6 +37,7 @@
 
 export { MY_STORIES_BUTTON } from './actions.ts';
 export type { InterviewApi } from './api.ts';
+export { prepareFocusButton } from './flows/focus.ts';
 export { buildStoryInventory } from './flows/story-inventory.ts';
 export { withdrawFromInterviews } from './lobby/erasure.ts';
 export type { InterviewServices, InterviewUnitSource } from './services.ts';
@@ -49,3 +50,4 @@ export {
   RETELLING_DAYS,
 } from './state/behavioral.ts';
 export { EXPECTED_SCOPE } from './state/behavioral-questions.ts';
+export { loadLatestAdvice } from './views/advice.ts';

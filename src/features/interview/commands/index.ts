@@ -14,6 +14,7 @@ import { showQuiz } from '../debrief/quiz.ts';
 import { formatStoryRowId } from '../debrief/rows.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
 import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../flows/feedback.ts';
+import { buildFocusForm } from '../flows/focus.ts';
 import { endRoundsInRemovedChannels } from '../flows/lost-thread.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import { showLatestVerdict } from '../flows/team-status.ts';
@@ -71,6 +72,7 @@ import {
   showDesignBrief,
   showFullReadback,
 } from './forms.ts';
+import { handleFocusForm, offerFocusForm } from './focus.ts';
 import { goToTopicFromGuide, postCueFromGuide, showInterviewerGuide, tickPoint } from './guide.ts';
 import { showInterviewHistory } from './history.ts';
 import { lobbyHandlers } from './lobby.ts';
@@ -84,6 +86,7 @@ import { continueAlone, handleJoinInterview, leaveInterview } from './participan
 import {
   debriefOwnerPolicy,
   feedbackPolicy,
+  focusFormPolicy,
   getDebriefInterviewId,
   interviewAnswerPolicy,
   interviewCandidatePolicy,
@@ -432,6 +435,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     },
     feedback: { policy: feedbackPolicy, ackMode: 'form', form: buildFeedbackForm, run: showFeedbackPrompt },
     'feedback-sent': { policy: feedbackPolicy, ackMode: 'private', run: sendFeedback },
+    focus: { policy: focusFormPolicy, ackMode: 'form', form: buildFocusForm, run: offerFocusForm },
+    'focus-saved': { policy: allowAll, ackMode: 'private', run: handleFocusForm },
     leave: { policy: leaveInterviewPolicy, ackMode: 'private', run: leaveInterview },
     alone: { policy: interviewAnswerPolicy, ackMode: 'reply', run: continueAlone },
     rate: { policy: interviewCandidatePolicy, ackMode: 'private', run: saveInterviewStarRating },

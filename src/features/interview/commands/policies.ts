@@ -1,11 +1,12 @@
 /** Who may press what, in a design interview, a behavioral round and a lobby. */
 
 import { assertCanReadChannel, isRequestFromChannel } from '../../../bot/access.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
 import { isGuest } from '../../../chat/guest-sessions.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
-import type { DebriefRef } from '../debrief-api.ts';
+import type { DebriefRef, FocusSource } from '../debrief-api.ts';
 import { createExpiredError, loadLobby, NOT_CANDIDATE_TEXT } from '../lobby/change.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { getCardAudience } from '../state/card-posts.ts';
@@ -283,4 +284,18 @@ export const debriefCandidatePolicy: AuthorizationPolicy<InterviewServices, Debr
     'roundId' in args
       ? selfAssessmentPolicy.check({ args, selectedValues: [] }, context)
       : interviewCandidatePolicy.check({ args }, context),
+};
+
+export const focusSourcePolicy: AuthorizationPolicy<InterviewServices, FocusSource> = {
+  audienceDescription: 'anyone, or the candidate if it names a debrief',
+  async check({ interviewId, roundId }, context) {
+    assertSenderCan('use-focus', context);
+    if (interviewId !== undefined) await debriefCandidatePolicy.check({ interviewId }, context);
+    if (roundId !== undefined) await debriefCandidatePolicy.check({ roundId }, context);
+  },
+};
+
+export const focusFormPolicy: AuthorizationPolicy<InterviewServices, { readonly args: FocusSource }> = {
+  audienceDescription: focusSourcePolicy.audienceDescription,
+  check: ({ args }, context) => focusSourcePolicy.check(args, context),
 };

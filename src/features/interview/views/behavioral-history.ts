@@ -8,6 +8,7 @@ import { isRoundOver, listToldStories, nameRound } from '../state/behavioral.ts'
 import { findQuestion } from '../state/behavioral-questions.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { isListedAlone } from './advice.ts';
 import { MAX_OPTION_LABEL_LENGTH } from './behavioral.ts';
 import { describeOutcome } from './outcome.ts';
 
@@ -19,9 +20,6 @@ const MAX_HISTORY_LINES = 10;
 /** Returns the learner's rounds that count toward what they have practiced, newest first. */
 export const listPastRounds = ({ store, learner }: InterviewContext): Promise<BehavioralRound[]> =>
   store.behavioralRounds.listByLearner(learner.id, MAX_REMEMBERED_ROUNDS);
-
-/** Once an Amazon round has reached its design, that interview stands for all of it. */
-export const isListedAlone = ({ state }: BehavioralRound): boolean => !state.amazon?.hasReachedDesign;
 
 /** Describes a round for a list of rounds. */
 export function summarizeRound(round: BehavioralRound, records: readonly Attendance[], now: number) {

@@ -14,6 +14,8 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord, SeatFilter } from '../store/interviews.ts';
 
+type NameServices = { readonly store: Pick<InterviewServices['store'], 'interviews'> };
+
 /** A problem may have been removed since it was used, and then its id stands in for the title. */
 export const getProblemTitle = (choice: ProblemChoice): string =>
   findInterviewProblem(choice)?.title ?? choice.problem;
@@ -25,7 +27,7 @@ export const getInterviewTitle = ({ state }: InterviewRecord): string =>
 export async function loadDisplayNames<Person extends { readonly learner: number }>(
   people: readonly Person[],
   channelRef: ChannelRef,
-  { store }: Pick<InterviewServices, 'store'>,
+  { store }: NameServices,
 ): Promise<(Person & { readonly name: string })[]> {
   const names = await store.interviews.listNames(
     people.map(({ learner }) => learner),
@@ -41,7 +43,7 @@ export async function loadDisplayNames<Person extends { readonly learner: number
 /** Returns unambiguous names for the candidate and the other participants. */
 export async function loadInterviewDisplayNames(
   { id, learner, channelRef }: InterviewRecord,
-  services: Pick<InterviewServices, 'store'>,
+  services: NameServices,
   filter?: SeatFilter,
 ) {
   const participants = await services.store.interviews.listParticipants(id, filter);

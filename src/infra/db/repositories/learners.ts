@@ -67,6 +67,8 @@ interface StudyPreferences {
   >;
   /** The level that the learner last chose for a mock interview. */
   readonly interviewLevel?: 3 | 4 | 5;
+  /** What the learner wants to do better in interviews, as one line of their own plain text. It is private. */
+  readonly focus?: string;
   /** The tasks that the study plan listed for a local date. They are kept so that the list can't change that day. */
   readonly dayPlan?: { readonly day: string; readonly keys: readonly string[] };
 }

@@ -1,7 +1,7 @@
 /** Serves the browser's debrief. `debrief-api.ts` documents the endpoints. */
 
 import * as z from 'zod';
-import { UserError } from '../../../../bot/command.ts';
+import { allowAll, UserError } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { saveOwnTicks } from '../../debrief/assess.ts';
 import { loadDebrief } from '../../debrief/load.ts';
@@ -9,9 +9,10 @@ import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
 import { playQuizMove } from '../../debrief/quiz.ts';
 import { exportTranscript } from '../../debrief/transcript.ts';
 import type { DebriefApi } from '../../debrief-api.ts';
+import { describeFocusForm, saveFocus } from '../../flows/focus.ts';
 import type { InterviewServices } from '../../services.ts';
 import { describeReviewTrace, loadReviewedProblem } from '../../whiteboard/colleague-design.ts';
-import { debriefCandidatePolicy as policy } from '../policies.ts';
+import { focusSourcePolicy, debriefCandidatePolicy as policy } from '../policies.ts';
 
 const counter = z.int32().nonnegative();
 const shortText = z.string().max(100);
@@ -51,6 +52,19 @@ export const debriefEndpoints = defineEndpoints<DebriefApi, InterviewServices>({
     input: refInput.and(z.object({ question: z.string() })),
     policy,
     run: ({ question, ...ref }, context) => askAboutInterview(ref, question, context),
+  },
+  'mock/focus': {
+    input: z.object({ interviewId: counter, roundId: counter }).partial(),
+    policy: focusSourcePolicy,
+    run: async (source, context) => ({
+      focus: context.learner.preferences?.focus,
+      about: await describeFocusForm(context.learner, source, context),
+    }),
+  },
+  'mock/set-focus': {
+    input: z.object({ focus: z.string() }),
+    policy: allowAll,
+    run: async ({ focus }, context) => ({ focus: await saveFocus(focus, context) }),
   },
   'mock/quiz': {
     input: interviewInput.extend({

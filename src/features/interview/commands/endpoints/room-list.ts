@@ -15,7 +15,8 @@ import { isLobbyOpen, lacksChannel, listPeople } from '../../state/lobby-rules.t
 import type { Attendance } from '../../store/attendance.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { isListedAlone, summarizeRound } from '../../views/behavioral-history.ts';
+import { isListedAlone } from '../../views/advice.ts';
+import { summarizeRound } from '../../views/behavioral-history.ts';
 import { formatLobbyTitle } from '../../views/lobby-card.ts';
 import { getInterviewTitle, loadDisplayNames, loadInterviewDisplayNames } from '../../views/names.ts';
 import { describeOutcome } from '../../views/outcome.ts';

@@ -1,0 +1,96 @@
+/** Sets a member's focus, in a form that shows their advice above an empty field. */
+
+import { compact } from 'es-toolkit';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
+import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { cacheLearnerFormText, getFormDraft } from '../../../bot/form-drafts.ts';
+import type { Button, ChatUser, Form } from '../../../chat/index.ts';
+import type { Learner } from '../../../infra/db/index.ts';
+import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import type { FocusSource } from '../debrief-api.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import { FOCUS_HINT, FOCUS_LABEL, MAX_FOCUS_LENGTH } from '../state/focus.ts';
+import { type AdviceServices, loadAdvice, loadLatestAdvice } from '../views/advice.ts';
+import { formatAdvice, formatFocus } from '../views/focus.ts';
+
+interface FocusFormServices extends AdviceServices, Pick<InterviewServices, 'cluster'> {
+  readonly store: AdviceServices['store'] & Pick<InterviewServices['store'], 'drafts' | 'learners'>;
+}
+
+/** The advice must leave room for the focus within what Discord shows above a form. */
+const MAX_FORM_ADVICE_LENGTH = 1500;
+
+const getFormTextName = ({ interviewId, roundId }: FocusSource) => `focus form ${interviewId} ${roundId}`;
+
+/** Returns the Markdown above the form's field. The caller checks that the debrief which `source` names is the learner's. */
+export async function describeFocusForm(
+  { id, preferences: { focus } = {} }: Learner,
+  { interviewId, roundId }: FocusSource,
+  services: AdviceServices,
+): Promise<string> {
+  const { interviews, behavioralRounds } = services.store;
+  const part = await (interviewId ? interviews.get(interviewId) : roundId && behavioralRounds.get(roundId));
+  const advice = (part && (await loadAdvice(part, services))) || (await loadLatestAdvice(id, services));
+  return compact([
+    advice && formatAdvice(advice, MAX_FORM_ADVICE_LENGTH),
+    focus && formatFocus(focus, 'Your focus until now'),
+    'I’ll remind you of your focus when an interview starts.',
+  ]).join('\n\n');
+}
+
+/**
+ * Returns the button that opens the focus form, for a private message to this learner. It also caches the text above the
+ * form, which must open without I/O. The browser's counterpart is `web/interviews/FocusButton.tsx`.
+ */
+export async function prepareFocusButton(
+  learner: Learner,
+  services: FocusFormServices,
+  source: FocusSource = {},
+): Promise<Button> {
+  const about = await describeFocusForm(learner, source, services);
+  await cacheLearnerFormText(learner.id, getFormTextName(source), about, services);
+  return { action: mockInterviewActions.focus.id(source), label: learner.preferences?.focus ? 'Change my focus' : 'Set my focus' };
+}
+
+/** Returns undefined if no text was prepared lately. The field is empty, so that a focus is never a copy of private advice. */
+export function buildFocusForm(
+  { args }: ActionInteraction<MockInterviewActionArgs<'focus'>>,
+  _services: unknown,
+  user: ChatUser,
+): Form | undefined {
+  const about = getFormDraft(user, getFormTextName(args))?.text;
+  if (!about) return undefined;
+  return {
+    action: mockInterviewActions['focus-saved'].id(),
+    title: 'Your focus',
+    about,
+    submit: 'Save',
+    fields: [
+      {
+        kind: 'paragraph',
+        name: 'focus',
+        label: FOCUS_LABEL,
+        hint: `${FOCUS_HINT} Leave it empty to have no focus.`,
+        required: false,
+        maxLength: MAX_FOCUS_LENGTH,
+      },
+    ],
+  };
+}
+
+/**
+ * Saves the requester's focus as one line, and returns it. An empty text clears it.
+ *
+ * @throws UserError if it is too long, or the requester is an assistant.
+ */
+export async function saveFocus(words: string, context: InterviewContext): Promise<string | undefined> {
+  assertSenderCan('use-focus', context);
+  const focus = words.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ').trim();
+  const { length } = [...focus];
+  if (length > MAX_FOCUS_LENGTH)
+    throw new UserError(
+      `A focus can have up to ${MAX_FOCUS_LENGTH} characters, but you entered ${length}. Please shorten it.`,
+    );
+  await context.store.learners.updatePreferences(context.learner.id, { focus: focus || null });
+  return focus || undefined;
+}
