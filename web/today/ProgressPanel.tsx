@@ -4,7 +4,7 @@ import type { ProgressOverview } from '../../src/features/plan/api.ts';
 import { Panel } from './Panel.tsx';
 import { UnitGrid } from './UnitGrid.tsx';
 
-export function ProgressPanel({ percent, caption, units, details }: ProgressOverview) {
+export function ProgressPanel({ percent, caption, units }: ProgressOverview) {
   return (
     <Panel
       title="Your progress"
@@ -19,12 +19,6 @@ export function ProgressPanel({ percent, caption, units, details }: ProgressOver
         <progress value={percent} max={100} />
       </label>
       <UnitGrid units={units} />
-      {details.map(({ title, text, path }) => (
-        <div key={title}>
-          <h3>{path ? <Link href={path}>{title}</Link> : title}</h3>
-          <p>{text}</p>
-        </div>
-      ))}
     </Panel>
   );
 }

@@ -38,6 +38,7 @@
 export { MY_STORIES_BUTTON } from './actions.ts';
 export type { InterviewApi } from './api.ts';
 export { loadProblemResults, type ProblemResult } from './debrief/problem-results.ts';
+export { prepareFocusButton } from './flows/focus.ts';
 export { buildStoryInventory } from './flows/story-inventory.ts';
 export { withdrawFromInterviews } from './lobby/erasure.ts';
 export type { InterviewServices, InterviewUnitSource } from './services.ts';
@@ -50,3 +51,4 @@ export {
   RETELLING_DAYS,
 } from './state/behavioral.ts';
 export { EXPECTED_SCOPE } from './state/behavioral-questions.ts';
+export { loadLatestAdvice } from './views/advice.ts';

@@ -136,7 +136,7 @@ export interface ProgressOverview {
   readonly points: { readonly week: number; readonly all: number };
 }
 
-/** One of the things that matter most. Its `text` is Markdown, except that advice is plain text. */
+/** One of the things that matter most. All strings are plain text. */
 export interface WeakSpot {
   readonly kind: 'advice' | 'problem' | 'topics' | 'bugs' | 'stories';
   readonly problemId?: string;

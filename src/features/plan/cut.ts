@@ -4,7 +4,7 @@
  * Time is first set aside for the behavioral rounds and the final round. The plan is then the longest prefix of the list
  * that fits. A missed day shortens it, but working ahead never lengthens it, or it could never be finished.
  */
-import { dropRightWhile, partition, takeWhile } from 'es-toolkit/array';
+import { dropRightWhile, partition, pull, takeRight, takeWhile, unionBy } from 'es-toolkit/array';
 import { clamp, range, sumBy } from 'es-toolkit/math';
 import { isRestDay } from '../../bot/learner-days.ts';
 import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
@@ -114,13 +114,24 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
     else if (next) base[base.indexOf(next)] = { ...next, completedAt: at };
   }
 
+  // A weak problem takes the time of the least important new sketch, but ranks high, so that a missed day doesn't drop it.
+  const chosenAt = history.learner.preferences?.repeats?.chosenAt;
+  if (chosenAt !== undefined) {
+    const repeats = list.repeats.filter((task) => !skippedKeys.has(getTaskKey(task)));
+    const newSketches = cut(toDay(chosenAt)).tasks.filter(
+      ({ kind, completedAt = Infinity }) => kind === 'sketch' && completedAt > chosenAt,
+    );
+    base.splice(base.findIndex(isProblemTask) + 1, 0, ...repeats);
+    pull(base, takeRight(newSketches, repeats.length));
+  }
+
   return {
     cut,
     /** The head of the list, which has the subjects that no plan should lose. */
     essentials: takeWhile(list.tasks, ({ id }) => id !== OPENING_LESSONS[1]),
     finalRound: hasFinalRound ? finalRound : undefined,
     /** The open tasks, whether or not they fit, with the most important first. */
-    openTasks: [...base, ...candidates.slice(base.length)].filter((task) => !isCompleted(task)),
+    openTasks: unionBy(base, candidates, getTaskKey).filter((task) => !isCompleted(task)),
     /** Returns the percentage of the tasks and rounds that is done, rounded down, without those that were dropped by this day. */
     measure(day: string): number {
       const { tasks, rounds } = cut(day);

@@ -1,14 +1,16 @@
 /** Presents Weak spots in chat: the three things that matter most, and then one page at a time. */
+
 import { truncateAtWord } from '@quorum/util';
 import { compact } from 'es-toolkit/array';
 import { upperFirst } from 'es-toolkit/string';
+import { canSender } from '../../bot/assistant-policy.ts';
 import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import { escapeDisplayName } from '../../chat/display-names.ts';
 import { type Button, buttons, code, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
 import { adaptMarkdownForChat } from '../../content/markdown.ts';
-import { createFocusButton, MY_STORIES_BUTTON } from '../interview/index.ts';
+import { MY_STORIES_BUTTON, prepareFocusButton } from '../interview/index.ts';
 import { escapeMemberText } from '../practice/index.ts';
 import { progressActions } from './actions.ts';
 import type { WeakProblem, WeakSpot, WeakSpots } from './api.ts';
@@ -16,7 +18,7 @@ import type { PlanContext } from './services.ts';
 import { buildMenu, MAX_MENU_OPTIONS } from './views.ts';
 
 /** In characters. The browser shows all of a longer text. */
-const MAX_LENGTHS = { priority: 240, advice: 1000, notes: 1500 };
+const MAX_LENGTHS = { advice: 1000, notes: 1500 };
 
 interface Page {
   readonly id: string;
@@ -45,10 +47,7 @@ function createPriorityButton({ kind, problemId = '', title }: WeakSpot): Button
 
 function buildFirstPage({ priorities, problems, memory }: WeakSpots): Page {
   const lines = priorities.map((one, index) => {
-    const words =
-      one.kind === 'advice'
-        ? escapeMemberText(truncateAtWord(one.text.replace(/\s+/g, ' '), MAX_LENGTHS.priority))
-        : one.text;
+    const words = one.kind === 'advice' ? escapeMemberText(one.text) : one.text;
     return `${index + 1}. **${one.title}.** ${words}`;
   });
   const isNew = problems.length === 0 && !memory;
@@ -64,7 +63,10 @@ function buildFirstPage({ priorities, problems, memory }: WeakSpots): Page {
   };
 }
 
-function buildAdvicePage({ focus, latestAdvice }: WeakSpots): Page | undefined {
+async function buildAdvicePage(
+  { focus, latestAdvice }: WeakSpots,
+  context: PlanContext,
+): Promise<Page | undefined> {
   if (!focus && !latestAdvice) return undefined;
   const { title = '', advice = [] } = latestAdvice ?? {};
   return {
@@ -79,7 +81,7 @@ function buildAdvicePage({ focus, latestAdvice }: WeakSpots): Page | undefined {
         ),
       ),
     ]),
-    actions: [createFocusButton(focus)],
+    actions: canSender('use-focus', context) ? [await prepareFocusButton(context.learner, context)] : [],
   };
 }
 
@@ -126,13 +128,13 @@ function buildLastPage({ topics, bugs, memory, principles }: WeakSpots, { learne
 }
 
 /** Shows the page with this ID, or the first one if there is none. An assistant gets every page at once. */
-export function buildWeakSpotBlocks(
+export async function buildWeakSpotBlocks(
   spots: WeakSpots,
   pageId: string | undefined,
   context: PlanContext,
-): MessageBlock[] {
+): Promise<MessageBlock[]> {
   const [first, last] = [buildFirstPage(spots), buildLastPage(spots, context)];
-  const middle = compact([buildAdvicePage(spots), ...spots.problems.map(buildProblemPage)]);
+  const middle = compact([await buildAdvicePage(spots, context), ...spots.problems.map(buildProblemPage)]);
   const pages = [first, ...middle, last];
   if (PLATFORM_TRAITS[context.channelRef.platform].isReadByModel)
     return pages.flatMap(({ title, blocks, actions }) => [

@@ -1,8 +1,9 @@
 /** Gathers what a learner should reread before their interview. It is all derived from what the activities recorded. */
 
-import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { compact, partition, sortBy, uniq } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
+import { canSender } from '../../bot/assistant-policy.ts';
 import { UserError } from '../../bot/command.ts';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
@@ -27,6 +28,7 @@ const MAX_TOPICS = 5;
 const PRIORITY_COUNT = 3;
 /** A priority names this many points, topics or principles, so that three of them fit a phone's screen. */
 const MAX_NAMES = 3;
+const MAX_ADVICE_LENGTH = 200;
 
 function formatNames(names: readonly string[]): string {
   const otherCount = names.length - MAX_NAMES;
@@ -115,7 +117,11 @@ function choosePriorities(
     names.length > 0 && { kind, title, text: `${formatNames(names)}.` };
   const advice = focus ?? latestAdvice?.advice[0]?.text;
   return compact<WeakSpot | false | '' | undefined>([
-    advice && { kind: 'advice', title: focus ? 'Your focus' : 'Your latest advice', text: advice },
+    advice && {
+      kind: 'advice',
+      title: focus ? 'Your focus' : 'Your latest advice',
+      text: truncateAtWord(advice.replace(/\s+/g, ' '), MAX_ADVICE_LENGTH),
+    },
     ...weak.map(describe),
     describeList(
       'topics',
@@ -141,7 +147,7 @@ export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
     loadLatestAdvice(learner.id, context),
   ]);
   const rest = {
-    focus: learner.preferences?.focus,
+    focus: canSender('use-focus', context) ? learner.preferences?.focus : undefined,
     latestAdvice,
     topics: listWeakTopics(memory),
     bugs: describeWeakBugs(history),

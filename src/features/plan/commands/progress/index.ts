@@ -148,7 +148,7 @@ async function readWeakSpots(context: PlanContext): Promise<WeakSpots> {
 }
 
 const showWeakSpots = async (context: PlanContext, pageId?: string): Promise<Reply> =>
-  privateReply(...buildWeakSpotBlocks(await readWeakSpots(context), pageId, context));
+  privateReply(...(await buildWeakSpotBlocks(await readWeakSpots(context), pageId, context)));
 
 function formatPointsAndStreak({
   points,

@@ -1,0 +1,113 @@
+import './today.css';
+import { upperFirst } from 'es-toolkit/string';
+import { Printer } from 'lucide-react';
+import { Link } from 'wouter';
+import type { WeakProblem, WeakSpots } from '../../src/features/plan/api.ts';
+import { Markdown } from '../components/Markdown.tsx';
+import { Page, PendingPage } from '../components/Page.tsx';
+import { FocusButton } from '../interviews/FocusButton.tsx';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { Prose } from '../problems/Prose.tsx';
+import { todayApi } from './api.ts';
+import { Panel } from './Panel.tsx';
+import { PracticeButton, Priorities } from './Priorities.tsx';
+
+export default function WeakSpotsPage() {
+  const query = todayApi.useQuery('progress/weak-spots', {}, ALWAYS_RELOAD);
+  if (!query.data) return <PendingPage query={query} />;
+  const { priorities, focus, latestAdvice, problems, topics, bugs, memory, principles } = query.data;
+  return (
+    <Page
+      title="Weak spots"
+      description="What you still miss in sketches, interviews and quizzes. Only you can see it."
+      actions={
+        <button type="button" onClick={() => window.print()}>
+          <Printer /> Print
+        </button>
+      }
+      className="today weak-spots"
+    >
+      {priorities.length > 0 && (
+        <Panel title="What matters most">
+          <Priorities priorities={priorities} />
+        </Panel>
+      )}
+      {(focus || latestAdvice) && (
+        <Panel title="Focus and advice" action={<FocusButton onSaved={() => query.mutate()} />}>
+          {focus && <OwnWords title="Your focus" words={focus} />}
+          {latestAdvice?.advice.map(({ author, text }, index) => (
+            <OwnWords key={index} title={`${author}, after ${latestAdvice.title}`} words={text} />
+          ))}
+        </Panel>
+      )}
+      {problems.map((problem) => (
+        <ProblemPanel key={problem.id} {...problem} />
+      ))}
+      <SubjectPanel title="Weak topics" subjects={topics} />
+      <SubjectPanel title="Bugs to watch for" subjects={bugs} />
+      {principles.length > 0 && (
+        <Panel
+          title="Principles without a story"
+          action={
+            <Link className="button" href="/stories">
+              My stories
+            </Link>
+          }
+        >
+          <p>{principles.join(' · ')}</p>
+        </Panel>
+      )}
+      {memory && <p>{memory}</p>}
+    </Page>
+  );
+}
+
+const OwnWords = ({ title, words }: { readonly title: string; readonly words: string }) => (
+  <div>
+    <h3>{title}</h3>
+    <p className="own-words">{words}</p>
+  </div>
+);
+
+function ProblemPanel({ id, title, result, missedPoints, summary, notes }: WeakProblem) {
+  const action =
+    missedPoints.length > 0 ? (
+      <PracticeButton problemId={id} title={title} />
+    ) : (
+      <Link className="button" href={`/problems/${id}/sketch`} aria-label={`Sketch ${title}`}>
+        Sketch
+      </Link>
+    );
+  const points = missedPoints.map(({ term, text }) => `- **${upperFirst(term)}:** ${text}`);
+  return (
+    <Panel title={title} action={action}>
+      <Markdown source={[`${result}.`, ...points].join('\n')} />
+      {summary && (
+        <div>
+          <h3>Summary of the model answer</h3>
+          <Prose markdown={summary} />
+        </div>
+      )}
+      {notes && <OwnWords title="Your notes" words={notes} />}
+    </Panel>
+  );
+}
+
+function SubjectPanel({
+  title,
+  subjects,
+}: {
+  readonly title: string;
+  readonly subjects: WeakSpots['topics'];
+}) {
+  if (subjects.length === 0) return null;
+  return (
+    <Panel title={title}>
+      {subjects.map(({ name, detail, path }) => (
+        <p key={name}>
+          <Link href={path}>{name}</Link>: {detail}
+        </p>
+      ))}
+    </Panel>
+  );
+}
