@@ -106,6 +106,30 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await page.close();
   });
 
+  it('puts the day first on a phone, and leads from a weak sketch to practicing and printing its points', async () => {
+    const page = await workspace.openPage('Wes', '/problems/payments/comparison');
+    await page.setViewportSize({ width: 390, height: 740 });
+    await page.getByRole('button', { name: 'Finish' }).click();
+    await page.getByText('You had 0 of').waitFor();
+    await page.getByRole('link', { name: 'Today', exact: true }).click();
+    const prompt = page.getByRole('region', { name: 'Daily question' }).locator('.prompt');
+    expect((await prompt.boundingBox())!.y).toBeLessThan(640);
+    await page.getByRole('link', { name: 'Weak spots', exact: true }).click();
+    const summary = page.getByRole('heading', { name: 'Summary of the model answer' });
+    await summary.waitFor();
+    expect(await auditView(page, 'weak-spots')).toEqual([]);
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.getByRole('button').count()).toBe(0);
+    expect(await page.evaluate('document.documentElement.scrollHeight')).toBeGreaterThan(740);
+    await page.emulateMedia({ media: 'screen' });
+    await page
+      .getByRole('button', { name: /^Practice/ })
+      .first()
+      .click();
+    await page.getByRole('region', { name: 'Question 1' }).getByText('Walk me through your design').waitFor();
+    await page.close();
+  });
+
   it('leads from a missed design review to its judged fixes and its lesson section on a small phone', async () => {
     const page = await workspace.openPage('Rita', '/');
     await page.setViewportSize({ width: 350, height: 700 });

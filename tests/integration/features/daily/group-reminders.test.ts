@@ -82,7 +82,8 @@ it('offers the group’s time first wherever it asks for the member’s', async 
   expect(await play(ana, '/mock start chat @Mia', 'Propose a time')).toContain('your group’s time');
   await ana.run('/quiz count=1 from=bank');
   expect(await ana.press('I don’t know')).toContain('your group’s time');
-  expect(await ana.run('/progress details')).toContain('your group’s time');
+  await ana.run('/progress weak');
+  expect(await ana.choose('Go to a page', 'last')).toContain('your group’s time');
 });
 
 it('keeps the first group’s time zone for a member of two, and uses it for a personal question', async () => {

@@ -1,7 +1,9 @@
+import { difference } from 'es-toolkit';
 import { beforeEach, expect, it } from 'vitest';
+import { LEADERSHIP_PRINCIPLES } from '../../../../src/content/problems/index.ts';
 import type { SavedStory, StoryInventory } from '../../../../src/features/interview/api.ts';
 import { getPrinciples } from '../../../../src/features/interview/state/behavioral-questions.ts';
-import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
+import type { ProgressOverview, WeakSpots } from '../../../../src/features/plan/api.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { linkAccounts, play, startInterview } from '../../../support/group/steps.ts';
 import { connectScriptedModel } from '../../../support/models/llm-server.ts';
@@ -28,8 +30,8 @@ const loadInventory = () => ana.callEndpoint<StoryInventory>('mock/stories');
 const loadStory = () => ana.callEndpoint<SavedStory>('mock/story', { id: 1 });
 
 it('saves a told story once, with its follow-ups and what it lacks, and counts stories told or saved', async () => {
-  const readProgress = async () =>
-    (await ana.callEndpoint<ProgressOverview>('progress/overview')).details.at(-1)?.text;
+  const listCovered = async () =>
+    difference(LEADERSHIP_PRINCIPLES, (await ana.callEndpoint<WeakSpots>('progress/weak-spots')).principles);
   await startInterview(ana, 'behavioral principle=frugality');
   await ana.say('Our logs cost too much.');
   await ana.press('Done');
@@ -37,7 +39,7 @@ it('saves a told story once, with its follow-ups and what it lacks, and counts s
   await play(ana, '/mock end', 'My debrief');
   await ana.choose('Review an answer', /./);
   await ana.choose(/^Tick/, 'situation');
-  expect(await readProgress()).toContain('1 Leadership Principle: Frugality.');
+  expect(await listCovered()).toEqual(['Frugality']);
 
   await ana.choose('Review an answer', /./);
   expect(await ana.press('Save to My stories')).toMatch(
@@ -47,7 +49,7 @@ it('saves a told story once, with its follow-ups and what it lacks, and counts s
   await ana.press('Save to My stories');
   expect(await loadInventory()).toMatchObject({ saved: [{ title: 'Log sampling' }], unsaved: [] });
   await write(ana);
-  expect(await readProgress()).toContain('3 Leadership Principles');
+  expect(await listCovered()).toHaveLength(3);
   expect(await play(ana, 'Delete', 'Delete story')).toContain('No story yet (15)');
 });
 

@@ -126,6 +126,7 @@ describe('setting up a plan', () => {
         'exercise',
         'mock',
         'behavioral',
+        'reread',
       ]),
     );
     expect(tasks.slice(0, tasks.length / 2).map(({ id }) => id)).not.toContain('pbft');
@@ -553,16 +554,15 @@ describe('design review puzzles', () => {
       ...moves.map((index) => ({ kind: 'move' as const, index })),
     );
     await submitListedDesign(spotter, 'tutorial-2-conditions', 'rejected');
-    expect(await spotter.run('/progress bugs')).toContain('nothing to show');
+    expect(await spotter.run('/progress weak')).not.toContain('Bugs to watch');
     await act(spotter, puzzle, { kind: 'fix', index: puzzle.answer.fix });
-    expect(await spotter.run('/progress bugs')).toContain('**Check-then-act:** Spotted 1 of 1.\n');
-    expect(await spotter.run('/progress details')).not.toContain('Bugs to watch');
+    expect(await spotter.run('/progress weak')).not.toContain('Bugs to watch');
 
     await giveUp(writer, puzzle);
-    expect(await writer.run('/progress details')).toContain('Bugs to watch for:** Check-then-act.');
+    expect(await writer.run('/progress weak')).toContain('Bugs to watch for.** Check-then-act.');
     for (let i = 0; i < 2; i++) await writer.run(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
-    expect(await writer.run('/progress bugs')).toContain(
-      '**Check-then-act:** Spotted 0 of 1.\n- **Dual write:** Written in 1 problem.',
+    expect(await play(writer, '/progress weak', /^Next/)).toContain(
+      '**Check-then-act:** You missed it in 1 of 1 puzzle.\n- **Dual write:** You wrote it in 1 problem.',
     );
   });
 });

@@ -136,7 +136,8 @@ describe('progress', () => {
       ),
     );
     expect(readings.map(({ mock }) => mock.calls.length)).toEqual([1, 0]);
-    expect(await ana.run('/progress details')).toContain(
+    await ana.run('/progress weak');
+    expect(await ana.choose('Go to a page', 'last')).toContain(
       `${5 * listUnits().length} questions that you were asked`,
     );
     vi.restoreAllMocks();

@@ -13,7 +13,7 @@ beforeEach(async () => {
 
 describe('/progress', () => {
   it('measures memory against what was asked, and offers the weak spots', async () => {
-    expect(await ana.run('/progress details')).not.toContain('Memory');
+    expect(await play(ana, '/progress weak', /^Next/)).not.toContain('would remember');
     await earnPoints(ana);
     await play(ana, '/quiz clocks level=4 count=1', 'I don’t know');
     await group.advance({ days: 1 });
@@ -21,21 +21,23 @@ describe('/progress', () => {
     expect(ana.reply?.private).toBe(true);
     expect(ana.replyText.match(/^[✅🔶➖]{5} /gmu)).toHaveLength(listUnits().length);
     expect(ana.buttons.length).toBeLessThanOrEqual(5);
-    expect(await ana.press('Details')).toMatch(
-      inOrder('1 of the 2 questions', 'Weak topics:** Clocks (0 of 1).'),
+    expect(await play(ana, 'Weak spots', /^Next/)).toMatch(
+      inOrder('1 of the 2 questions', 'Weak topics', 'Clocks:** You would remember 0 of 1'),
     );
-    expect(await ana.press('Practice weak spots')).toContain('clocks · level 4');
+    expect(await ana.press('Practice missed questions')).toContain('clocks · level 4');
   });
 
   it('does not call a topic weak while it counts every question as remembered', async () => {
     await earnPoints(ana);
     await group.advance({ days: 120 });
-    expect(await ana.run('/progress details')).toContain('about 1 of the 1 question');
+    expect(await play(ana, '/progress weak', /^Next/)).toContain('about 1 of the 1 question');
     expect(ana.replyText).not.toContain('Weak topics');
   });
 
-  it('gives an assistant the details at once', async () => {
-    expect(await group.join('Ana', {}, { platform: 'mcp' }).run('/progress')).toContain('what you remember');
+  it('gives an assistant every page at once', async () => {
+    expect(await group.join('Ana', {}, { platform: 'mcp' }).run('/progress weak')).toContain(
+      'what you remember',
+    );
   });
 
   it('suggests a subcommand for a typo', async () => {

@@ -288,10 +288,11 @@ describe('/progress', () => {
     expect(user.reply?.private).toBe(true);
     expect(user.replyText).toMatch(inOrder('2-day streak', '4 due'));
     expect(user.replyText).toMatch(inOrder(0, 'week', 2, 'total'));
-    expect(await user.press('Details')).toMatch(
+    await user.press('Weak spots');
+    expect(await user.press(/^Next: Topics/)).toMatch(
       inOrder('of the 5 questions', 'Weak topics', 'Consensus', '0 of 3'),
     );
-    await user.press('Practice weak spots');
+    await user.press('Practice missed questions');
     expect(user.replyText).toContain('1 of 3');
     await user.run('/progress');
     await user.press('Review 4 due');
