@@ -60,7 +60,7 @@ function assessInterview({ state, at }: InterviewRecord): AssessedPoint[] {
 
 /**
  * Lists the problems that have an assessed point, starting with the largest share still missed. A point's latest
- * assessment decides, and a miss is cleared by passing its question afterward.
+ * assessment decides, and passing its question afterward clears a miss, until the question is failed again.
  *
  * @param history The learner's finished sketches, and their answers from oldest to newest.
  */
@@ -72,12 +72,7 @@ export async function loadProblemResults(
   },
   interviews: Pick<InterviewRepository, 'listByLearner'>,
 ): Promise<ProblemResult[]> {
-  // Every assessment is logged too, so ticks that were changed after a pass outrank it.
-  const latestResults = new Map(
-    history.answers
-      .filter(({ score, mode }) => score >= 1 || mode === 'interview')
-      .map((row) => [row.question, row]),
-  );
+  const latestResults = new Map(history.answers.map((row) => [row.question, row]));
   const isCleared = ({ questionId, at }: AssessedPoint) => {
     const result = latestResults.get(questionId);
     return result !== undefined && result.score >= 1 && result.at >= at;

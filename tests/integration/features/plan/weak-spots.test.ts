@@ -260,7 +260,7 @@ describe('a plan', () => {
     for (const { member, planted } of learners) {
       const first = (await loadSpots(member)).priorities.slice(0, 2).map(({ problemId }) => problemId);
       const lists = [first, await listRepeats(member)];
-      console.log(planted, lists, (await loadSpots(member)).problems.map((p) => p.result).join());
+      console.log(planted, lists, (await loadSpots(member)).problems.map((p) => p.id+p.result).join());
       if (lists.every((list) => list.sort().join() === planted.join())) foundCount++;
     }
     expect(foundCount).toBeGreaterThanOrEqual(0.9 * seeds.length);
