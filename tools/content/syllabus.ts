@@ -107,6 +107,9 @@ export async function findPriorityProblems(
       !priorities.slice(0, index).some((one) => one.kind === 'design' && one.id === id)
     )
       messages.push(`\`follow-up/${id}\` must come after its design`);
+    for (const name of listRequiredReading(priority))
+      if (!names.slice(0, index).includes(name))
+        messages.push(`\`${kind}/${id}\` must come after \`${name}\``);
   }
   for (const unit of listUnits()) {
     const { id, problem, secondProblem } = unit;
@@ -118,6 +121,18 @@ export async function findPriorityProblems(
       messages.push(`\`${secondProblem}\` must be left for its unit’s interview`);
   }
   return messages.map((message) => `${SYLLABUS_FILE}: at level ${level}, ${message}`);
+}
+
+/** A sketch needs none, because it teaches its problem with the model answer. An interview or a design only tests it. */
+function listRequiredReading(priority: Priority): string[] {
+  const { kind, id } = priority;
+  if (kind !== 'interview' && kind !== 'design') return [];
+  const unit = findUnitOfPriority(priority);
+  const problem = getProblemCatalog().find(kind === 'interview' && unit ? unit.secondProblem : id);
+  return [
+    ...(unit ? [`reading/${unit.id}`] : []),
+    ...(problem?.lessons ?? []).map((lessonId) => `lesson/${lessonId}`),
+  ];
 }
 
 async function isAssignable({ kind, id }: Priority, curriculum: Curriculum): Promise<boolean> {

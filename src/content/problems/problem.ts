@@ -20,7 +20,7 @@ export interface Topic {
 export const problemHeaderSchema = z.strictObject({
   title: z.string('a short title').min(4).max(60, 'at most 60 characters'),
   frequency: frequencySchema,
-  /** The lessons to read first, with the central one first. Without them, the study plan goes by the rubric's links. */
+  /** The lessons to read first, with the central one first. The study plan puts them before the problem. */
   lessons: z.array(slugSchema, 'a list of lesson ids, such as [caching, sharding]').optional(),
   /** The level at which the problem is usually asked. */
   level: levelSchema,

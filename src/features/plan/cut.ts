@@ -2,9 +2,10 @@
  * Cuts the list where the time runs out. Dates are the learner's local dates, as `YYYY-MM-DD`.
  *
  * Time is first set aside for the behavioral rounds and the final round. The plan is then the longest prefix of the list
- * that fits. A missed day shortens it, but working ahead never lengthens it, or it could never be finished.
+ * that fits. A missed day shortens it, and the mock interviews go last. Working ahead never lengthens it, or it could never
+ * be finished.
  */
-import { dropRightWhile, partition, takeWhile } from 'es-toolkit/array';
+import { dropRightWhile, intersection, partition, takeWhile, union } from 'es-toolkit/array';
 import { clamp, range, sumBy } from 'es-toolkit/math';
 import { isRestDay } from '../../bot/learner-days.ts';
 import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
@@ -13,7 +14,14 @@ import type { ActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
 import { OPENING_LESSONS, type StudyList, sortByUnit } from './list.ts';
 import { createFinalRound } from './problem-tasks.ts';
-import { getTaskKey, isCompleted, isNotationTask, isProblemTask, type StudyTask } from './task.ts';
+import {
+  getTaskKey,
+  isCompleted,
+  isNotationTask,
+  isProblemTask,
+  prependReading,
+  type StudyTask,
+} from './task.ts';
 
 /** The time that is set aside for a behavioral round. It is fixed, so that the stories told can't move the cut. */
 const ROUND_MINUTES = { first: 80, later: 45 };
@@ -91,7 +99,8 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
         MAX_OVERRUN_MINUTES,
       );
     const minutes = time.budget - overrun;
-    const tasks = takePrefix(base.filter(isLeftOn(day)), minutes, firstProblem);
+    const left = base.filter(isLeftOn(day));
+    const tasks = intersection(left, takePrefix(putMocksFirst(left, firstProblem), minutes, firstProblem));
     /** The share of each day's free time that the tasks need. Working ahead frees days instead of lowering it. */
     const pace = Math.min(1, Math.max(getShare(base, budget), getShare(tasks, minutes)));
     return { ...time, tasks, pace };
@@ -118,6 +127,8 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
     cut,
     /** The head of the list, which has the subjects that no plan should lose. */
     essentials: takeWhile(list.tasks, ({ id }) => id !== OPENING_LESSONS[1]),
+    /** What the learner has done since the plan started, whether or not it was planned. */
+    completedTasks: list.completedTasks.filter(({ day }) => day >= startedOn),
     finalRound: hasFinalRound ? finalRound : undefined,
     /** The open tasks, whether or not they fit, with the most important first. */
     openTasks: [...base, ...candidates.slice(base.length)].filter((task) => !isCompleted(task)),
@@ -138,6 +149,13 @@ export type PlanCutter = ReturnType<typeof createPlanCutter>;
 
 const getShare = (tasks: readonly StudyTask[], minutes: number): number =>
   sumBy(tasks, getWholeMinutes) / Math.max(1, minutes);
+
+/** Nothing else rehearses the interview, so the mocks and their reading outlast everything but the plan's first problem. */
+function putMocksFirst(tasks: readonly StudyTask[], firstProblem: StudyTask | undefined): StudyTask[] {
+  const required = tasks.slice(0, firstProblem ? tasks.indexOf(firstProblem) + 1 : 0);
+  const mocks = tasks.filter(({ kind }) => kind === 'mock');
+  return union(required, [...prependReading(mocks, tasks), ...tasks]);
+}
 
 /** The plan's first problem is kept even if it doesn't fit, so that the final round is never a learner's first. */
 function takePrefix(

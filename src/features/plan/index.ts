@@ -8,7 +8,7 @@
  * 2. `marks.ts` gives each unit its five marks, and `card.ts` shows them. `interview-unit.ts` places an interview.
  * 3. `list.ts` turns the syllabus's priorities into tasks, and `skip.ts` takes one off the list.
  * 4. `goal.ts` has the date, level and hours, which `calendar.ts` divides among the days. `cut.ts` keeps the tasks that
- *    fit, and `schedule.ts` deals them out.
+ *    fit, and `schedule.ts` deals them out, starting with those of `first-mock.ts`.
  * 5. `plan.ts` ties these together. From its state, `next-task.ts` decides where Continue leads, and `progress.ts`
  *    computes the figure.
  * 6. `views.ts` and `progress-view.ts` present them in chat, and `overview.ts` to the web app, whose API is in `api.ts`.

@@ -37,6 +37,7 @@ import {
   getTaskKey,
   isCompleted,
   isNotationTask,
+  prependReading,
   type StudyTask,
 } from './task.ts';
 import { trackQuestions } from './unit-questions.ts';
@@ -171,7 +172,10 @@ function trackInterview(unit: Unit, { exposure, seenProblems, interviews, level 
   };
 }
 
-/** Puts tasks in the order of the units. A lesson joins the first unit that draws on it, and what has no unit comes last. */
+/**
+ * Puts tasks in the order of the units. A lesson joins the first unit that draws on it, unless an earlier problem lists it,
+ * and what has no unit comes last.
+ */
 export function sortByUnit<Task extends StudyTask>(tasks: readonly Task[]): Task[] {
   const getRank = ({ kind, id, unitId }: StudyTask) => {
     if (kind === 'lesson' && id === OPENING_LESSONS[0]) return -1;
@@ -183,7 +187,7 @@ export function sortByUnit<Task extends StudyTask>(tasks: readonly Task[]): Task
     return index < 0 ? Infinity : index * ORDER_IN_UNIT.length + ORDER_IN_UNIT.indexOf(kind);
   };
   const ranked = tasks.filter((task) => !isNotationTask(task)).map((task) => ({ task, rank: getRank(task) }));
-  const sorted = sortBy(ranked, ['rank']).map(({ task }) => task);
+  const sorted = prependReading(sortBy(ranked, ['rank']).map(({ task }) => task));
   const firstDesign = sorted.findIndex(({ kind }) => kind === 'design');
   return sorted.toSpliced(Math.max(0, firstDesign), 0, ...tasks.filter(isNotationTask));
 }

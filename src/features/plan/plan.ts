@@ -1,9 +1,11 @@
 /** Loads everything that the card, progress and the plan show. */
 import { formatCountWithNoun } from '@quorum/util';
+import { difference, differenceBy } from 'es-toolkit/array';
 import { isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { REVIEWS_PER_MINUTE } from '../practice/index.ts';
+import { BEHAVIORAL_ROUND } from './behavioral-tasks.ts';
 import { createPlanCutter, type PlanCutter } from './cut.ts';
 import { type ActiveGoal, findActiveGoal } from './goal.ts';
 import { loadStudyHistory, type StudyHistory, type StudyRequest } from './history.ts';
@@ -68,9 +70,9 @@ async function buildPlan(
   // A change of time zone can move today to before the recorded start.
   const startedOn = goal.startedOn < today ? goal.startedOn : today;
   const cutter = createPlanCutter({ ...goal, startedOn }, list, history);
-  const completedTasks = list.completedTasks.filter(({ day }) => day >= startedOn);
+  const { completedTasks } = cutter;
   const keptTasks = cutter.cut(today).tasks;
-  const absence = learner.preferences?.goal && findAbsence(goal, cutter, keptTasks, history);
+  const absence = learner.preferences?.goal && findAbsence(goal, cutter, history);
   const days = buildSchedule(
     cutter,
     {
@@ -158,7 +160,6 @@ const createReviewTask = (count: number, day: string): StudyTask => ({
 function findAbsence(
   { startedOn }: ActiveGoal,
   cutter: PlanCutter,
-  keptTasks: readonly StudyTask[],
   history: StudyHistory,
 ): StudyPlan['absence'] {
   const lastActiveDay = history.toDay(history.lastActiveAt);
@@ -167,6 +168,10 @@ function findAbsence(
   const missedDays = buildSchedule(cutter, { today: firstDayAway }, history).filter(
     ({ day, tasks }) => day < history.today && tasks.length > 0,
   ).length;
-  const droppedTasks = cutter.cut(firstDayAway).tasks.filter((task) => !keptTasks.includes(task));
+  const [before, after] = [cutter.cut(firstDayAway), cutter.cut(history.today)];
+  const droppedTasks = [
+    ...difference(before.tasks, after.tasks),
+    ...differenceBy(before.rounds, after.rounds, ({ key }) => key).map(() => BEHAVIORAL_ROUND),
+  ];
   return missedDays === 0 ? undefined : { missedDays, droppedTasks };
 }

@@ -1,13 +1,14 @@
 /** Deals the tasks that made the cut to the days before the interview. */
-import { intersection, minBy, pull, uniqBy } from 'es-toolkit/array';
+import { intersection, minBy, pull, union, uniqBy } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { countDaysBetween } from '../../lib/time/index.ts';
 import { createBehavioralRounds } from './behavioral-tasks.ts';
 import { getWholeMinutes, type PlanCutter } from './cut.ts';
+import { canCatchUp, findFirstMockDay, listOpeningTasks } from './first-mock.ts';
 import type { StudyHistory } from './history.ts';
 import { sortByUnit } from './list.ts';
 import { createMock } from './problem-tasks.ts';
-import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
+import { getTaskKey, isCompleted, listReading, prependReading, type StudyTask } from './task.ts';
 
 export interface ScheduledDay {
   readonly day: string;
@@ -32,14 +33,16 @@ const MOVABLE_KINDS = ['simulation', 'reading', 'quiz', 'lesson', 'sketch'];
 
 /** Returns one entry per day, from today to the day before the interview. */
 export function buildSchedule(
-  { cut, finalRound, essentials }: PlanCutter,
+  { cut, finalRound, essentials, completedTasks }: PlanCutter,
   { today, remedies = [], bookings = [], todayKeys, isReturning }: ScheduleOptions,
   history: StudyHistory,
 ): ScheduledDay[] {
   const { tasks, rounds, finalDay, pastDays, days, budget, pace } = cut(today);
   const isReplaced = (task: StudyTask) =>
     remedies.some(({ kind, id }) => kind === task.kind && id === task.id);
-  const queue = sortByUnit(tasks.filter((task) => !isCompleted(task) && !isReplaced(task)));
+  const openTasks = sortByUnit(tasks.filter((task) => !isCompleted(task) && !isReplaced(task)));
+  const opening = listOpeningTasks(openTasks, completedTasks);
+  const queue = union(opening, openTasks);
   const closing = finalRound && !isCompleted(finalRound) ? [finalRound] : [];
   // Each booking takes the next interview that the plan would have had.
   const mocks = [...queue, ...closing].filter(({ kind }) => kind === 'mock').slice(0, bookings.length);
@@ -60,6 +63,8 @@ export function buildSchedule(
   // A missed last week can't be made up for, so a plan of more than two weeks has the essentials before it.
   const essentialsDay =
     pastDays.length + days.length > 14 && days.slice(0, -7).findLast(({ isSession }) => isSession)?.day;
+  const sessions = days.filter(({ isSession }) => isSession).map(({ day }) => day);
+  const firstMockDay = findFirstMockDay(sessions, completedTasks, today);
   const waitingRemedies = [...remedies];
   let laterMinutes = budget;
   return days.map(({ day, isSession, freeMinutes }) => {
@@ -78,12 +83,24 @@ export function buildSchedule(
       if (day === today && isReturning)
         deal(minBy(queue, (task) => Math.max(SHORT_TASK_MINUTES, task.durationMinutes)));
       deal(waitingRemedies[0]);
-      if (day === essentialsDay) for (const task of intersection(queue, essentials)) deal(task);
+      const openingLeft = intersection(queue, opening);
+      const dueTasks = [
+        ...(day === firstMockDay && canCatchUp(openingLeft) ? openingLeft : []),
+        ...(day === essentialsDay ? intersection(queue, essentials) : []),
+        ...booked
+          .filter((mock) => day === sessions.findLast((one) => one <= mock.day))
+          .flatMap((mock) => listReading(mock, queue)),
+      ];
+      for (const task of prependReading(dueTasks, queue)) deal(task);
       // A day takes tasks until the rest fit the days after it, so someone who follows the plan never loses one.
       const room = pace * laterMinutes - sumBy(booked, (task) => (task.day > day ? task.durationMinutes : 0));
       const getExcess = () => sumBy(queue, getWholeMinutes) - Math.max(0, Math.round(room));
-      while (getExcess() > 0)
-        deal(dealt.length + fixed.length === 0 ? queue[0] : chooseFitting(queue, getExcess()));
+      while (getExcess() > 0) {
+        // Filling a day with later tasks would leave the first mock's preparation to the day of the mock.
+        const preparation = intersection(queue, opening).filter(({ kind }) => kind !== 'mock');
+        const choices = preparation.length > 0 ? preparation : queue;
+        deal(dealt.length + fixed.length === 0 ? queue[0] : chooseFitting(choices, getExcess()));
+      }
     }
     if (day === finalDay) dealt.push(...queue.splice(0));
     return { day, tasks: [...dealt, ...fixed] };
@@ -94,7 +111,8 @@ export function buildSchedule(
 function chooseFitting(queue: readonly StudyTask[], minutes: number): StudyTask | undefined {
   if (queue[0] && getWholeMinutes(queue[0]) <= minutes + SHORT_TASK_MINUTES) return queue[0];
   const ready = uniqBy(queue, (task) => task.unitId ?? task).filter(
-    ({ kind }, index) => index === 0 || MOVABLE_KINDS.includes(kind),
+    (task, index) =>
+      index === 0 || (MOVABLE_KINDS.includes(task.kind) && listReading(task, queue).length === 0),
   );
   return minBy(ready, (task) => Math.abs(getWholeMinutes(task) - minutes));
 }

@@ -1,4 +1,6 @@
+import { uniq } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
+import { getProblemCatalog } from '../../content/problems/index.ts';
 import type { PlanTask } from './api.ts';
 
 export interface StudyTask {
@@ -47,6 +49,19 @@ export const isCompleted = ({ completedAt }: StudyTask): boolean => completedAt 
 export const isNotationTask = ({ kind }: StudyTask): boolean => kind === 'puzzles' || kind === 'tutorial';
 
 export const isInterview = ({ kind }: StudyTask): boolean => kind === 'mock' || kind === 'behavioral';
+
+/** Picks a problem's reading from these tasks: its unit's, and the lessons that it lists. Other kinds of task have none. */
+export function listReading<Task extends StudyTask>(task: StudyTask, tasks: readonly Task[]): Task[] {
+  if (!isProblemTask(task)) return [];
+  const lessonIds = getProblemCatalog().find(task.id)?.lessons ?? [];
+  return tasks.filter(({ kind, id }) =>
+    kind === 'lesson' ? lessonIds.includes(id) : kind === 'reading' && id === task.unitId,
+  );
+}
+
+/** Puts each problem's reading, as far as it is among `source`, before the problem. */
+export const prependReading = <Task extends StudyTask>(tasks: readonly Task[], source = tasks): Task[] =>
+  uniq(tasks.flatMap((task) => [...listReading(task, source), task]));
 
 export const sumMinutes = (tasks: readonly StudyTask[]): number =>
   sumBy(tasks, ({ durationMinutes }) => durationMinutes);

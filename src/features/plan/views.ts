@@ -212,17 +212,21 @@ function describeCoverage({ days, completedTasks }: StudyPlan): string {
   return `This plan covers ${formatCountWithNoun(problems.length, 'problem')}${sketchNote}. Skip what you already know to make room for more.`;
 }
 
-/** Every dropped problem is named, up to as many as a message has room for. */
+/** Counts the dropped work by kind, and names its problems, up to as many as a message has room for. */
 export function describeAbsence({ absence }: StudyPlan): string | undefined {
   if (!absence) return undefined;
   const { missedDays, droppedTasks } = absence;
-  const problems = droppedTasks.filter((task) => isProblemTask(task) && task.id).slice(0, MAX_NAMED_PROBLEMS);
-  const otherCount = droppedTasks.length - problems.length;
-  const dropped = joinWithAnd([
-    ...problems.map(({ id }) => `*${getProblemTitle(id)}*`),
-    ...(otherCount > 0 ? [formatCountWithNoun(otherCount, problems.length > 0 ? 'other task' : 'task')] : []),
-  ]);
-  return `Welcome back. Your plan was rebuilt around the ${formatCountWithNoun(missedDays, 'day')} you were away, so there’s nothing to catch up on.${dropped && ` To stay within your hours, it drops the least important work: ${dropped}.`}`;
+  const problems = droppedTasks
+    .filter((task) => isProblemTask(task) && task.id)
+    .map((task) => ({ ...task, title: getProblemTitle(task.id) }));
+  const dropped = countByKind(droppedTasks);
+  return [
+    `Welcome back. Your plan was rebuilt around the ${formatCountWithNoun(missedDays, 'day')} you were away, so there’s nothing to catch up on.`,
+    dropped && `To stay within your hours, it drops ${dropped}.`,
+    problems.length > 0 && `That leaves out ${formatTitles(problems, MAX_NAMED_PROBLEMS)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function describeFreeDay({ completedToday }: StudyPlan, upcoming: ScheduledDay | undefined): string {
@@ -266,7 +270,9 @@ export function buildWeekBlocks(plan: StudyPlan, requestedIndex: number): Messag
   const weekCount = Math.ceil(plan.days.length / 7);
   const index = Math.min(requestedIndex, weekCount - 1);
   const week = plan.days.slice(7 * index, 7 * index + 7);
-  const remaining = countByKind(plan.days.flatMap(({ tasks }) => tasks));
+  const remaining = countByKind(
+    plan.days.flatMap(({ tasks }) => tasks).filter(({ kind }) => !MINOR_KINDS.includes(kind)),
+  );
   const summary = `${describeGoal(plan.goal)}${remaining && `\nStill ahead: ${remaining}.`}`;
   const timeBudget = describeTimeBudget(plan);
   const formatWeek = (limit: number) => week.map((day) => formatDayLine(day, limit)).join('\n');
@@ -289,22 +295,30 @@ export function buildWeekBlocks(plan: StudyPlan, requestedIndex: number): Messag
   ];
 }
 
-const KIND_NOUNS = {
-  simulation: 'simulation',
-  lesson: 'lesson',
-  sketch: 'model answer',
-  design: 'design',
-  'follow-up': 'follow-up',
-  exercise: 'exercise',
-  mock: 'mock interview',
-  behavioral: 'behavioral round',
-} as const;
+/** Each has a kind, its noun and any irregular plural. */
+const KIND_NOUNS: readonly (readonly [StudyTask['kind'], string, string?])[] = [
+  ['simulation', 'simulation'],
+  ['reading', 'reading'],
+  ['quiz', 'quiz', 'quizzes'],
+  ['lesson', 'lesson'],
+  ['sketch', 'sketch', 'sketches'],
+  ['puzzle', 'puzzle'],
+  ['puzzles', 'set of puzzles'],
+  ['tutorial', 'set of tutorials'],
+  ['design', 'design'],
+  ['follow-up', 'follow-up'],
+  ['exercise', 'exercise'],
+  ['mock', 'mock interview'],
+  ['behavioral', 'behavioral round'],
+];
+/** A summary of the whole plan leaves these out, to stay short. */
+const MINOR_KINDS = ['reading', 'quiz', 'puzzle', 'puzzles', 'tutorial'];
 
 const countByKind = (tasks: readonly StudyTask[]): string =>
   joinWithAnd(
-    Object.entries(KIND_NOUNS).flatMap(([kind, noun]) => {
+    KIND_NOUNS.flatMap(([kind, noun, plural]) => {
       const { length } = tasks.filter((task) => task.kind === kind);
-      return length === 0 ? [] : formatCountWithNoun(length, noun);
+      return length === 0 ? [] : formatCountWithNoun(length, noun, plural);
     }),
   );
 

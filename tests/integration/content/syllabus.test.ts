@@ -73,6 +73,7 @@ describe('a level’s priorities', () => {
   it.each([
     ['chat', '`problem/chat` is missing'],
     ['kinesis/hot-shard', '`streams` must begin with a simulation'],
+    ['geospatial', '`design/proximity-search` must come after `lesson/geospatial`'],
   ])('need %s', async (missingId, message) => {
     expect(await check(listPriorities(4).filter(({ id }) => id !== missingId))).toEqual([
       expect.stringContaining(message),

@@ -408,10 +408,13 @@ describe('following a plan', () => {
   it('says what it dropped after missed days', async () => {
     const user = await submitGoal();
     await group.advance({ days: 10 });
-    expect(await user.run('/plan')).toMatch(/^Welcome back.*it drops the least important work: \*/);
+    expect(await user.run('/plan')).toMatch(/^Welcome back.*it drops .*\d sketches.*\. That leaves out \*/);
+    expect(user.replyText).not.toMatch(/it drops .*mock interview/);
     const { plan } = await user.callEndpoint<PlanOverview>('plan/today', {});
     expect(plan!.welcome).toContain('Welcome back');
     expect(plan!.open[0]!.minutes).toBeLessThanOrEqual(10);
+    await group.advance({ days: 16 });
+    expect(await user.run('/plan')).toMatch(/it drops .*\d mock interviews and \d behavioral round/);
   });
 
   it('starts a mock interview at the target level, and does not count one that was ended at once', {

@@ -1,5 +1,6 @@
 /** Checks the plans that the real content gives a new learner against the rules that a coach would apply. */
 
+import { difference, intersection, uniq } from 'es-toolkit/array';
 import { range } from 'es-toolkit/math';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createAppCore } from '../../../../src/app/create-core.ts';
@@ -15,7 +16,14 @@ import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
 import { buildStudyList } from '../../../../src/features/plan/list.ts';
 import { markUnits } from '../../../../src/features/plan/marks.ts';
 import { buildSchedule } from '../../../../src/features/plan/schedule.ts';
-import { getTaskKey, isProblemTask, type StudyTask, sumMinutes } from '../../../../src/features/plan/task.ts';
+import {
+  getTaskKey,
+  isCompleted,
+  isInterview,
+  isProblemTask,
+  type StudyTask,
+  sumMinutes,
+} from '../../../../src/features/plan/task.ts';
 import { addDays, getIsoWeekday } from '../../../../src/lib/time/index.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 import { IS_FULL_SWEEP } from '../../../support/runner/sweep.ts';
@@ -34,6 +42,7 @@ async function createPlan(
   level: InterviewLevel,
   hoursPerWeek: number,
   weekdays: number[] = [],
+  reservedProblemIds: string[] = [],
 ) {
   const goal = { level, hoursPerWeek, startedOn: START, interviewDate: addDays(START, length) };
   const preferences = { goal, daysOffSchedules: [{ effectiveFrom: START, weekdays, holidays: [] }] };
@@ -41,6 +50,7 @@ async function createPlan(
     ...services,
     learner: { id: 1, name: 'Ana', interviewDate: goal.interviewDate, preferences },
   });
+  history.exposure = { ...history.exposure, reservedProblemIds: new Set(reservedProblemIds) };
   let list = await buildStudyList(markUnits(history), history);
   const getCutter = () => createPlanCutter(goal, list, history);
   const listTasks = (from = 0, bookings: { day: string; bookedAt: number }[] = []) =>
@@ -84,15 +94,48 @@ async function createPlan(
 
 const GOALS = [1, 3, 5, 7, 10, 14, 22, 28, 45, 90]
   .flatMap((days) =>
-    [2, 3, 5, 10, 15, 20, 30].flatMap((hours) => INTERVIEW_LEVELS.map((level) => ({ days, hours, level }))),
+    [2, 3, 5, 10, 15, 20, 30, 40].flatMap((hours) =>
+      INTERVIEW_LEVELS.map((level) => ({ days, hours, level })),
+    ),
   )
-  .map((goal, index) => ({ ...goal, daysOff: index % 5 === 4 ? [6, 7] : [] }))
+  .map((goal, index) => ({
+    ...goal,
+    daysOff: index % 5 === 4 ? [6, 7] : [],
+    reservedCount: index % 7 === 3 ? 6 : 0,
+  }))
   .filter(({ days }, index) => IS_FULL_SWEEP || (days < 90 && index % 11 === 0));
 
+type DealtTask = StudyTask & { readonly day: string };
+
+const isUnitMock = ({ kind, unitId }: StudyTask) => kind === 'mock' && unitId !== undefined;
+
+const listReadingKeys = ({ id, unitId }: StudyTask) => [
+  ...(unitId ? [`reading_${unitId}`] : []),
+  ...(getProblemCatalog().find(id)?.lessons ?? []).map((lessonId) => `lesson_${lessonId}`),
+];
+
+/** No problem precedes its reading, and only a sketch goes without any of the reading that is still open. */
+function expectReadingFirst(tasks: readonly StudyTask[], list: readonly StudyTask[]) {
+  const keys = tasks.map(getTaskKey);
+  const openKeys = list.filter((task) => !isCompleted(task)).map(getTaskKey);
+  for (const task of tasks.filter(isProblemTask)) {
+    const required = intersection(listReadingKeys(task), task.kind === 'sketch' ? keys : openKeys);
+    expect(difference(required, keys.slice(0, tasks.indexOf(task))), task.title).toEqual([]);
+  }
+}
+
+function expectEarlyMock(tasks: readonly DealtTask[]) {
+  const mock = tasks.find(isUnitMock);
+  if (mock) expect(uniq(tasks.map(({ day }) => day)).indexOf(mock.day)).toBeLessThan(4);
+}
+
 it.each(GOALS)(
-  'plans $days days at level $level with $hours hours and days off $daysOff',
-  async ({ days, level, hours, daysOff }) => {
-    const plan = await createPlan(days, level, hours, daysOff);
+  'plans $days days at level $level with $hours hours, days off $daysOff and $reservedCount reserved problems',
+  async ({ days, level, hours, daysOff, reservedCount }) => {
+    const reservedIds = listUnits()
+      .slice(0, reservedCount)
+      .map(({ secondProblem }) => secondProblem);
+    const plan = await createPlan(days, level, hours, daysOff, reservedIds);
     const tasks = plan.listTasks();
     // The first problem and the rounds take place even if they need more than the week's hours.
     expect(sumMinutes(tasks)).toBeLessThanOrEqual(Math.max(220, 60 * hours * Math.max(1, days / 7)));
@@ -107,8 +150,29 @@ it.each(GOALS)(
     for (const [unitId, [first]] of Map.groupBy(tasks, (task) => task.unitId))
       if (unitId) expect(first!.kind).toBe('simulation');
 
+    expectEarlyMock(tasks);
+    expectReadingFirst(tasks, plan.list.tasks);
+
+    // If missed days cost a mock, nothing is left but the other interviews, their reading and the first problem.
+    const mocks = tasks.filter(isUnitMock);
+    const protectedKeys = [
+      ...plan.list.tasks.slice(0, plan.list.tasks.findIndex(isProblemTask) + 1).map(getTaskKey),
+      ...mocks.flatMap(listReadingKeys),
+    ];
+    for (const share of [0.1, 0.5, 0.9]) {
+      const left = plan.listTasks(Math.floor(share * days));
+      expectReadingFirst(left, plan.list.tasks);
+      if (left.filter(isUnitMock).length < mocks.length)
+        expect(difference(left.filter((task) => !isInterview(task)).map(getTaskKey), protectedKeys)).toEqual(
+          [],
+        );
+    }
+
     expect(plan.measure(0)).toBe(0);
-    expect(plan.follow(range(days)).map(getTaskKey).sort()).toEqual(keys.sort());
+    const done = plan.follow(range(days));
+    expectEarlyMock(done);
+    expectReadingFirst(done, plan.list.tasks);
+    expect(done.map(getTaskKey).sort()).toEqual(keys.sort());
     expect(plan.measure(days - 1)).toBe(100);
   },
 );
@@ -135,6 +199,19 @@ describe.each(INTERVIEW_LEVELS)('six hours a week at level %i', (level) => {
         expect(paths).toContain(part);
     },
   );
+
+  it('cover at least 15 problems in four weeks', async () => {
+    const tasks = (await createPlan(28, level, 6)).listTasks();
+    expect(tasks.filter(isProblemTask).length).toBeGreaterThanOrEqual(15);
+  });
+
+  it('keep every mock after two missed days, which don’t count toward the first four', async () => {
+    const plan = await createPlan(21, level, 6);
+    const { length } = plan.listTasks().filter(isUnitMock);
+    const done = plan.follow(range(2, 21));
+    expect(done.filter(isUnitMock)).toHaveLength(length);
+    expectEarlyMock(done);
+  });
 
   it('are spread evenly over the days', async () => {
     const tasks = (await createPlan(28, level, 6)).follow(range(28));
@@ -186,6 +263,12 @@ describe('a plan', () => {
     const key = getTaskKey(listTasks().find(({ kind }) => kind === 'mock')!);
     const tasks = listTasks(0, [{ day: addDays(START, 20), bookedAt: 1 }]);
     expect(tasks.filter((task) => getTaskKey(task) === key)).toMatchObject([{ index: 20, bookedAt: 1 }]);
+  });
+
+  it('brings a booked interview’s reading forward', async () => {
+    const { list, listTasks } = await createPlan(28, 4, 6);
+    const bookings = [1, 4].map((index) => ({ day: addDays(START, index), bookedAt: index }));
+    expectReadingFirst(listTasks(0, bookings), list.tasks);
   });
 
   it('keeps its final round after an early Amazon round', async () => {
