@@ -120,7 +120,8 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     expect(await auditView(page, 'weak-spots')).toEqual([]);
     await page.emulateMedia({ media: 'print' });
     expect(await page.getByRole('button').count()).toBe(0);
-    expect(await page.evaluate('document.documentElement.scrollHeight')).toBeGreaterThan(740);
+    const pdf = await page.pdf({ width: '4in', height: '4in' });
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length).toBeGreaterThan(1);
     await page.emulateMedia({ media: 'screen' });
     await page
       .getByRole('button', { name: /^Practice/ })
