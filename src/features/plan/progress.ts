@@ -19,8 +19,8 @@ const WEAK_RECALL = 0.7;
 const MAX_WEAKNESSES = 3;
 
 /**
- * The figure is taken as of the learner's last finished task or change of plan. As of today, it would rise whenever a
- * missed day dropped a task, and it could rise when the interview's date passed.
+ * A plan's figure is taken as of the learner's last finished task or change of plan. As of today, it would rise whenever a
+ * missed day dropped a task. The measure depends only on the date, so finishing a task never switches it.
  */
 function measureProgress({
   units,
@@ -28,11 +28,11 @@ function measureProgress({
   history,
 }: StudyState): Pick<ProgressOverview, 'percent' | 'caption'> {
   const { interviewDate = '', preferences: { goal } = {} } = history.learner;
-  const day = [goal?.startedOn, goal?.changedOn, list.completedTasks.at(-1)?.day].reduce<string>(
-    (latest, one = '') => (one > latest ? one : latest),
-    '',
-  );
-  return goal && day < interviewDate
+  const day = [goal?.startedOn ?? '', goal?.changedOn ?? '', ...list.completedTasks.map((task) => task.day)]
+    .filter((one) => one < interviewDate)
+    .sort()
+    .at(-1);
+  return goal && day && history.today <= interviewDate
     ? {
         percent: createPlanCutter({ ...goal, interviewDate }, list, history).measure(day),
         caption: 'of your plan',

@@ -152,20 +152,24 @@ describe('progress', () => {
     expect((await ana.loadProgress()).percent).toBe(100);
   });
 
-  it('stays the same while missed days drop tasks and the interview passes', async () => {
+  it('stays the same while missed days drop tasks, and measures the units after the interview’s date', async () => {
     const ana = await createMember('in 4 weeks');
     for (const { problem } of [first, second, third]) await ana.sketch(problem);
     const { percent } = await ana.loadProgress();
     expect(percent).toBeGreaterThan(0);
-    for (const days of [10, 17, 13]) {
+    for (const days of [10, 17, 1]) {
       await group.advance({ days });
       expect(await ana.loadProgress()).toMatchObject({ percent, caption: 'of your plan' });
     }
     await ana.sketch('chat');
-    expect(await ana.loadProgress()).toMatchObject({
-      percent: toPercent(4),
-      caption: `of the ${listUnits().length} units`,
-    });
+    const onTheDay = await ana.loadProgress();
+    expect(onTheDay.caption).toBe('of your plan');
+    expect(onTheDay.percent - percent).toBeOneOf([1, 2, 3]);
+    await group.advance({ days: 1 });
+    const caption = `of the ${listUnits().length} units`;
+    expect(await ana.loadProgress()).toMatchObject({ percent: toPercent(4), caption });
+    await ana.sketch('payments');
+    expect(await ana.loadProgress()).toMatchObject({ percent: toPercent(5), caption });
   });
 
   it('keeps a streak over the plan’s rest day, and forgets the future ones when the plan ends', async () => {
