@@ -1,6 +1,12 @@
 import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import type { Learner, StudyDaysOffSchedule } from '../infra/db/index.ts';
-import { formatIsoDate, getIsoWeekday, localTimeToEpochMs, toLocalTimeMs } from '../lib/time/index.ts';
+import {
+  addDays,
+  formatIsoDate,
+  getIsoWeekday,
+  localTimeToEpochMs,
+  toLocalTimeMs,
+} from '../lib/time/index.ts';
 
 /** Returns the date in a time zone, such as `2026-11-22`. For a learner, pass `getLearnerTimezone(learner)`. */
 export const getLocalDate = (timezone: string, at: number): string =>
@@ -16,6 +22,14 @@ export const getLearnerTimezone = ({ timezone, preferences }: ZonedLearner): str
 export const getLearnerStudyDate = (learner: ZonedLearner, at: number): string =>
   formatIsoDate(
     toLocalTimeMs(getLearnerTimezone(learner), at) - (learner.preferences?.dayEndMinute ?? 0) * MINUTE_MS,
+  );
+
+/** Returns when the learner's date next changes after `at`. Both are in epoch milliseconds. */
+export const getNextStudyDateStart = (learner: ZonedLearner, at: number): number =>
+  getStudyDayStart(
+    getLearnerTimezone(learner),
+    addDays(getLearnerStudyDate(learner, at), 1),
+    learner.preferences?.dayEndMinute ?? 0,
   );
 
 /** Whether a date is a rest day or holiday under the settings that were in effect on that date. */

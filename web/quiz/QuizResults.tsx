@@ -45,6 +45,11 @@ export function QuizResults({ sessionId, onOpen, children }: QuizResultsProps) {
             Review {data.dueCount} due
           </Link>
         )}
+        {data.dueCount === 0 && data.hasBacklog && (
+          <Link className="button" href="/quiz?mode=extra">
+            Keep reviewing
+          </Link>
+        )}
       </div>
     </section>
   );

@@ -6,7 +6,7 @@
  * slow down and then stop. `src/bot/reminder-status.ts` clears them, after which they are daily again.
  */
 
-import { formatApproximateDuration, formatCountWithNoun } from '@quorum/util';
+import { formatApproximateDuration, formatCountWithNoun, MINUTE_MS } from '@quorum/util';
 import { canSender } from '../../bot/assistant-policy.ts';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
@@ -15,6 +15,7 @@ import { findUnit } from '../../content/syllabus.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
 import { countDaysBetween } from '../../lib/time/index.ts';
 import { formatTimeOfDay } from '../../lib/time/parse-and-format.ts';
+import { estimateReviewMinutes } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
 import { findOwnGroup } from './own-group.ts';
 import { buildOpenPost, findUnplayedPost } from './post-content.ts';
@@ -25,8 +26,6 @@ import type { DailySchedule } from './store/schedules.ts';
 /** After this many unanswered reminders in a row, the next ones come a week apart, and then they stop. */
 const UNANSWERED_LIMITS = { daily: 4, total: 6 };
 const DAYS_BETWEEN_SLOW_REMINDERS = 7;
-/** The typical time for a review that is answered by tapping. */
-const SECONDS_PER_REVIEW = 30;
 /** A day of full-time study has to fit in one Discord message. */
 const MAX_LISTED_TASKS = 10;
 
@@ -124,10 +123,10 @@ async function describeOpenWork(
       }
     );
   }
-  const dueCount = await learning.countDueReviews(learner, now);
-  if (dueCount === 0) return undefined;
-  const duration = formatApproximateDuration(Math.max(dueCount * SECONDS_PER_REVIEW, 60) * 1000);
-  const reviews = formatCountWithNoun(dueCount, 'review');
+  const { dueToday, dueTodayCount } = await learning.getReviewLoad(learner, now);
+  if (dueTodayCount === 0) return undefined;
+  const duration = formatApproximateDuration(estimateReviewMinutes(dueToday) * MINUTE_MS);
+  const reviews = formatCountWithNoun(dueTodayCount, 'review');
   const start = { action: crossFeatureActions.review.start.id(), label: 'Review now' };
   return {
     summary: `**You have ${reviews} due.** This should take about ${duration}.`,

@@ -15,7 +15,7 @@ import { loadExposure } from '../season/index.ts';
 import type { ExerciseStore } from './services.ts';
 import type { ExerciseAttempt, SubmissionReproCase } from './store/exercise-attempts.ts';
 
-/** How many questions a failure adds to the next review. */
+/** How many questions a failure adds to the learner's reviews. */
 const REVIEW_QUESTION_COUNT = 2;
 
 export interface ScoredAttempt {

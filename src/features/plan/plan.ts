@@ -4,7 +4,7 @@ import { difference, differenceBy } from 'es-toolkit/array';
 import { isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { addDays } from '../../lib/time/index.ts';
-import { REVIEWS_PER_MINUTE } from '../practice/index.ts';
+import { estimateReviewMinutes, type ReviewTally, tallyReviews } from '../practice/index.ts';
 import { BEHAVIORAL_ROUND } from './behavioral-tasks.ts';
 import { createPlanCutter, type PlanCutter } from './cut.ts';
 import { type ActiveGoal, findActiveGoal } from './goal.ts';
@@ -63,8 +63,8 @@ async function buildPlan(
 ): Promise<StudyPlan> {
   const { learner, now, today, skippedKeys } = history;
   const { dayPlan, daysOffSchedules } = learner.preferences ?? {};
-  const [dueCount, bookings] = await Promise.all([
-    request.learning.countDueReviews(learner, now),
+  const [{ dueToday, dueTodayCount: dueCount }, bookings] = await Promise.all([
+    request.learning.getReviewLoad(learner, now),
     loadBookings(request),
   ]);
   // A change of time zone can move today to before the recorded start.
@@ -88,8 +88,10 @@ async function buildPlan(
     history,
   );
   await saveDays(days, today, request);
-  const reviewedCount = history.answers.filter(({ day, mode }) => day === today && mode === 'review').length;
-  const review = createReviewTask(dueCount, today);
+  const reviewedIds = history.answers
+    .filter(({ day, mode }) => day === today && mode === 'review')
+    .map(({ question }) => question);
+  const review = createReviewTask(dueToday, today);
   const isReviewDue =
     dueCount > 0 &&
     !skippedKeys.has(getTaskKey(review)) &&
@@ -104,7 +106,9 @@ async function buildPlan(
     completedTasks,
     completedToday: [
       ...completedTasks.filter(({ day }) => day === today),
-      ...(reviewedCount > 0 && !isReviewDue ? [createReviewTask(reviewedCount, today)] : []),
+      ...(reviewedIds.length > 0 && !isReviewDue
+        ? [createReviewTask(tallyReviews(reviewedIds, request.learning.bank), today)]
+        : []),
     ],
     openToday: [...(days[0]?.tasks ?? []), ...(isReviewDue ? [review] : [])],
     dueCount,
@@ -147,11 +151,11 @@ async function saveDays(
   if (Object.keys(changes).length > 0) await store.learners.updatePreferences(learner.id, changes);
 }
 
-const createReviewTask = (count: number, day: string): StudyTask => ({
+const createReviewTask = (reviews: ReviewTally, day: string): StudyTask => ({
   kind: 'review',
   id: day,
-  title: `Review ${formatCountWithNoun(count, 'question')}`,
-  durationMinutes: Math.ceil(count / REVIEWS_PER_MINUTE),
+  title: `Review ${formatCountWithNoun(reviews.quick + reviews.written, 'question')}`,
+  durationMinutes: estimateReviewMinutes(reviews),
   actionId: crossFeatureActions.review.start.id(),
   path: '/quiz?mode=review',
 });

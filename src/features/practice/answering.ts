@@ -7,6 +7,7 @@ import {
   getOutcomeForScore,
   getQuestionCardId,
   type LearnerResponse,
+  type Question,
   scoreResponse,
   toStoredResponse,
 } from '../../content/questions/index.ts';
@@ -71,11 +72,14 @@ const findOpenPost = ({ mode, filter: { post } }: PracticeSession, now: number) 
 
 export function createAnswerService(store: LearningStore, models: LearnerMemoryModels): AnswerService {
   const computeDueDates = (
+    { kind }: Question,
     model: FsrsMemoryModel,
     card: FsrsCardState | undefined,
     answer: Pick<Review, 'mode' | 'at'>,
   ) => {
-    const getDueDate = (grade: FsrsGrade) => applyGradeToCard(model, card, answer, grade).due;
+    const earliest = kind === 'text' ? model.getNextDateStart(answer.at) : 0;
+    const getDueDate = (grade: FsrsGrade) =>
+      Math.max(earliest, applyGradeToCard(model, card, answer, grade).due);
     return { 1: getDueDate(1), 2: getDueDate(2), 3: getDueDate(3), 4: getDueDate(4) } satisfies Record<
       FsrsGrade,
       number
@@ -97,7 +101,7 @@ export function createAnswerService(store: LearningStore, models: LearnerMemoryM
       ...item,
       response,
       outcome,
-      dueAtByGrade: computeDueDates(models.getCached(review.learner), review.cardBefore, review),
+      dueAtByGrade: computeDueDates(question, models.getCached(review.learner), review.cardBefore, review),
       isLastInSession: sessionItem.position === sessionItem.session.questions.length - 1,
     };
   };
@@ -162,7 +166,7 @@ export function createAnswerService(store: LearningStore, models: LearnerMemoryM
         store.cards.get(learner, getQuestionCardId(item.question)),
         models.load(learner, now),
       ]);
-      return computeDueDates(model, card, { mode: item.sessionItem.session.mode, at: now });
+      return computeDueDates(item.question, model, card, { mode: item.sessionItem.session.mode, at: now });
     },
     toAnsweredItem,
     async regrade(item, grade) {

@@ -123,6 +123,8 @@ export interface QuestionReportInput {
 interface QuizSummary {
   readonly markdown: string;
   readonly dueCount: number;
+  /** Whether more reviews are due than the daily limit allows. */
+  readonly hasBacklog: boolean;
   readonly answers: readonly {
     readonly position: number;
     readonly excerpt: string;

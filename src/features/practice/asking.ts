@@ -1,6 +1,6 @@
 import { createRandomStream } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
-import { once } from 'es-toolkit';
+import { once, partition } from 'es-toolkit';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { createContinueButton } from '../../bot/links.ts';
 import {
@@ -17,7 +17,13 @@ import { loadExposure } from '../season/index.ts';
 import { buildDeepDiveQuestion, isDeepDiveId, UNASSESSED_DEEP_DIVE_LEVEL } from './deep-dives.ts';
 import type { LearnerMemoryModels } from './fsrs/learner-models.ts';
 import type { LearningStore } from './learning-store.ts';
-import { computeReviewWorkload, isFinalReviewDue, type ReviewWorkload } from './load.ts';
+import {
+  computeReviewWorkload,
+  isFinalReviewDue,
+  type ReviewWorkload,
+  tallyReviews,
+  WRITTEN_REVIEWS,
+} from './load.ts';
 import { listQuestionsOnMissedConcepts } from './missed.ts';
 import { isCardLearningOrRelearning } from './progress.ts';
 import {
@@ -29,6 +35,7 @@ import {
 import type { ReviewCard } from './store/cards.ts';
 import type { Review } from './store/reviews.ts';
 import type { PracticeSession, PracticeSessionItem, QuizFilter } from './store/sessions.ts';
+import { getDueTime, isWrittenReview, sortByWeakestProblem } from './written-reviews.ts';
 
 /** A question as it is presented to a learner. */
 export interface PresentedQuestion {
@@ -97,8 +104,8 @@ export interface PracticeSessionService {
     },
   ): Promise<QuizItem | undefined>;
   /**
-   * Starts a review of up to `count` due questions, most at risk first. It respects the daily limit unless
-   * told otherwise, and returns `undefined` if nothing is due.
+   * Starts a review of up to `count` due questions: the day's written ones, and then the most at risk. It respects the
+   * daily limit unless told otherwise, and returns `undefined` if nothing is due.
    */
   startReview(
     learner: Learner,
@@ -265,12 +272,19 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
       return openSession(learner, 'quiz', questions, filter, now);
     },
     async startReview(learner, count, now, shouldExceedLimit = false) {
-      const [{ newIds, due, load }, model] = await Promise.all([
-        collectDueReviews(learner, now, dependencies),
-        models.load(learner.id, now),
-      ]);
+      const { newIds, due, loadWorkload } = await collectDueReviews(learner, now, dependencies);
+      const [load, model] = await Promise.all([loadWorkload(), models.load(learner.id, now)]);
       const ids = [...newIds, ...sortByForgettingRisk(due, model, now).map((card) => card.question)];
-      const selected = ids.slice(0, shouldExceedLimit ? count : Math.min(count, load.dueTodayCount));
+      const [writtenIds, quickIds] = partition(ids, (id) => isWrittenReview(id, bank));
+      const ranked = sortByWeakestProblem(
+        writtenIds,
+        writtenIds.length > 1 ? await store.answers.listSummaries(learner.id) : [],
+      );
+      // Asking for more brings at most another day's written reviews, so that it is never half an hour of writing.
+      const { written, quick } = shouldExceedLimit
+        ? { written: WRITTEN_REVIEWS.maxPerDay, quick: count }
+        : load.dueToday;
+      const selected = [...ranked.slice(0, written), ...quickIds.slice(0, quick)].slice(0, count);
       return openSession(
         learner,
         'review',
@@ -333,9 +347,12 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
         );
       return { ...item, sessionItem: { ...item.sessionItem, draft: draftText } };
     },
-    countDueReviews: async (learner, now) =>
-      (await collectDueReviews(learner, now, dependencies)).load.dueTodayCount,
-    getReviewLoad: async (learner, now) => (await collectDueReviews(learner, now, dependencies)).load,
+    async countDueReviews(learner, now) {
+      const { due, newIds, loadWorkload } = await collectDueReviews(learner, now, dependencies);
+      return due.length + newIds.length === 0 ? 0 : (await loadWorkload()).dueTodayCount;
+    },
+    getReviewLoad: async (learner, now) =>
+      (await collectDueReviews(learner, now, dependencies)).loadWorkload(),
   };
 }
 
@@ -402,7 +419,7 @@ async function selectQuizQuestions(
 
 /**
  * Returns the due cards, including those that need a final review. `newIds` are questions that
- * were missed in an exercise and have no card yet.
+ * were missed in an exercise and have no card yet. `loadWorkload` also reads today's answers.
  */
 async function collectDueReviews(
   learner: Learner,
@@ -420,16 +437,28 @@ async function collectDueReviews(
   const isEligible = (card: string) =>
     isKnownQuestion(card) && !bank.get(card)?.twinOf && !suspendedIds.has(card);
   const isDue = (card: ReviewCard) => card.due <= now || isFinalReviewDue(card, learner, today);
-  const cards = allCards.filter(({ question }) => isEligible(question));
+  const cards = allCards
+    .filter(({ question }) => isEligible(question))
+    .map((card) => ({ ...card, due: getDueTime(card, learner, bank) }));
   const [due, newIds] = [cards.filter(isDue), missedIds.filter(isEligible)];
-  const count = due.length + newIds.length;
-  const log =
-    count > 0 && latest?.day === today
-      ? await store.answers.listByLearner(learner.id, latest.answers + UNDONE_ROW_ALLOWANCE)
-      : [];
-  const done = log.filter((r) => r.mode === 'review' && r.day === today && r.undoneAt === undefined).length;
-  const forecast = cards.filter((card) => !isDue(card)).map((card) => card.due);
-  return { due, newIds, load: computeReviewWorkload(learner, { due: count, done, forecast }, now) };
+  const loadWorkload = async () => {
+    const log =
+      latest?.day === today
+        ? await store.answers.listByLearner(learner.id, latest.answers + UNDONE_ROW_ALLOWANCE)
+        : [];
+    const doneIds = log
+      .filter((r) => r.mode === 'review' && r.day === today && r.undoneAt === undefined)
+      .map(({ question }) => question);
+    const reviews = {
+      due: tallyReviews([...newIds, ...due.map(({ question }) => question)], bank),
+      done: tallyReviews(doneIds, bank),
+      forecast: cards
+        .filter((card) => !isDue(card))
+        .map((card) => ({ at: card.due, isWritten: isWrittenReview(card.question, bank) })),
+    };
+    return computeReviewWorkload(learner, reviews, now);
+  };
+  return { due, newIds, loadWorkload };
 }
 
 /** This many extra log rows are read to allow for answers that were undone. */

@@ -89,7 +89,7 @@ export const formatDeepDiveCardId = (problemId: string, deepDiveId: string): str
   `dive/${problemId}/${deepDiveId}`;
 
 /**
- * Logs how a deep dive was assessed in an interview or a sketch, and makes a missed one due for review at once. It joins the
+ * Logs how a deep dive was assessed in an interview or a sketch, and makes a missed one due on the next day. It joins the
  * caller's transaction. It does nothing if the same key, revision and deep dive were recorded before, or the learner was erased.
  *
  * @param learnerId The candidate, whoever made the assessment.

@@ -6,9 +6,9 @@
  * 1. `learning.ts` is the service that the commands and other features call.
  * 2. `select.ts` chooses questions, `asking.ts` asks them, `answering.ts` records answers, and `scoring.ts`
  *   scores them. `achievements.ts` credits other work, such as exercises and puzzles.
- * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day. `bug-cards.ts` brings back missed kinds of bug,
- *    and `deep-dives.ts` the questions that were missed in interviews and sketches. `daily-review.ts` puts one review
- *    under each daily verdict.
+ * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day, with the rules of `written-reviews.ts`.
+ *    `bug-cards.ts` brings back missed kinds of bug, and `deep-dives.ts` the questions that were missed in interviews and
+ *    sketches. `daily-review.ts` puts one review under each daily verdict.
  * 4. `present.ts`, `forms.ts` and `show.ts` display a question. `ordering.ts` and `draft.ts` handle
  *   multi-step answers. `question-view.ts` describes a question for the web app, whose API is in `api.ts`.
  * 5. `progress.ts` summarizes the log, and `session-summary.ts` closes a session.
@@ -38,8 +38,10 @@ export {
 } from './learning.ts';
 export {
   DAILY_REVIEW_LIMITS,
+  estimateReviewMinutes,
   getDailyReviewLimit,
-  REVIEWS_PER_MINUTE,
+  type ReviewTally,
+  tallyReviews,
 } from './load.ts';
 export { buildOrderingQuestionBlocks, parseOrderingProgress } from './ordering.ts';
 export {

@@ -5,28 +5,42 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
+import type { QuestionBank } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
 import type { ReviewCard } from './store/cards.ts';
+import { isWrittenReview } from './written-reviews.ts';
 
 /** The default daily limit, which takes about twenty minutes, and the highest that a learner can choose. */
 export const DAILY_REVIEW_LIMITS = { standard: 40, max: 500 };
-export const REVIEWS_PER_MINUTE = 2;
+const QUICK_REVIEWS_PER_MINUTE = 2;
+/** `maxShare` is of a day's time for reviews. */
+export const WRITTEN_REVIEWS = { minutes: 3, maxPerDay: 3, maxShare: 0.5 };
 /** The largest share of a day's study time that reviews may take. */
 const REVIEW_SHARE_OF_STUDY_TIME = 0.2;
 const FINAL_REVIEW_DAYS = 7;
 const MAX_LOOKAHEAD_DAYS = 365;
 
+/** Numbers of reviews. Any that isn't written is quick. */
+export interface ReviewTally {
+  readonly quick: number;
+  readonly written: number;
+}
+
+const NO_REVIEWS: ReviewTally = { quick: 0, written: 0 };
+
 export interface ReviewWorkload {
   /** The number of due reviews within today's limit. */
   readonly dueTodayCount: number;
+  /** The same reviews, by kind. */
+  readonly dueToday: ReviewTally;
   /** The number of due reviews that are deferred to later days. */
   readonly backlogCount: number;
-  /** The days needed to clear the backlog. This is a lower bound, because reviewed cards come due again. */
+  /** The fewest days that would clear the backlog, if no card came due again. It is `Infinity` if a year wouldn't. */
   readonly daysToClearBacklog: number;
-  /** The number of reviews that come due later today. */
+  /** The number of reviews that come due later today, within its limit. */
   readonly laterTodayCount: number;
-  /** The next day on which reviews come due, where 1 means tomorrow. */
+  /** The next day on which reviews come due, where 1 means tomorrow, and how many its limit allows. */
   readonly nextDue?: { readonly inDays: number; readonly count: number };
 }
 
@@ -37,7 +51,7 @@ export function getDailyReviewLimit({ preferences, interviewDate, easyDays }: Le
   const defaultLimit =
     hoursPerWeek === undefined
       ? DAILY_REVIEW_LIMITS.standard
-      : Math.floor(((hoursPerWeek * 60) / 7) * REVIEW_SHARE_OF_STUDY_TIME * REVIEWS_PER_MINUTE);
+      : Math.floor(((hoursPerWeek * 60) / 7) * REVIEW_SHARE_OF_STUDY_TIME * QUICK_REVIEWS_PER_MINUTE);
   const limit = preferences?.maxDailyReviews ?? defaultLimit;
   return easyDays?.includes(getIsoWeekday(day)) ? Math.ceil(limit / 2) : limit;
 }
@@ -49,9 +63,43 @@ export function isFinalReviewDue({ lastReview }: ReviewCard, learner: Learner, t
   return today >= firstDay && getLearnerStudyDate(learner, lastReview ?? 0) < firstDay;
 }
 
+export const tallyReviews = (cardIds: readonly string[], bank: QuestionBank): ReviewTally => {
+  const written = cardIds.filter((id) => isWrittenReview(id, bank)).length;
+  return { quick: cardIds.length - written, written };
+};
+
+/** Returns whole minutes, rounded up. */
+export const estimateReviewMinutes = ({ quick, written }: ReviewTally): number =>
+  Math.ceil(quick / QUICK_REVIEWS_PER_MINUTE) + written * WRITTEN_REVIEWS.minutes;
+
+const countAll = ({ quick, written }: ReviewTally): number => quick + written;
+
+const add = (a: ReviewTally, b = NO_REVIEWS): ReviewTally => ({
+  quick: a.quick + b.quick,
+  written: a.written + b.written,
+});
+
+const subtract = (a: ReviewTally, b: ReviewTally): ReviewTally =>
+  add(a, { quick: -b.quick, written: -b.written });
+
 /**
- * `due` counts the reviews due now, and `done` those finished today. `forecast` has the due times of the other
- * cards in epoch milliseconds. A learner who asks on a rest day still gets reviews.
+ * Returns those of the due reviews that a day still has time for. Its limit counts quick ones, so a written one uses several.
+ * Under a limit of 12, half of the time is too short for a written one, and the learner has to ask for those.
+ */
+function fitToLimit(due: ReviewTally, limit: number, done = NO_REVIEWS): ReviewTally {
+  const cost = WRITTEN_REVIEWS.minutes * QUICK_REVIEWS_PER_MINUTE;
+  const room = Math.max(0, limit - done.quick - cost * done.written);
+  const maxWritten = Math.min(
+    WRITTEN_REVIEWS.maxPerDay,
+    Math.floor((limit * WRITTEN_REVIEWS.maxShare) / cost),
+  );
+  const written = Math.min(due.written, Math.max(0, maxWritten - done.written), Math.floor(room / cost));
+  return { quick: Math.min(due.quick, room - cost * written), written };
+}
+
+/**
+ * `due` counts the reviews due now, and `done` those finished today. `forecast` has the other cards, with their due
+ * times in epoch milliseconds. A learner who asks on a rest day still gets reviews.
  */
 export function computeReviewWorkload(
   learner: Learner,
@@ -59,37 +107,50 @@ export function computeReviewWorkload(
     due,
     done,
     forecast,
-  }: { readonly due: number; readonly done: number; readonly forecast: readonly number[] },
+  }: {
+    readonly due: ReviewTally;
+    readonly done: ReviewTally;
+    readonly forecast: readonly { readonly at: number; readonly isWritten: boolean }[];
+  },
   now: number,
 ): ReviewWorkload {
   const date = getLearnerStudyDate(learner, now);
-  const counts = new Map<number, number>();
-  for (const at of forecast) {
+  const getLimit = (daysAhead: number) => getDailyReviewLimit(learner, addDays(date, daysAhead));
+  const arrivals = new Map<number, ReviewTally>();
+  for (const { at, isWritten } of forecast) {
     const daysAhead = countDaysBetween(date, getLearnerStudyDate(learner, at));
-    counts.set(daysAhead, (counts.get(daysAhead) ?? 0) + 1);
+    arrivals.set(
+      daysAhead,
+      add({ quick: Number(!isWritten), written: Number(isWritten) }, arrivals.get(daysAhead)),
+    );
   }
-  const dueTodayCount = Math.min(due, Math.max(0, getDailyReviewLimit(learner, date) - done));
-  const later = counts.get(0) ?? 0;
+  const dueToday = fitToLimit(due, getLimit(0), done);
+  const laterToday = fitToLimit(arrivals.get(0) ?? NO_REVIEWS, getLimit(0), add(done, dueToday));
+  const backlog = subtract(due, dueToday);
   let days = 0;
-  for (
-    let remaining = due > dueTodayCount ? due - dueTodayCount + later : 0;
-    remaining > 0 && days < MAX_LOOKAHEAD_DAYS;
-  ) {
-    const day = addDays(date, ++days);
-    remaining +=
-      (counts.get(days) ?? 0) -
-      (isRestDay(learner.preferences?.daysOffSchedules, day) ? 0 : getDailyReviewLimit(learner, day));
+  let remaining = countAll(backlog) > 0 ? add(backlog, arrivals.get(0)) : NO_REVIEWS;
+  while (countAll(remaining) > 0 && days < MAX_LOOKAHEAD_DAYS) {
+    remaining = add(remaining, arrivals.get(++days));
+    if (!isRestDay(learner.preferences?.daysOffSchedules, addDays(date, days)))
+      remaining = subtract(remaining, fitToLimit(remaining, getLimit(days)));
   }
-  const nextDueDay = Math.min(...[...counts.keys()].filter((daysAhead) => daysAhead > 0));
-  const count = counts.get(nextDueDay);
+  const nextDue = [...arrivals]
+    .map(([inDays, tally]) => ({ inDays, count: countAll(fitToLimit(tally, getLimit(inDays))) }))
+    .filter(({ inDays, count }) => inDays > 0 && count > 0)
+    .sort((a, b) => a.inDays - b.inDays)[0];
   return {
-    dueTodayCount,
-    backlogCount: due - dueTodayCount,
-    daysToClearBacklog: days,
-    laterTodayCount: later,
-    ...(count && { nextDue: { inDays: nextDueDay, count } }),
+    dueTodayCount: countAll(dueToday),
+    dueToday,
+    backlogCount: countAll(backlog),
+    daysToClearBacklog: countAll(remaining) > 0 ? Infinity : days,
+    laterTodayCount: countAll(laterToday),
+    ...(nextDue && { nextDue }),
   };
 }
 
-export const formatReviewBacklog = ({ backlogCount, daysToClearBacklog }: ReviewWorkload): string =>
-  `${backlogCount} more ${backlogCount === 1 ? 'is' : 'are'} ${daysToClearBacklog === 1 ? 'scheduled for tomorrow' : `spread over about ${formatCountWithNoun(daysToClearBacklog, 'day')}, starting with the ones you’re most likely to forget`}.`;
+export function formatReviewBacklog({ backlogCount, daysToClearBacklog }: ReviewWorkload): string {
+  const subject = `${backlogCount} more ${backlogCount === 1 ? 'is' : 'are'}`;
+  if (daysToClearBacklog === Infinity) return `${subject} beyond your daily limit.`;
+  if (daysToClearBacklog === 1) return `${subject} scheduled for tomorrow.`;
+  return `${subject} spread over about ${formatCountWithNoun(daysToClearBacklog, 'day')}, starting with the ones you’re most likely to forget.`;
+}

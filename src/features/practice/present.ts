@@ -26,7 +26,7 @@ import {
   toQuestionAnswer,
 } from '../../content/questions/index.ts';
 import type { QuizItemArgs } from './actions.ts';
-import { quizActions } from './actions.ts';
+import { quizActions, reviewActions } from './actions.ts';
 import { describeDeepDiveOutcome } from './browser.ts';
 import type { AnsweredQuizItem, QuizItem } from './learning.ts';
 import { buildOrderingQuestionBlocks, toOrderingQuestionArgs } from './ordering.ts';
@@ -312,9 +312,13 @@ export function buildSelfGradeConfirmation(answered: AnsweredQuizItem, now: numb
 
 export function buildSessionFinishedBlocks(
   item: Pick<QuizItem, 'sessionItem'>,
-  { markdown, dueCount, followUpBlocks }: SessionSummary,
+  summary: SessionSummary,
 ): MessageBlock[] {
-  return [text(markdown), buttons(...buildSessionEndButtons(item, dueCount)), ...followUpBlocks];
+  return [
+    text(summary.markdown),
+    buttons(...buildSessionEndButtons(item, summary)),
+    ...summary.followUpBlocks,
+  ];
 }
 
 export const GRADE_LABELS: Record<FsrsGrade, string> = { 1: 'Forgot', 2: 'Hard', 3: 'Good', 4: 'Easy' };
@@ -369,15 +373,20 @@ const buildGradeButtons = (
 function buildContinueButtons(item: AnsweredQuizItem, options: AnswerResultOptions): Button[] {
   if (!item.isLastInSession)
     return [{ action: quizActions.next.id(toQuizItemArgs(item)), label: 'Next', style: 'primary' }];
-  return buildSessionEndButtons(item, options.sessionSummary?.dueCount ?? 0);
+  return buildSessionEndButtons(item, options.sessionSummary);
 }
 
-function buildSessionEndButtons(item: Pick<QuizItem, 'sessionItem'>, dueCount: number): Button[] {
+function buildSessionEndButtons(
+  item: Pick<QuizItem, 'sessionItem'>,
+  summary: SessionSummary | undefined,
+): Button[] {
   const { mode, questions, filter } = item.sessionItem.session;
   if (filter.nextButton) return [{ ...filter.nextButton, style: 'primary' }];
   const action = quizActions.more.id(toQuizItemArgs(item));
-  if (dueCount > 0 && mode === 'review')
-    return [{ action, label: `Review ${dueCount} more`, style: 'primary' }];
+  if (summary?.dueCount && mode === 'review')
+    return [{ action, label: `Review ${summary.dueCount} more`, style: 'primary' }];
+  if (summary?.hasBacklog && mode === 'review')
+    return [createContinueButton(), { action: reviewActions.beyond.id(), label: 'Keep reviewing' }];
   const label = mode === 'quiz' && questions.length > 1 ? `${questions.length} more` : 'Another question';
   return [createContinueButton(), { action, label }];
 }

@@ -18,6 +18,8 @@ export interface SessionSummary {
   readonly markdown: string;
   /** The number of reviews left for today. */
   readonly dueCount: number;
+  /** Whether more are due than the daily limit allows. */
+  readonly hasBacklog: boolean;
   readonly followUpBlocks: readonly MessageBlock[];
 }
 
@@ -70,6 +72,7 @@ export async function describeSession(
   return {
     markdown: `${result}\n${`${streak} ${load ? formatUpcomingReviews(load) : ''}`.trim()}`.trim(),
     dueCount: load?.dueTodayCount ?? 0,
+    hasBacklog: load !== undefined && load.backlogCount > 0,
     answers,
   };
 }

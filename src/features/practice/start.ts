@@ -6,6 +6,7 @@ import { UserError } from '../../bot/command.ts';
 import { loadExposure } from '../season/index.ts';
 import type { QuizItem } from './learning.ts';
 import type { PracticeContext } from './services.ts';
+import { getDueTime } from './written-reviews.ts';
 
 /** The number of questions in a review, and in one that goes beyond the daily limit. */
 export const REVIEW_LENGTHS = { standard: 20, extra: 10 };
@@ -83,6 +84,6 @@ export async function describeNextReview({
     ({ question }) => learning.isKnownQuestion(question) && !suspendedIds.has(question),
   );
   if (cards.length === 0) return undefined;
-  const earliestDue = Math.min(...cards.map((card) => card.due));
+  const earliestDue = Math.min(...cards.map((card) => getDueTime(card, learner, learning.bank)));
   return `No reviews are due. You have ${cards.length} scheduled, and the next one is due ${formatTimeUntil(earliestDue - now())}.`;
 }

@@ -3,6 +3,8 @@
 
 /** Uses the problem pages and the interview room in a real browser. */
 import { readFileSync } from 'node:fs';
+import { DAY_MS } from '@quorum/util';
+import Database from 'better-sqlite3';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { MAX_MESSAGE_LENGTH } from '../../../adapters/web/limits.ts';
@@ -416,6 +418,10 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await page.getByRole('link', { name: 'Open the problem' }).click();
   await page.waitForURL(`**/problems/${PROBLEM_ID}`);
 
+  // A written review waits for the next day, and this server's clock is the real one.
+  const db = new Database(workspace.server.env.DATABASE_URL!.slice('file:'.length));
+  db.prepare('update cards set lastReview = lastReview - ?').run(2 * DAY_MS);
+  db.close();
   await page.goto('/quiz?mode=review');
   await page.getByRole('textbox').fill(VAGUE_ANSWER);
   await page.locator('main button[type=submit]').click();

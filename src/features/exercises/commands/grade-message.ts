@@ -130,7 +130,7 @@ export function renderGrade(
     ];
   const { summary } = grade.failure ?? {};
   const reviewNotes =
-    attempt.reviewQuestionIds.length > 0 ? ['Related questions were added to your next `/review`'] : [];
+    attempt.reviewQuestionIds.length > 0 ? ['Related questions were added to `/review`'] : [];
   // The learner could not read the stage that failed, so the news is the pass and the next task.
   if (hasUnlockedStage) {
     const passedCount = grade.done.length;

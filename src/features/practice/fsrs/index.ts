@@ -10,7 +10,7 @@
 
 import { DAY_MS } from '@quorum/util';
 import { type CardInput, createEmptyCard, type FSRSParameters, fsrs } from 'ts-fsrs';
-import { createStudyCalendar } from '../../../bot/learner-days.ts';
+import { createStudyCalendar, getNextStudyDateStart } from '../../../bot/learner-days.ts';
 import type { FsrsCardState, FsrsGrade } from '../store/cards.ts';
 import type { Review } from '../store/reviews.ts';
 
@@ -22,12 +22,16 @@ export interface FsrsMemoryModel {
   scheduleCard(card: FsrsCardState | undefined, now: number, grade: FsrsGrade): FsrsCardState;
   /** Returns the probability, from 0 to 1, that the card would be recalled at `now`. */
   predictRecall(card: FsrsCardState, now: number): number;
+  /** Returns when the learner's date next changes, which is the earliest that a written review comes back. */
+  getNextDateStart(now: number): number;
 }
 
 /** Defines a learner's day boundaries and scheduling deadline. */
 export interface FsrsCalendarOptions {
   /** An IANA time zone name, if the learner has set one. */
   readonly timezone?: string | undefined;
+  /** The zone of the learner's dates, which may be their group's. */
+  readonly dateTimezone?: string;
   /** When the learner's day ends, in minutes after midnight. */
   readonly dayEndMinute?: number;
   /** No card is scheduled after this time, in epoch milliseconds. */
@@ -41,7 +45,7 @@ export const DEFAULT_FSRS_LEARNING_STEPS: Partial<FSRSParameters> = {
 
 export function createFsrsMemoryModel(
   parameters: Partial<FSRSParameters> = DEFAULT_FSRS_LEARNING_STEPS,
-  { timezone, dayEndMinute, deadlineAt = Number.POSITIVE_INFINITY }: FsrsCalendarOptions = {},
+  { timezone, dateTimezone, dayEndMinute, deadlineAt = Number.POSITIVE_INFINITY }: FsrsCalendarOptions = {},
 ): FsrsMemoryModel {
   const scheduler = fsrs(parameters);
   const days = createStudyCalendar(timezone, dayEndMinute);
@@ -76,6 +80,8 @@ export function createFsrsMemoryModel(
       card.lastReview === null
         ? 0
         : scheduler.forgetting_curve(Math.max(0, now - card.lastReview) / DAY_MS, card.stability),
+    getNextDateStart: (now) =>
+      getNextStudyDateStart({ timezone: dateTimezone, preferences: { dayEndMinute } }, now),
   };
 }
 

@@ -58,6 +58,7 @@ export function createLearnerMemoryModels(
       interviewDate !== undefined && countDaysUntil(learner, interviewDate, now) > 0;
     return {
       timezone,
+      dateTimezone: getLearnerTimezone(learner),
       dayEndMinute: learner.preferences?.dayEndMinute,
       ...(hasUpcomingInterview && {
         deadlineAt: getStudyDayStart(getLearnerTimezone(learner), interviewDate),

@@ -84,6 +84,7 @@ it('records whether the candidate found the colleague’s bug, also if they revi
   await ana.press('Show the trace');
   const menu = ana.findControl(/^Tick/);
   expect(await ana.press('None of these')).toContain('You missed this: Finds what goes wrong');
+  await group.advance({ days: 1 });
   expect(await ana.run('/review')).toMatch(inOrder('A colleague', 'What goes wrong?'));
   expect(Object.keys((await loadOwnInterview(ana)).state.discussions)).toEqual(['clarify']);
   expect(await tickAll(ana, menu)).toMatch(/What worked\W+Finds what goes wrong/);
@@ -105,6 +106,7 @@ it('advises the largest gap, and brings the missed questions back in /review and
     inOrder('Assessed by you', 'What worked', 'You missed', 'Practice next', term.slice(1), advice),
   );
   expect(await ana.press('Practice now')).toContain(codes.question);
+  await group.advance({ days: 1 });
   expect(await ana.run('/progress')).toMatch(/✅✅ .*Review 2 due/s);
   expect(await ana.run('/review')).toContain(getTopic(problem, 'api').question);
 });
@@ -114,6 +116,7 @@ it('follows the ticks however often they change afterward', { tags: 'slow' }, as
   for (const isRecalled of [true, false, false, true]) {
     await ana.choose('Review an answer', 'codes');
     await (isRecalled ? tickAll(ana) : ana.press('None of these'));
+    await group.advance({ days: 1 });
     expect((await ana.run('/progress')).includes('Review 1 due')).toBe(!isRecalled);
   }
   await ana.choose('Review an answer', 'codes');

@@ -8,13 +8,16 @@ import {
   recordPeerTick,
 } from '../../../../src/features/interview/state/point-results.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
-import { type Member, openSampleGroup } from '../../../support/group/index.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { loadOwnInterview, skipToTopic, startInterview } from '../../../support/group/steps.ts';
 
 const problem = getProblem('stock-exchange');
 
+let group: TestGroup;
+
 async function startAlone(problemId: string): Promise<Member> {
-  const ana = (await openSampleGroup()).join('Ana');
+  group = await openSampleGroup();
+  const ana = group.join('Ana');
   await startInterview(ana, problemId);
   return ana;
 }
@@ -41,6 +44,7 @@ it.each([
   if (topic === 'estimate') await ana.fill('Enter my figures', { figure0: '3' });
   await ana.run('/mock end');
   if (topic !== 'estimate') await admitMiss(ana, topic);
+  await group.advance({ days: 1 });
   expect(await ana.run('/review')).toContain(getTopic(problem, topic).question);
   expect(await ana.fill('Answer', { words: 'I am still not sure about it.' })).toContain(answer);
 });

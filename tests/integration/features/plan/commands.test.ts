@@ -402,6 +402,7 @@ describe('following a plan', () => {
       key: 'miss',
     };
     await recordDeepDiveResult({ ...miss, assessor: 'peer' }, (await user.loadLearner()).id, group.services);
+    await group.advance({ days: 1 });
     expect((await loadPlan(user)).openToday.at(-1)?.title).toBe('Review 1 question');
   });
 
@@ -414,7 +415,7 @@ describe('following a plan', () => {
     expect(plan!.welcome).toContain('Welcome back');
     expect(plan!.open[0]!.minutes).toBeLessThanOrEqual(10);
     await group.advance({ days: 16 });
-    expect(await user.run('/plan')).toMatch(/it drops .*\d mock interviews and \d behavioral round/);
+    expect(await user.run('/plan')).toMatch(/it drops .*\d mock interviews, and \d behavioral round/);
   });
 
   it('starts a mock interview at the target level, and does not count one that was ended at once', {

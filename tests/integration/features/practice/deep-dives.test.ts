@@ -45,6 +45,7 @@ it.each([
 it('asks a missed deep dive as an open question, once and for no points', async () => {
   await assess();
   await assess();
+  await group.advance({ days: 1 });
   await ana.run('/progress');
   expect(await ana.press('Review 1 due')).toMatch(inOrder(codes.question, codes.pushback!));
   expect(ana.replyText).not.toContain(codes.answer);
@@ -66,8 +67,10 @@ it('asks a missed deep dive as an open question, once and for no points', async 
 
 it('keeps one card, at the latest level, until it is recalled', async () => {
   await assess();
+  await group.advance({ days: 1 });
   expect((await writeAnswer()).options).toHaveLength(2);
   await assess({ level: 5, key: 'second' });
+  await group.advance({ days: 1 });
   expect((await writeAnswer()).options).toHaveLength(3);
   expect(await ana.press('None of these')).toContain('Not recalled yet');
   await group.advance({ days: 1 });
@@ -89,6 +92,7 @@ it('schedules neither a recalled deep dive nor a withdrawn one', async () => {
 
 it('gives the web app the strong answer only after the learner’s own', async () => {
   await assess();
+  await group.advance({ days: 1 });
   const { item } = await ana.callEndpoint<{ item: QuizItemRef }>('quiz/start', { mode: 'review' });
   const respond = (response: object) => ana.callEndpoint<QuestionView>('quiz/answer', { ...item, response });
   expect(JSON.stringify(await ana.callEndpoint('quiz/hint', item))).not.toContain(codes.answer);
@@ -112,6 +116,7 @@ it('fits the longest deep dive and a long answer in one Discord message', { tags
     )
     .sort((a, b) => b.length - a.length);
   await assess({ ...longest, level: 5 });
+  await group.advance({ days: 1 });
   await writeAnswer('word\n'.repeat(800));
   expect(encodeDiscordReply(ana.reply!.blocks, { extras: 'last' }).parts).toHaveLength(1);
 });

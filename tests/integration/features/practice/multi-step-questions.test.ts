@@ -103,7 +103,7 @@ describe('study habits', () => {
     await ana.press('I don’t know');
     await missEveryQuestion();
     expect(ana.replyText).toContain(
-      '**0 of 5 correct.** You missed the most in *Consensus*.\nYou’re on a **1-day** streak. Upcoming reviews: 5 later today.',
+      '**0 of 5 correct.** You missed the most in *Consensus*.\nYou’re on a **1-day** streak. Upcoming reviews: 4 later today, 1 tomorrow.',
     );
     expect(ana.buttons).toContainEqual(
       expect.objectContaining({ label: 'Set up study plan', action: 'plan:setup' }),
@@ -146,8 +146,9 @@ describe('study habits', () => {
     await missEveryQuestion();
     await group.advance({ days: 9 });
     await ana.run('/settings limit=1');
+    // One of the five is written, and so never fits this limit.
     expect(await ana.run('/review')).toContain(
-      'You have 1 to review today. 4 more are spread over about 4 days',
+      'You have 1 to review today. 4 more are beyond your daily limit',
     );
     await play(ana, 'Show answer', /^Easy/);
     expect(await ana.run('/review')).toContain('You’re done for today.');
@@ -159,7 +160,7 @@ describe('study habits', () => {
     expect(
       computeReviewWorkload(
         { id: 0, name: '', easyDays: [6], preferences },
-        { due: 140, done: 0, forecast: [] },
+        { due: { quick: 140, written: 0 }, done: { quick: 0, written: 0 }, forecast: [] },
         Date.parse(FRIDAY),
       ),
     ).toMatchObject({ dueTodayCount: 40, daysToClearBacklog: 4 });
