@@ -242,7 +242,7 @@ describe('a plan', () => {
       const early = (await listOpenTasks(member)).filter(({ kind }) => kind === 'sketch').slice(0, 5);
       const planted = shuffleList(early.map(getProblemId), random).slice(0, 2).sort();
       const isRight = (subject: string) =>
-        random() < (planted.some((id) => subject.includes(getTitle(id))) ? 0.25 : 0.75);
+        random() < (planted.some((id) => subject.includes(getTitle(id))) ? Number(process.env.RATE ?? 0.1) : 0.75);
       learners.push({ member, planted, isRight });
     }
     for (const _day of range(14)) {
