@@ -241,8 +241,12 @@ describe('a plan', () => {
       await savePlan('2027-01-25', member);
       const early = (await listOpenTasks(member)).filter(({ kind }) => kind === 'sketch').slice(0, 5);
       const planted = shuffleList(early.map(getProblemId), random).slice(0, 2).sort();
-      const isRight = (subject: string) =>
-        random() < (planted.some((id) => subject.includes(getTitle(id))) ? Number(process.env.RATE ?? 0.1) : 0.75);
+      // They have a sixth of a weak problem's points in its sketch, and don't improve in its reviews.
+      const getRate = (subject: string) =>
+        planted.some((id) => subject.includes(getTitle(id)))
+          ? Number(subject.startsWith('Sketch')) / 6
+          : 0.75;
+      const isRight = (subject: string) => random() < getRate(subject);
       learners.push({ member, planted, isRight });
     }
     for (const _day of range(14)) {
@@ -260,7 +264,6 @@ describe('a plan', () => {
     for (const { member, planted } of learners) {
       const first = (await loadSpots(member)).priorities.slice(0, 2).map(({ problemId }) => problemId);
       const lists = [first, await listRepeats(member)];
-      console.log(planted, lists, (await loadSpots(member)).problems.map((p) => p.id+p.result).join());
       if (lists.every((list) => list.sort().join() === planted.join())) foundCount++;
     }
     expect(foundCount).toBeGreaterThanOrEqual(0.9 * seeds.length);
