@@ -12,7 +12,7 @@ import { loadStudyHistory, type StudyHistory, type StudyRequest } from './histor
 import { buildStudyList, OPENING_LESSONS, type StudyList } from './list.ts';
 import { type MarkedUnit, markUnits } from './marks.ts';
 import { buildSchedule, type ScheduledDay } from './schedule.ts';
-import { type CompletedStudyTask, getTaskKey, type StudyTask } from './task.ts';
+import { type CompletedStudyTask, getTaskKey, isCompleted, type StudyTask } from './task.ts';
 
 export interface StudyPlan {
   readonly goal: ActiveGoal;
@@ -160,7 +160,7 @@ const createReviewTask = (reviews: ReviewTally, day: string): StudyTask => ({
   path: '/quiz?mode=review',
 });
 
-/** Compares today's cut with the plan that the learner would have had on the first day they were away. */
+/** Compares today's cut with the plan that the learner last saw, on the day before they went away. */
 function findAbsence(
   { startedOn }: ActiveGoal,
   cutter: PlanCutter,
@@ -172,9 +172,9 @@ function findAbsence(
   const missedDays = buildSchedule(cutter, { today: firstDayAway }, history).filter(
     ({ day, tasks }) => day < history.today && tasks.length > 0,
   ).length;
-  const [before, after] = [cutter.cut(firstDayAway), cutter.cut(history.today)];
+  const [before, after] = [cutter.cut(addDays(firstDayAway, -1)), cutter.cut(history.today)];
   const droppedTasks = [
-    ...difference(before.tasks, after.tasks),
+    ...difference(before.tasks, after.tasks).filter((task) => !isCompleted(task)),
     ...differenceBy(before.rounds, after.rounds, ({ key }) => key).map(() => BEHAVIORAL_ROUND),
   ];
   return missedDays === 0 ? undefined : { missedDays, droppedTasks };

@@ -406,6 +406,15 @@ describe('following a plan', () => {
     expect((await loadPlan(user)).openToday.at(-1)?.title).toBe('Review 1 question');
   });
 
+  it('counts what was left undone on the last day before an absence among what it drops', async () => {
+    const user = await submitGoal({ interview: 'in 21 days', hours: '7', level: ['4'] });
+    const { length } = await listTasks(user);
+    await group.advance({ days: 2 });
+    expect((await loadPlan(user)).absence!.droppedTasks).toHaveLength(
+      length - (await listTasks(user)).length,
+    );
+  });
+
   it('says what it dropped after missed days', async () => {
     const user = await submitGoal();
     await group.advance({ days: 10 });
