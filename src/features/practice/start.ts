@@ -8,8 +8,11 @@ import type { QuizItem } from './learning.ts';
 import type { PracticeContext } from './services.ts';
 import { getDueTime } from './written-reviews.ts';
 
-/** The number of questions in a review, and in one that goes beyond the daily limit. */
-export const REVIEW_LENGTHS = { standard: 20, extra: 10 };
+/**
+ * The most questions in a review, and in one that goes beyond the daily limit. A review is long enough for a whole day, so
+ * that it asks as many as its button said.
+ */
+export const REVIEW_LENGTHS = { standard: 100, extra: 10 };
 
 /** Naming the kind of bug would give the puzzle away. */
 export const DUE_PUZZLE_MESSAGE = 'A design review puzzle is due.';

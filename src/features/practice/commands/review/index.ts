@@ -23,7 +23,7 @@ const reviewCommand: Command<PracticeServices> = defineCommand({
       .number()
       .int()
       .min(1)
-      .max(100)
+      .max(REVIEW_LENGTHS.standard)
       .default(REVIEW_LENGTHS.standard)
       .describe('Maximum number of questions'),
   }),
