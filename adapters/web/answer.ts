@@ -71,9 +71,14 @@ export async function answerWebEvent(services: WebReplyServices, request: Pendin
     services.closeSignal.throwIfAborted();
     if (!reply || reply.blocks.length === 0) return;
     busy.clearWaiting();
-    await retryOnDatabaseOutage(async () => showReply(services, request, reply, await notice.id())).catch(
-      (error) => reportDisplayFailure(services, request, error),
-    );
+    await retryOnDatabaseOutage(async () => {
+      await showReply(services, request, reply, await notice.id());
+      if (reply.privateFollowUp)
+        await services.messageWriter.post(chatEvent.channelRef, privateReply(...reply.privateFollowUp), {
+          idempotencyKey: `follow-up ${chatEvent.id}`,
+          to: chatEvent.user.id,
+        });
+    }).catch((error) => reportDisplayFailure(services, request, error));
   };
   await services.enqueue(chatEvent, ackMode, handleAndShow).finally(busy.clear);
 }

@@ -179,7 +179,7 @@ export interface Reply {
    * adds a Details button that shows the rest privately. Adapters never receive this field.
    */
   readonly summary?: readonly MessageBlock[];
-  /** A second message that only the user sees. It is set only on Discord interactions and in Slack. */
+  /** A second message that only the user sees. Discord can send it only after an interaction, and MCP never does. */
   readonly privateFollowUp?: readonly MessageBlock[];
   /**
    * True if only the user may see the reply. This overrides a public acknowledgment, as happens with errors.

@@ -161,6 +161,51 @@ it('plays a pair’s Amazon round', async () => {
   await finishJourney('amazon-pair', [ana, INTERVIEWED], [ben, INTERVIEWED]);
 });
 
+it('plays one candidate through five interviews with three partners', async () => {
+  const group = await openGroup('discord');
+  const [ana, ben, eva, raj] = [group.join('Ana'), group.join('Ben'), group.join('Eva'), group.join('Raj')];
+  async function finish(partner: Member, feedback: Record<string, string>) {
+    await partner.press(/ guide$/);
+    await group.advance({ minutes: 10 });
+    await partner.say('Let’s stop there.');
+    await ana.run('/mock end');
+    await partner.fill('Give feedback', feedback);
+    await ana.press('My debrief');
+  }
+  const waitForNext = () => group.advance({ days: 2 });
+
+  await startInterview(ana, 'payments', ben);
+  await finish(ben, { hire: 'no', change: 'You never say what happens when a write times out.' });
+  await waitForNext();
+
+  // She has only advice, which she turns into a focus once the interview has started.
+  await startInterview(ana, 'chat', eva);
+  await ana.fill('Set my focus', { focus: 'For every write, say what happens if it times out.' });
+  await ana.press('Share my focus');
+  await finish(eva, { focus: 'The same', hire: 'no', change: 'You retried the send, but without a key.' });
+  await waitForNext();
+
+  // She keeps it to herself.
+  await startInterview(ana, 'url-shortener', raj);
+  await finish(raj, { hire: 'yes', worked: 'You covered timeouts before I asked.' });
+  await waitForNext();
+
+  await startInterview(ana, 'ticket-sales', ben);
+  await ana.press('Share my focus');
+  await finish(ben, { focus: 'Better', hire: 'yes', change: 'Give the figure first, and then explain it.' });
+  await ana.fill('Change my focus', { focus: 'Lead with the number.' });
+  await waitForNext();
+
+  await startInterview(ana, 'round=behavioral', raj);
+  await ana.press('Share my focus');
+  await finish(raj, { focus: 'Didn’t come up', feedback: 'Say what you did, and not what the team did.' });
+  await ana.run('/mock history');
+  for (const member of [ana, raj])
+    await expect(formatTranscript(member)).toMatchFileSnapshot(
+      `five-interviews.${member.user.name.toLowerCase()}.txt`,
+    );
+});
+
 it('plays a simulation and the leaderboard', async () => {
   const group = await openGroup('discord');
   const [ana, ben] = [group.join('Ana'), group.join('Ben')];

@@ -22,6 +22,9 @@ const swapRoles = (steps: string) => steps.replace(/\b[AB]\b/g, (role) => (role 
 const giveFeedback = (role: string) =>
   `${role} (Give|Leave) feedback, ${role} (Give|Your) feedback?, ${role} submit`;
 
+const setFocus = (role: string) =>
+  `${role} (Set|Change) my focus, ${role} (Set|Change) my focus?, ${role} submit`;
+
 const PAIR = 'A /mock start round=design, B Join';
 const BOOK = 'A Propose a time, A .*time zone.*?, A Choose a time?, A submit, B Accept';
 const TALK = 'A say, wait 6, B say, wait 6, B say';
@@ -59,6 +62,24 @@ export const ERRANDS: readonly Errand[] = [
     'a saved story',
     [0, 0, 0],
     'A /mock stories, A Write a story, A Edit, A Practice this story, A Tell it as written',
+  ),
+  defineErrand(
+    'a focus',
+    [3, 2, 2],
+    `${PAIR}, ${SHORT_TURN}, A My debrief, ${setFocus('A')}`,
+    // C takes a seat after the sharing, and then interviews A with no sharing at all.
+    `${PAIR}, A Start, A Share my focus, B Interviewer guide, ${TALK}, B Leave, C Join.*interviewer`,
+    `C Interviewer guide, C say, A /mock end, A End now?, ${giveFeedback('B')}, ${giveFeedback('C')}`,
+    'A My debrief, C More, C Download transcript',
+    `A /mock start round=behavioral, C Join, A Start, ${STORIES.replaceAll('B ', 'C ')}, A /mock end, A End now?`,
+    giveFeedback('C'),
+  ),
+  defineErrand(
+    'erasure after sharing a focus',
+    [0, 2, 0],
+    `${PAIR}, ${SHORT_TURN}, A My debrief, ${setFocus('A')}`,
+    `A /mock start round=behavioral, B Join, A Start, A Share my focus, ${STORIES}, A /mock end, A End now?`,
+    `B Give feedback, ${ERASE}, B Give feedback?`,
   ),
   defineErrand('an abandoned round', [1, 1, 0], 'A /mock start round=behavioral, B Join, A Start', STORIES),
   defineErrand('leaving', [1, 1, 0], PAIR, 'C Join, C Leave.*, A Start', TALK, 'B Leave, A Continue alone'),

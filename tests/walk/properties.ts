@@ -60,6 +60,8 @@ export function watchProperties(
   const standings = new Map<Member, Map<string, number>>();
   /** Those who haven't come back since they erased their data. */
   const erased = new Set<Member>();
+  /** By marker, the user IDs of those who had an interviewer's seat in a round when its candidate shared that focus. */
+  const focusReaders = new Map<string, Set<string>>();
   let seats: string[] = [];
   const select = (query: string, ...args: unknown[]) =>
     database
@@ -94,6 +96,11 @@ export function watchProperties(
       const evidence = `${marker}, from ${source}, reached ${readerId ?? 'the channel'}`;
       if (isErased) fail('erased text is never shown', evidence);
       if (PUBLIC_SOURCE.test(source) || readerId === author.user.id) continue;
+      if (source.startsWith('mock:focus-saved')) {
+        if (!readerId || !focusReaders.get(marker)?.has(readerId))
+          fail('nobody reads a focus that wasn’t shared with them', evidence);
+        continue;
+      }
       if (source.startsWith('daily:say')) {
         if (!members.some((one) => one.user.id === readerId && mayReadAnswer(one, marker)))
           fail('nobody reads an answer before they may', evidence);
@@ -114,6 +121,21 @@ export function watchProperties(
     }
   }
 
+  /** Takes the seats from the tables, and the focus from the candidate's receipt, so that it trusts no list of readers. */
+  async function recordSharing(candidate: Member, action: string): Promise<void> {
+    const [, , designId, storiesId] = action.split(':');
+    const stories = storiesId ? await store.behavioralRounds.get(Number(storiesId)) : undefined;
+    const interviewId = Number(designId) || stories?.state.amazon?.interviewId;
+    const seated = interviewId
+      ? (await store.interviews.listParticipants(interviewId)).flatMap(({ role, learner }) =>
+          role === 'interviewer' ? learner : [],
+        )
+      : [stories?.partner?.learner, ...(stories?.state.otherInterviewers ?? [])];
+    const userIds = members.flatMap((one) => (seated.includes(learnerIds.get(one) ?? 0) ? one.user.id : []));
+    for (const marker of findMarkers(candidate.replyText))
+      focusReaders.set(marker, new Set([...(focusReaders.get(marker) ?? []), ...userIds]));
+  }
+
   function checkErasure(member: Member): void {
     erased.add(member);
     for (const marker of markers.values()) marker.isErased ||= marker.author === member;
@@ -131,6 +153,8 @@ export function watchProperties(
       if (!id || (one.user.id === member?.user.id && LOWERING_ACTION.test(action))) standings.delete(one);
       learnerIds.set(one, id);
     }
+    if (action.startsWith('mock:focus-share') && member?.reply && !member.reply.isRejection)
+      await recordSharing(member, action);
     for (const message of shown) {
       const text = readWithFiles(message.blocks);
       checkLeaks(text, getReaderId(message));

@@ -43,17 +43,20 @@ interface ListRowProps {
   readonly badges?: ReactNode;
   /** It appears below the title, and is cut after two lines. */
   readonly detail?: ReactNode;
+  /** It appears below the detail, in full. */
+  readonly summary?: string;
   /** The controls or figures at the end of the row. They move below the text if they don't fit beside it. */
   readonly children?: ReactNode;
 }
 
-export function ListRow({ title, path, icon, badges, detail, children }: ListRowProps) {
+export function ListRow({ title, path, icon, badges, detail, summary, children }: ListRowProps) {
   return (
     <li>
       {icon}
       <div className="row-text">
         <strong>{path ? <Link href={path}>{title}</Link> : title}</strong> {badges}
         {detail && <p className="hint">{detail}</p>}
+        {summary && <p>{summary}</p>}
       </div>
       {children && <div className="toolbar">{children}</div>}
     </li>

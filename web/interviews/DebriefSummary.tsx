@@ -8,6 +8,7 @@ import { useIsWideScreen } from '../lib/media-query.ts';
 import { AskAboutInterview } from './AskAboutInterview.tsx';
 import { interviewApi } from './api.ts';
 import { openRow } from './DebriefRow.tsx';
+import { FocusButton } from './FocusButton.tsx';
 
 /** A text of this many characters takes more than six lines on a phone. */
 const LONG_TEXT_LENGTH = 280;
@@ -19,7 +20,7 @@ export function DebriefSummary({
   readonly round: DebriefRef;
   readonly debrief: Debrief;
 }) {
-  const { opinions, awaiting, nextStep, notes } = debrief;
+  const { opinions, awaiting, focus, nextStep, notes } = debrief;
   return (
     <>
       {awaiting === 'people' && (
@@ -32,12 +33,14 @@ export function DebriefSummary({
         <OpinionView key={index} {...opinion}>
           {index === 0 && (
             <div className="practice-next stack">
+              {focus && <Markdown source={focus} />}
               <PassageView label="Practice next" text={nextStep.advice} />
               <div className="toolbar">
                 <StepButton round={round} link={nextStep.link} className="button primary" />
                 {nextStep.resource && (
                   <StepButton round={round} link={nextStep.resource} className="button" />
                 )}
+                <FocusButton source={round} />
                 <AskAboutInterview round={round} />
               </div>
             </div>

@@ -86,6 +86,7 @@ export function GuidePane({
             <Lock /> The candidate can’t see this.
           </p>
         </div>
+        {guide.focus && <Markdown source={guide.focus} />}
         {alert && (
           <div className="callout warning">
             <Markdown source={alert} />

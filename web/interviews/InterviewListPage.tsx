@@ -123,7 +123,7 @@ interface InterviewRowProps {
 }
 
 function Row({
-  interview: { roomId, title, format },
+  interview: { roomId, title, format, feedback },
   detail,
   action,
   isPrimary,
@@ -134,6 +134,7 @@ function Row({
     <ListRow
       title={title}
       path={path}
+      summary={feedback}
       detail={
         <>
           {FORMAT_NAMES[format]} · {detail}

@@ -17,6 +17,7 @@ import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { Clock } from './Clock.tsx';
 import { Debrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
+import { FocusReminder } from './FocusReminder.tsx';
 import { GuidePane } from './GuidePane.tsx';
 import { CompareDrawingButton, InterviewDrawing } from './InterviewDrawing.tsx';
 import { NextTurn } from './RoomLink.tsx';
@@ -149,6 +150,7 @@ function DesignRoom({ id }: { readonly id: number }) {
         <Clock clock={room.clock} receivedAt={receivedAt} />
       </RoomHeader>
       {query.error && <ErrorMessage error={query.error} />}
+      {!isOver && role === 'candidate' && <FocusReminder round={{ interviewId: id }} />}
       {isOver && role === 'candidate' && !wantsTranscript ? (
         <Debrief round={{ interviewId: id }}>
           <InterviewDrawing room={room} />
@@ -206,6 +208,7 @@ function BehavioralRoom({ id }: { readonly id: number }) {
       <RoomHeader title={title} details={progress.isOver ? 'Ended' : timeText}>
         {progress.isOver ? <ViewSwitch seat={seat} /> : <StoryProgress {...progress} />}
       </RoomHeader>
+      {!progress.isOver && role === 'candidate' && <FocusReminder round={{ roundId: id }} />}
       {progress.isOver && role === 'candidate' && !wantsTranscript ? (
         <Debrief round={{ roundId: id }} />
       ) : (

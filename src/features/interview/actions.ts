@@ -16,6 +16,8 @@ import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import { ROUND_CONTROLS } from './state/behavioral-machine.ts';
 
 const roundArgs = z.object({ roundId: integerArg });
+/** `topic` is set if the round has a focus, which a form can't look up. See `addFocusQuestion`. */
+const feedbackArgs = { topic: z.literal('focus').optional() };
 const moveArgs = roundArgs.extend({ step: integerArg, control: z.enum(ROUND_CONTROLS) });
 
 export const behavioralActions = defineActions('mock', {
@@ -39,7 +41,7 @@ export const behavioralActions = defineActions('mock', {
   'star-guide': roundArgs,
   'star-refresh': roundArgs.extend({ view: z.literal('full').optional() }),
   'star-steer': moveArgs,
-  'star-feedback': roundArgs,
+  'star-feedback': roundArgs.extend(feedbackArgs),
   /** Opens the debrief or, with a `view` or a later `page`, that story. A select supplies the round, or else the row. */
   'star-summary': roundArgs
     .partial()
@@ -120,6 +122,8 @@ const dismissArgs = interviewArgs.extend({
   reason: z.enum(['covered', 'not-applicable']),
   position: z.string(),
 });
+
+const eitherRoundArgs = interviewArgs.extend(roundArgs.shape).partial();
 
 const ownActions = defineActions('mock', {
   /** `position` identifies the question, which the form repeats. */
@@ -222,11 +226,12 @@ const ownActions = defineActions('mock', {
   'guide-go-to': interviewArgs,
   'guide-dismiss': dismissArgs,
   /** `feedback` opens an interviewer's form, and `feedback-sent` handles its submission. */
-  feedback: interviewArgs,
+  feedback: interviewArgs.extend(feedbackArgs),
   'feedback-sent': interviewArgs,
   /** `focus` opens the form for a member's focus, and `focus-saved` handles its submission. See `FocusSource`. */
-  focus: interviewArgs.extend(roundArgs.shape).partial(),
+  focus: eitherRoundArgs,
   'focus-saved': noArgs,
+  'focus-share': eitherRoundArgs,
   /** With `leave`, a participant gives up their seat. With `alone`, the candidate goes on without any of them. */
   leave: interviewArgs,
   alone: interviewArgs,

@@ -79,6 +79,8 @@ export interface InterviewSummary {
   readonly startedAt: number;
   /** The current stage or, once the interview is over, its result. */
   readonly progress: string;
+  /** For its candidate, a line of plain text with the votes and the start of what to change. It may be empty. */
+  readonly feedback?: string;
   /** The time that was left when the server responded. It is negative in overtime. A behavioral round has no clock. */
   readonly timeLeftMs?: number;
 }
@@ -207,6 +209,8 @@ export interface GuideCue extends Cue {
 export interface InterviewerGuide {
   readonly topic: string;
   readonly title: string;
+  /** The candidate's focus, if they shared it with this reader. */
+  readonly focus?: string;
   /** What has to happen before the script goes on. */
   readonly alert?: string;
   /** The question, its pushback and the next hint. */

@@ -75,6 +75,8 @@ export interface Debrief {
   readonly opinions: readonly Opinion[];
   /** Who has yet to give an opinion. `mock/review` asks the model for its own. */
   readonly awaiting?: 'people' | 'model';
+  /** The focus that the round was given, and how its readers say that it went. */
+  readonly focus?: string;
   readonly nextStep: NextStep;
   /** Only what code checked: the figures in the estimates' fields, and the judge's verdicts. */
   readonly verified: readonly string[];
@@ -104,6 +106,16 @@ export interface RoundAdvice {
 /** Names the debrief whose advice the focus form shows. Without either ID, or any advice there, it shows the latest. */
 export type FocusSource = { readonly interviewId?: number; readonly roundId?: number };
 
+/** What a candidate is told in private while their round runs: their focus, or else their latest advice. */
+export interface FocusReminder {
+  readonly text: string;
+  /** Says who has the focus, and who could be given it. */
+  readonly note?: string;
+  readonly canShare?: boolean;
+  /** Set if they have yet to write a focus. */
+  readonly offersForm?: true;
+}
+
 /** `option` answers the question at `index`, provided that it still has this hash. */
 export interface QuizMove {
   readonly interviewId: number;
@@ -122,7 +134,7 @@ export interface QuizStep {
   };
 }
 
-/** Only the candidate may call these. */
+/** Only the candidate may call these for a round. */
 export type DebriefApi = {
   'mock/debrief': { input: DebriefRef; output: Debrief };
   /** Has the model write what it still owes, which can take two minutes. If it didn't, `failure` says why. */
@@ -138,6 +150,9 @@ export type DebriefApi = {
   'mock/ask-about': { input: DebriefRef & { readonly question: string }; output: Passage };
   /** Returns the user's focus in plain text, and what to show above the form for it. */
   'mock/focus': { input: FocusSource; output: { readonly focus?: string; readonly about: string } };
+  'mock/focus-reminder': { input: DebriefRef; output: { readonly reminder?: FocusReminder } };
+  /** Shares the user's focus with those who lead this running round now. */
+  'mock/share-focus': { input: DebriefRef; output: { readonly reminder?: FocusReminder } };
   /** An empty text clears the focus. */
   'mock/set-focus': { input: { readonly focus: string }; output: { readonly focus?: string } };
   'mock/quiz': { input: QuizMove; output: QuizStep };

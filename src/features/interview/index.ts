@@ -16,6 +16,7 @@
  *  7. `language-model/` gives a model its turns.
  *  8. `flows/` runs a round, from `start-*.ts` through `*-turn.ts`, which applies and saves a move, to `conclude.ts`.
  *     Each minute, `timekeeper.ts` visits the unfinished rounds, and delivers the messages that are due about any round.
+ *     `focus.ts` and `focus-sharing.ts` carry a candidate's advice from one round into the next.
  *  9. `debrief/` builds and shows the candidate's private results, starting in `load.ts`.
  * 10. `lobby/` opens, books and starts a lobby. `advance.ts` applies its deadlines each minute.
  * 11. `commands/` handles commands, presses and messages, and its `endpoints/` serve the web app and MCP.

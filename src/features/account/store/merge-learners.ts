@@ -126,6 +126,7 @@ async function reassignRows(
 
 function mergePreferences(target: LearnerRow['preferences'], source: LearnerRow['preferences']) {
   if (!source || !target) return source ?? target;
+  // Where both have a setting or a focus, the target's is kept.
   const merged = { ...source, ...target };
   for (const name of ['skippedTasks', 'planRestDays'] as const)
     if (source[name] && target[name]) merged[name] = [...new Set([...target[name], ...source[name]])];

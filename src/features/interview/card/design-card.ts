@@ -46,6 +46,7 @@ import {
   createAnswerButton,
   createButtonFactory,
   createDesignButton,
+  createFeedbackButton,
   createNextButton,
 } from '../views/design.ts';
 import { buildDrawingAdvice, type DrawingPlace } from '../views/drawing.ts';
@@ -193,7 +194,7 @@ export function listTeamControls(team: TeamInterview): Button[] {
     over: [
       state.feedbackStage !== 'closed' &&
         team.feedbackAuthors.some(owesFeedback) &&
-        create('feedback', 'Give feedback'),
+        createFeedbackButton(team),
       create('card', 'My debrief'),
       interviewers.length > 0 && {
         action: mockInterviewActions['swap-roles'].id({ interviewId: id }),

@@ -113,7 +113,7 @@ export async function playRoundMove(
 /** After an Amazon round's stories, the partner goes straight on to the design's guide. */
 async function buildNextGuide(round: BehavioralRound, context: InterviewContext): Promise<MessageBlock[]> {
   const { isEnded, amazon } = round.state;
-  if (amazon?.interviewId === undefined) return isEnded ? [] : buildPartnerGuide(round);
+  if (amazon?.interviewId === undefined) return isEnded ? [] : buildPartnerGuide(round, context);
   const record = await loadInterview(amazon.interviewId, context);
   const canRead =
     (await findOwnParticipant(record.id, context)) &&
@@ -148,7 +148,7 @@ export async function leaveRound(before: BehavioralRound, context: InterviewCont
       )
     : privateReply(
         text('You have left the round. How were the stories that you heard?'),
-        buttons({ ...createStoryFeedbackButton(id), style: 'primary' }),
+        buttons({ ...createStoryFeedbackButton(before), style: 'primary' }),
       );
 }
 

@@ -3,12 +3,19 @@
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
-import { privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
+import {
+  createOpenFormButtonReply,
+  privateReply,
+  type Reply,
+  type SelectOption,
+  text,
+} from '../../../chat/index.ts';
 import type { behavioralActions } from '../actions.ts';
 import { confirmJoin, syncRoundCard } from '../card/sync.ts';
 import { recordPresence } from '../flows/attendance.ts';
 import { concludeIfOver } from '../flows/conclude.ts';
 import { announceFeedback, UNANNOUNCED_NOTE } from '../flows/feedback.ts';
+import { addFocusQuestion, prepareFocusQuestion, readFocusResult } from '../flows/focus-sharing.ts';
 import { moveRoundToPrivate } from '../flows/private-place.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { canPartnerJoin, isRoundOver } from '../state/behavioral.ts';
@@ -31,6 +38,7 @@ import {
   roundPartnerPolicy,
   storyFeedbackPolicy,
 } from './policies.ts';
+import { showStatus } from './status.ts';
 
 export const completePrinciple = (input: string): SelectOption[] =>
   searchPrinciples(input).map(({ name }) => ({ value: toPrincipleSlug(name), label: name }));
@@ -49,7 +57,7 @@ async function joinRound({ id, state, partner }: BehavioralRound, context: Inter
 const showPartnerGuide = (round: BehavioralRound, context: InterviewContext, isFull = false): Reply =>
   isRoundOver(round.state, context.now())
     ? showRoundStatus(round, context)
-    : createGuideReply(round, ...buildPartnerGuide(round, { isFull }));
+    : createGuideReply(round, ...buildPartnerGuide(round, context, { isFull }));
 
 const withRound =
   (run: (round: BehavioralRound, context: InterviewContext) => Reply | Promise<Reply>) =>
@@ -83,7 +91,7 @@ export const behavioralHandlers: ActionHandlers<
   'star-private': { policy: roundAnswerPolicy, ackMode: 'private', run: withRound(moveRoundToPrivate) },
   'star-join': { policy: joinRoundPolicy, ackMode: 'reply', run: withRound(joinRound) },
   'star-leave': { policy: roundPartnerPolicy, ackMode: 'private', run: withRound(leaveRound) },
-  'star-more': { policy: roundControlPolicy, ackMode: 'private', run: withRound(showRoundStatus) },
+  'star-more': { policy: roundControlPolicy, ackMode: 'private', run: withRound(showStatus) },
   'star-guide': { policy: roundPartnerPolicy, ackMode: 'private', run: withRound(showPartnerGuide) },
   'star-refresh': {
     policy: roundPartnerPolicy,
@@ -100,14 +108,22 @@ export const behavioralHandlers: ActionHandlers<
   'star-feedback': {
     policy: storyFeedbackPolicy,
     ackMode: 'form',
-    form: ({ args }) => buildFeedbackForm(args.roundId),
+    form: ({ args }, _services, user) => addFocusQuestion(buildFeedbackForm(args.roundId), args, user),
     async run(interaction, context) {
+      const round = await loadRound(interaction, context);
+      if (context.chatEvent.kind === 'press') {
+        await prepareFocusQuestion(round, context.learner.id, context);
+        return createOpenFormButtonReply({
+          ...buildFeedbackForm(round.id),
+          action: context.chatEvent.action,
+        });
+      }
       const feedback = getFormFieldValue(interaction, 'feedback').trim();
       if (feedback === '')
         throw new UserError('Your feedback was empty. Write a few sentences and try again.');
-      const round = await loadRound(interaction, context);
+      const focusResult = readFocusResult(interaction, round, context.learner.id);
       await context.store.transaction(async () => {
-        await context.store.behavioralRounds.saveFeedback(round.id, feedback);
+        await context.store.behavioralRounds.saveFeedback(round.id, feedback, focusResult);
         await recordPresence(round, context);
         await concludeIfOver(round, context);
       });

@@ -1,10 +1,11 @@
 /** Handles the buttons of a debrief in chat. */
 
+import { canSender } from '../../../bot/assistant-policy.ts';
 import { type ActionHandler, type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
-import { buildBrowserBlocks } from '../../../bot/links.ts';
+import { buildBrowserBlocks, createContinueButton } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, footnote, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
@@ -26,18 +27,22 @@ import {
   toButton,
 } from '../debrief/view.ts';
 import type { DebriefRef } from '../debrief-api.ts';
+import { prepareFocusButton } from '../flows/focus.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { loadFinishedInterview } from '../store/rounds.ts';
 import { createButtonFactory } from '../views/design.ts';
 import { buildDebriefDrawingBlocks } from '../views/drawing.ts';
 import { buildReviewTrace, loadReviewedProblem } from '../whiteboard/colleague-design.ts';
 
+async function presentDebrief(ref: DebriefRef, context: InterviewContext): Promise<MessageBlock[]> {
+  const debrief = await loadDebrief(ref, context);
+  if (!canSender('use-focus', context)) return buildDebriefBlocks(ref, debrief);
+  return buildDebriefBlocks(ref, debrief, await prepareFocusButton(context.learner, context, ref));
+}
+
 export async function showDebrief(ref: DebriefRef, context: InterviewContext): Promise<Reply> {
   const failure = await requestModelReview(ref, context);
-  return privateReply(
-    ...buildDebriefBlocks(ref, await loadDebrief(ref, context)),
-    ...(failure ? [footnote(failure)] : []),
-  );
+  return privateReply(...(await presentDebrief(ref, context)), ...(failure ? [footnote(failure)] : []));
 }
 
 export async function showDebriefDetails(
@@ -56,6 +61,7 @@ export async function showDebriefDetails(
       ...(resource ? [toButton(resource)] : []),
       ...(debrief.problemId ? [create('quiz', 'Optional quiz'), create('reference', 'Model answer')] : []),
       create('transcript', 'Download transcript'),
+      ...(debrief.askNotice ? [createContinueButton()] : []),
     ),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
@@ -110,10 +116,7 @@ export async function assessFromDebrief(
   context: InterviewContext,
 ): Promise<Reply> {
   await saveOwnTicks(ref, rowId, ticked, context);
-  return privateReply(
-    footnote('Your ticks are saved.'),
-    ...buildDebriefBlocks(ref, await loadDebrief(ref, context)),
-  );
+  return privateReply(footnote('Your ticks are saved.'), ...(await presentDebrief(ref, context)));
 }
 
 export async function replyToQuestion(

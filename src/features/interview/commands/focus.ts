@@ -2,14 +2,16 @@
 
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { buttons, footnote, privateReply, type Reply, text } from '../../../chat/index.ts';
-import type { MockInterviewActionArgs } from '../actions.ts';
+import type { FocusSource } from '../debrief-api.ts';
 import { prepareFocusButton, saveFocus } from '../flows/focus.ts';
+import { buildReminderBlocks, findOwnRunningPart, shareFocus } from '../flows/focus-sharing.ts';
 import type { InterviewContext } from '../services.ts';
+import { loadLatestPart } from '../store/rounds.ts';
 import { formatFocus } from '../views/focus.ts';
 
 /** Answers a press whose form's text is no longer in memory. */
 export const offerFocusForm = async (
-  { args }: ActionInteraction<MockInterviewActionArgs<'focus'>>,
+  { args }: ActionInteraction<FocusSource>,
   context: InterviewContext,
 ): Promise<Reply> =>
   privateReply(
@@ -23,12 +25,26 @@ export async function handleFocusForm(
 ): Promise<Reply> {
   const previous = context.learner.preferences?.focus;
   const focus = await saveFocus(getFormFieldValue(interaction, 'focus'), context);
-  if (focus)
+  // An empty form may be a slip, so the reply has the words that it cleared.
+  if (!focus)
     return privateReply(
-      text(formatFocus(focus)),
-      footnote('I’ll remind you of it when your next interview starts.'),
+      text(previous ? formatFocus(previous, 'Your focus is cleared. It was') : 'You have no focus.'),
     );
-  return privateReply(
-    text(previous ? formatFocus(previous, 'Your focus is cleared. It was:') : 'You have no focus.'),
-  );
+  const learner = { ...context.learner, preferences: { ...context.learner.preferences, focus } };
+  const part = await findOwnRunningPart(context);
+  const reminder = part && !part.state.focus ? await buildReminderBlocks(part, { ...context, learner }) : [];
+  return reminder.length > 0
+    ? privateReply(...reminder)
+    : privateReply(
+        text(formatFocus(focus)),
+        footnote('I’ll remind you of it when your next interview starts.'),
+      );
+}
+
+export async function handleShareFocus(
+  { args }: ActionInteraction<FocusSource>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const part = await shareFocus(await loadLatestPart(args, context), context);
+  return privateReply(...(await buildReminderBlocks(part, context)));
 }

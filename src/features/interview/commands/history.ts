@@ -24,7 +24,8 @@ import type { Attendance } from '../store/attendance.ts';
 import { findOwnParticipant, loadRoundByKey } from '../store/rounds.ts';
 import { createStoryFeedbackButton } from '../views/behavioral.ts';
 import { buildBehavioralHistoryBlocks } from '../views/behavioral-history.ts';
-import { createButtonFactory } from '../views/design.ts';
+import { createButtonFactory, createFeedbackButton } from '../views/design.ts';
+import { addFeedbackLine } from '../views/focus.ts';
 import { getInterviewTitle } from '../views/names.ts';
 import { describeOutcome } from '../views/outcome.ts';
 
@@ -67,17 +68,15 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
       ),
     );
   const finished = records.filter(({ state }) => isInterviewOver(state));
+  const rows = [];
+  for (const record of records.slice(0, MAX_HISTORY_LINES)) {
+    const outcome = isInterviewOver(record.state) ? describeOutcome(record, attendance) : 'in progress';
+    const row = `${formatTimeTag(record.at)} **${escapeDisplayName(getInterviewTitle(record))}** ${outcome}`;
+    rows.push(await addFeedbackLine(row, record, context));
+  }
   return privateReply(
     ...owed,
-    text(
-      records
-        .slice(0, MAX_HISTORY_LINES)
-        .map(
-          (record) =>
-            `${formatTimeTag(record.at)} **${escapeDisplayName(getInterviewTitle(record))}** ${isInterviewOver(record.state) ? describeOutcome(record, attendance) : 'in progress'}`,
-        )
-        .join('\n'),
-    ),
+    text(rows.join('\n')),
     ...records
       .filter(({ state }) => !isInterviewOver(state))
       .map(({ id }) => buttons(createButtonFactory(id)('more', 'Continue or end interview'))),
@@ -115,16 +114,15 @@ async function buildOwedFeedbackBlocks(context: InterviewContext): Promise<Messa
     offers.push({
       at,
       title: getInterviewTitle(record),
-      button: createButtonFactory(id)('feedback', 'Give feedback'),
+      button: createFeedbackButton(record),
     });
   }
-  for (const { id, state, at, formerPartner } of await store.behavioralRounds.listWithoutFeedback(
-    learner.id,
-  )) {
+  for (const round of await store.behavioralRounds.listWithoutFeedback(learner.id)) {
+    const { state, at, formerPartner } = round;
     // For a partner who stayed for the design, its form covers the stories too.
     const isDue = formerPartner || (state.isEnded && !state.amazon?.hasReachedDesign);
     if (isDue && now() < (state.closedAt ?? state.activeAt) + FEEDBACK_PERIOD_MS)
-      offers.push({ at, title: nameRound(state).title, button: createStoryFeedbackButton(id) });
+      offers.push({ at, title: nameRound(state).title, button: createStoryFeedbackButton(round) });
   }
   return offers
     .sort((a, b) => b.at - a.at)

@@ -59,6 +59,7 @@ import { debriefEndpoints } from './endpoints/debrief.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
 import { storyEndpoints } from './endpoints/stories.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
+import { handleFocusForm, handleShareFocus, offerFocusForm } from './focus.ts';
 import {
   applyAdvisedSizes,
   buildFiguresForm,
@@ -72,7 +73,6 @@ import {
   showDesignBrief,
   showFullReadback,
 } from './forms.ts';
-import { handleFocusForm, offerFocusForm } from './focus.ts';
 import { goToTopicFromGuide, postCueFromGuide, showInterviewerGuide, tickPoint } from './guide.ts';
 import { showInterviewHistory } from './history.ts';
 import { lobbyHandlers } from './lobby.ts';
@@ -86,7 +86,7 @@ import { continueAlone, handleJoinInterview, leaveInterview } from './participan
 import {
   debriefOwnerPolicy,
   feedbackPolicy,
-  focusFormPolicy,
+  focusButtonPolicy,
   getDebriefInterviewId,
   interviewAnswerPolicy,
   interviewCandidatePolicy,
@@ -332,8 +332,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     more: {
       policy: interviewRoomPolicy,
       ackMode: 'private',
-      run: async ({ args }, context) =>
-        showInterviewStatus(await loadInterview(args.interviewId, context), context),
+      run: async ({ args }, context) => showStatus(await loadInterview(args.interviewId, context), context),
     },
     verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: showLatestVerdict },
     hint: createMoveHandler('hint'),
@@ -435,8 +434,9 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     },
     feedback: { policy: feedbackPolicy, ackMode: 'form', form: buildFeedbackForm, run: showFeedbackPrompt },
     'feedback-sent': { policy: feedbackPolicy, ackMode: 'private', run: sendFeedback },
-    focus: { policy: focusFormPolicy, ackMode: 'form', form: buildFocusForm, run: offerFocusForm },
+    focus: { policy: focusButtonPolicy, ackMode: 'form', form: buildFocusForm, run: offerFocusForm },
     'focus-saved': { policy: allowAll, ackMode: 'private', run: handleFocusForm },
+    'focus-share': { policy: focusButtonPolicy, ackMode: 'private', run: handleShareFocus },
     leave: { policy: leaveInterviewPolicy, ackMode: 'private', run: leaveInterview },
     alone: { policy: interviewAnswerPolicy, ackMode: 'reply', run: continueAlone },
     rate: { policy: interviewCandidatePolicy, ackMode: 'private', run: saveInterviewStarRating },

@@ -295,7 +295,7 @@ export const focusSourcePolicy: AuthorizationPolicy<InterviewServices, FocusSour
   },
 };
 
-export const focusFormPolicy: AuthorizationPolicy<InterviewServices, { readonly args: FocusSource }> = {
+export const focusButtonPolicy: AuthorizationPolicy<InterviewServices, { readonly args: FocusSource }> = {
   audienceDescription: focusSourcePolicy.audienceDescription,
   check: ({ args }, context) => focusSourcePolicy.check(args, context),
 };

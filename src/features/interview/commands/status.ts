@@ -4,8 +4,16 @@ import { compact, sortBy } from 'es-toolkit';
 import { canReadChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
-import { formatTimeTag, markChatOnly, privateReply, type Reply, text } from '../../../chat/index.ts';
+import {
+  appendBlocks,
+  formatTimeTag,
+  markChatOnly,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../chat/index.ts';
 import { isSameConversation } from '../card/thread.ts';
+import { buildReminderBlocks } from '../flows/focus-sharing.ts';
 import { buildTeamStatusBlocks } from '../flows/team-status.ts';
 import type { InterviewContext } from '../services.ts';
 import { getCardAudience } from '../state/card-posts.ts';
@@ -52,9 +60,15 @@ export async function requireCurrentPart(
   );
 }
 
-/** Shows where any kind of round stands, with the controls of the requester's role. */
-export const showStatus = async (part: RoundPart, context: InterviewContext): Promise<Reply> =>
-  isDesign(part) ? showInterviewStatus(part, context) : showRoundStatus(part, context);
+/**
+ * Shows where any kind of round stands, with the controls of the requester's role. `/mock status` also repeats the
+ * candidate's reminder. More is pressed often, so it does that only while there is someone to share the focus with.
+ */
+export async function showStatus(part: RoundPart, context: InterviewContext): Promise<Reply> {
+  const status = isDesign(part) ? await showInterviewStatus(part, context) : showRoundStatus(part, context);
+  const isPress = context.chatEvent.kind === 'press';
+  return appendBlocks(status, await buildReminderBlocks(part, context, { isOnlyToShare: isPress }));
+}
 
 export async function showInterviewStatus(
   record: InterviewRecord,

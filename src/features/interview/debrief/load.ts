@@ -1,6 +1,7 @@
 /** Computes a debrief from its round each time. It gives no score, and calls nothing a miss that nobody assessed. */
 
 import { compact } from 'es-toolkit';
+import { canSender } from '../../../bot/assistant-policy.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
 import type { Debrief, DebriefRef, Opinion } from '../debrief-api.ts';
 import { listQuestionResults } from '../flows/deep-dive-results.ts';
@@ -13,6 +14,7 @@ import { formatList } from '../state/facts.ts';
 import { FEEDBACK_PERIOD_MS, isFeedbackClosed, owesFeedback } from '../state/participants.ts';
 import { describeBar } from '../state/point-results.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import { formatFocusResults } from '../views/focus.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../views/general-problems.ts';
 import { isCompleted } from '../views/outcome.ts';
 import { findAskNotice, isModelReviewDue } from './model.ts';
@@ -42,6 +44,9 @@ export async function loadDebrief(ref: DebriefRef, context: InterviewContext): P
     title: formatTitle(parts),
     opinions: opinions.length > 0 ? opinions : [computeHeadline(parts.design, storyRows)],
     awaiting: await findAwaited(parts, context),
+    focus: canSender('use-focus', context)
+      ? await formatFocusResults(parts.design ?? parts.stories, context)
+      : undefined,
     nextStep,
     verified,
     rows: [...storyRows, ...rows],

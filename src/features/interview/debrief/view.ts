@@ -30,8 +30,8 @@ export const createAskButton = (ref: DebriefRef): Button => ({
 const buildSection = (title: string, lines: readonly string[]): MessageBlock[] =>
   lines.length > 0 ? [buildJudgeText([`**${title}**`, ...lines].join('\n'))] : [];
 
-export function buildDebriefBlocks(ref: DebriefRef, debrief: Debrief): MessageBlock[] {
-  const { title, opinions, awaiting, nextStep, verified, rows, askNotice } = debrief;
+export function buildDebriefBlocks(ref: DebriefRef, debrief: Debrief, focusButton?: Button): MessageBlock[] {
+  const { title, opinions, focus, awaiting, nextStep, verified, rows, askNotice } = debrief;
   const notes = compact([
     awaiting === 'people' && 'Feedback is still to come. I’ll mention you in the thread when it arrives.',
     ...debrief.notes,
@@ -39,15 +39,18 @@ export function buildDebriefBlocks(ref: DebriefRef, debrief: Debrief): MessageBl
   return [
     { ...heading(`Debrief: ${title}`), role: 'debrief' },
     ...opinions.flatMap(buildOpinionBlocks),
+    ...(focus ? [text(focus)] : []),
     ...buildSection('Verified by Quorum', verified),
     text(`**Practice next:** ${nextStep.advice}`),
     ...(notes.length > 0 ? [footnote(notes.join(' '))] : []),
     ...(rows.length > 0 ? [buildRowMenu(ref, rows)] : []),
     buttons(
       toButton(nextStep.link),
+      ...compact([focusButton]),
       ...(askNotice ? [createAskButton(ref)] : []),
       ...('interviewId' in ref ? [{ action: mockInterviewActions.details.id(ref), label: 'Details' }] : []),
-      createContinueButton(),
+      // A phone has room for five controls, so beside a model's button, this one moves to Details.
+      ...(askNotice && 'interviewId' in ref ? [] : [createContinueButton()]),
     ),
   ];
 }

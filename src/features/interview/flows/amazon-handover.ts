@@ -47,6 +47,7 @@ export async function startDesignIfReached(
       minutes: AMAZON_ROUND.designMinutes,
       // A partner may have heard the stories on a call.
       stories: { roundId: id, areAllTold: partner !== undefined || toldCount === state.plan.length },
+      focus: state.focus,
       interviewers,
       isLedByAssistant,
       listeningLimit: state.listeningLimit,

@@ -9,6 +9,7 @@ import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../state
 import { isDesign, loadPart, type RoundPart } from '../store/rounds.ts';
 import { FEEDBACK_FOLLOW_UP } from './conclude.ts';
 import { prepareFeedbackForms } from './feedback.ts';
+import { prepareFocusQuestion } from './focus-sharing.ts';
 
 /** The reminder is part of the closing card, which moves down its thread and so posts itself. The outbox times and retries it. */
 export const feedbackFollowUp: MessageKind<InterviewServices> = {
@@ -25,6 +26,7 @@ export const feedbackFollowUp: MessageKind<InterviewServices> = {
     if (isClosed || (isOverdue && !wasRemoved))
       await saveStage(part, isClosed ? 'closed' : 'reminded', services);
     if (isDesign(part)) await prepareFeedbackForms(part, services);
+    else if (part.partner) await prepareFocusQuestion(part, part.partner.learner, services);
     const isBlocked =
       (await services.messenger(channelRef.platform)?.checkCanPost(channelRef)) ||
       (await syncRoundCard(part, services)).length > 0;

@@ -16,7 +16,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
-import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
+import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
@@ -25,12 +25,13 @@ import { type InterviewParticipant, isFeedbackClosed, owesFeedback } from '../st
 import { describeBar, listPointResults } from '../state/point-results.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { findOwnParticipant, loadInterview, type RoundPart } from '../store/rounds.ts';
-import { createButtonFactory } from '../views/design.ts';
+import { createFeedbackButton } from '../views/design.ts';
 import { buildOpinionBlocks, listFeedbackOpinions } from '../views/feedback.ts';
 import { buildTickTopicSelect } from '../views/guide.ts';
 import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
 import { recordPresence } from './attendance.ts';
 import { concludeIfOver } from './conclude.ts';
+import { addFocusQuestion, prepareFocusQuestion, readFocusResult } from './focus-sharing.ts';
 
 const MAX_FEEDBACK_LENGTH = 1500;
 const CLOSED_TEXT =
@@ -73,6 +74,7 @@ async function prepareForm(
     problem && describeBar(problem, state.level),
   ]).join('\n\n');
   await cacheLearnerFormText(participant.learner, getFormTextName(id), about, services);
+  await prepareFocusQuestion(record, participant.learner, services);
   return about;
 }
 
@@ -106,11 +108,7 @@ export async function buildFeedbackPrompt(
       ...(await listFeedbackOpinions(record, context)).flatMap(buildOpinionBlocks),
       ...menu,
     ];
-  return [
-    text(about),
-    buttons({ ...createButtonFactory(id)('feedback', 'Give feedback'), style: 'primary' }),
-    ...menu,
-  ];
+  return [text(about), buttons({ ...createFeedbackButton(record), style: 'primary' }), ...menu];
 }
 
 export const showFeedbackPrompt = async (
@@ -121,7 +119,7 @@ export const showFeedbackPrompt = async (
 
 /** Returns undefined if the user is known to owe nothing. If no text was prepared lately, the form opens without the ticks. */
 export function buildFeedbackForm(
-  { args }: ActionInteraction<InterviewIdArgs>,
+  { args }: ActionInteraction<MockInterviewActionArgs<'feedback'>>,
   _services: unknown,
   user: ChatUser,
 ): Form | undefined {
@@ -129,7 +127,7 @@ export function buildFeedbackForm(
     getFormDraft(user, getFormTextName(args.interviewId))?.text ?? `How did they do? ${READERS_TEXT}`;
   if (!about) return undefined;
   const paragraph = { kind: 'paragraph', required: false, maxLength: MAX_FEEDBACK_LENGTH } as const;
-  return {
+  const form: Form = {
     action: mockInterviewActions['feedback-sent'].id(args),
     title: 'Your feedback',
     about,
@@ -149,6 +147,7 @@ export function buildFeedbackForm(
       { ...paragraph, name: 'change', label: 'What to change', hint: 'Start with what matters most.' },
     ],
   };
+  return addFocusQuestion(form, args, user);
 }
 
 /** @throws UserError if the form is incomplete, too long, too late, or not their first. */
@@ -166,16 +165,28 @@ export async function sendFeedback(
   if ([worked, change].some((words) => [...words].length > MAX_FEEDBACK_LENGTH))
     throw new UserError(`Each box takes up to ${MAX_FEEDBACK_LENGTH} characters.`);
   const hire = vote === 'yes';
+  const focusResult = readFocusResult(interaction, record, learner.id);
   if (!isFeedbackClosed(record.state, now()))
     await store.transaction(async () => {
-      await store.interviews.saveFeedback(record.id, learner.id, { hire, worked, change, at: now() });
+      await store.interviews.saveFeedback(record.id, learner.id, {
+        hire,
+        worked,
+        change,
+        focusResult,
+        at: now(),
+      });
       await recordPresence(record, context);
       await concludeIfOver(record, context);
     });
   const saved = (await findOwnParticipant(record.id, context, { includesFormer: true }))?.feedback;
   if (!saved) throw new UserError(CLOSED_TEXT);
   // The same form may arrive again after a failure, and must then still be announced.
-  if (saved.hire !== hire || saved.worked !== worked || saved.change !== change)
+  if (
+    saved.hire !== hire ||
+    saved.worked !== worked ||
+    saved.change !== change ||
+    saved.focusResult !== focusResult
+  )
     throw new UserError(
       'You have already given feedback. It can’t be changed, because it may have been read.',
     );

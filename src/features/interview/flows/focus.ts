@@ -22,20 +22,24 @@ const MAX_FORM_ADVICE_LENGTH = 1500;
 
 const getFormTextName = ({ interviewId, roundId }: FocusSource) => `focus form ${interviewId} ${roundId}`;
 
-/** Returns the Markdown above the form's field. The caller checks that the debrief which `source` names is the learner's. */
-export async function describeFocusForm(
-  { id, preferences: { focus } = {} }: Learner,
+/** A form's text is cached in two parts, because the focus can change while a debrief's button stays on the screen. */
+const CURRENT_FOCUS_NAME = 'current focus';
+
+export const describeCurrentFocus = (focus: string | undefined): string =>
+  focus
+    ? formatFocus(focus, 'Your focus until now')
+    : 'I’ll remind you of your focus when an interview starts.';
+
+/** Returns the advice above the form, as Markdown that may be empty. The caller checks whose debrief `source` names. */
+export async function describeFormAdvice(
+  { id }: Learner,
   { interviewId, roundId }: FocusSource,
   services: AdviceServices,
 ): Promise<string> {
   const { interviews, behavioralRounds } = services.store;
   const part = await (interviewId ? interviews.get(interviewId) : roundId && behavioralRounds.get(roundId));
   const advice = (part && (await loadAdvice(part, services))) || (await loadLatestAdvice(id, services));
-  return compact([
-    advice && formatAdvice(advice, MAX_FORM_ADVICE_LENGTH),
-    focus && formatFocus(focus, 'Your focus until now'),
-    'I’ll remind you of your focus when an interview starts.',
-  ]).join('\n\n');
+  return advice ? formatAdvice(advice, MAX_FORM_ADVICE_LENGTH) : '';
 }
 
 /**
@@ -47,9 +51,11 @@ export async function prepareFocusButton(
   services: FocusFormServices,
   source: FocusSource = {},
 ): Promise<Button> {
-  const about = await describeFocusForm(learner, source, services);
-  await cacheLearnerFormText(learner.id, getFormTextName(source), about, services);
-  return { action: mockInterviewActions.focus.id(source), label: learner.preferences?.focus ? 'Change my focus' : 'Set my focus' };
+  const focus = learner.preferences?.focus;
+  const advice = await describeFormAdvice(learner, source, services);
+  await cacheLearnerFormText(learner.id, getFormTextName(source), advice, services);
+  await cacheLearnerFormText(learner.id, CURRENT_FOCUS_NAME, describeCurrentFocus(focus), services);
+  return { action: mockInterviewActions.focus.id(source), label: focus ? 'Change my focus' : 'Set my focus' };
 }
 
 /** Returns undefined if no text was prepared lately. The field is empty, so that a focus is never a copy of private advice. */
@@ -58,12 +64,12 @@ export function buildFocusForm(
   _services: unknown,
   user: ChatUser,
 ): Form | undefined {
-  const about = getFormDraft(user, getFormTextName(args))?.text;
-  if (!about) return undefined;
+  const parts = [getFormTextName(args), CURRENT_FOCUS_NAME].map((name) => getFormDraft(user, name)?.text);
+  if (parts.includes(undefined)) return undefined;
   return {
     action: mockInterviewActions['focus-saved'].id(),
     title: 'Your focus',
-    about,
+    about: compact(parts).join('\n\n'),
     submit: 'Save',
     fields: [
       {
@@ -92,5 +98,6 @@ export async function saveFocus(words: string, context: InterviewContext): Promi
       `A focus can have up to ${MAX_FOCUS_LENGTH} characters, but you entered ${length}. Please shorten it.`,
     );
   await context.store.learners.updatePreferences(context.learner.id, { focus: focus || null });
+  await cacheLearnerFormText(context.learner.id, CURRENT_FOCUS_NAME, describeCurrentFocus(focus), context);
   return focus || undefined;
 }

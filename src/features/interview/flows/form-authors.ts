@@ -10,7 +10,7 @@ import { type PlatformIdentity, toPlatformIdentity } from '../../../infra/db/ind
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { FEEDBACK_PERIOD_MS } from '../state/participants.ts';
 import type { RoundPart } from '../store/rounds.ts';
-import { isDesign } from '../store/rounds.ts';
+import { getPartRef, isDesign } from '../store/rounds.ts';
 
 /** A control names either an interview or a behavioral round. */
 export interface RoundIdArgs {
@@ -39,7 +39,7 @@ export function isKnownNotToBe(
 /** Loads a round's accounts unless the requester is among them. They may have just joined, or linked this account. */
 export async function rememberFormAuthors(part: RoundPart, context: InterviewContext): Promise<void> {
   const { store, user, learner } = context;
-  const args = isDesign(part) ? { interviewId: part.id } : { roundId: part.id };
+  const args = getPartRef(part);
   const cache = caches.get(store) ?? new LRUCache<string, Accounts>({ max: 1000, ttl: FEEDBACK_PERIOD_MS });
   caches.set(store, cache);
   const role = part.learner === learner.id ? 'candidate' : 'interviewer';

@@ -120,6 +120,7 @@ interface InterviewPlan extends StartInterviewOptions {
   readonly listeningLimit: ListeningLimit | undefined;
   readonly minutes?: InterviewMinutes;
   readonly stories?: InterviewState['stories'];
+  readonly focus?: InterviewState['focus'];
 }
 
 /** Stores a running interview for the context's learner, or returns undefined if they already have one in progress. */
@@ -168,7 +169,7 @@ async function planInterview(
   const { store, learner, now, interviewerModel } = context;
   await loadRubric(problem);
   const earlier = await store.interviews.listByLearner(learner.id, MAX_REMEMBERED_INTERVIEWS);
-  const { level, interviewers = [], minutes, stories } = options;
+  const { level, interviewers = [], minutes, stories, focus } = options;
   function chooseInterviewer(): Interviewer {
     // People who conduct an interview have not agreed to have it sent to a model.
     if (interviewers.length > 0)
@@ -203,6 +204,7 @@ async function planInterview(
       interviewer: chooseInterviewer(),
       deepDives,
       ...(stories && { stories }),
+      ...(focus && { focus }),
     },
     now(),
     minutes,

@@ -24,6 +24,7 @@ import {
   buildAgendaSelect,
   buildInterviewRatingPrompt,
   createButtonFactory,
+  createFeedbackButton,
   createResizeButtons,
   formatInterviewTimeLeft,
 } from '../views/design.ts';
@@ -58,7 +59,7 @@ export async function buildTeamStatusBlocks(
     ? [
         create('card', 'My debrief'),
         ...(participant?.feedback || state.feedbackStage !== 'closed'
-          ? [create('feedback', participant?.feedback ? 'Read feedback' : 'Give feedback')]
+          ? [createFeedbackButton(record, participant?.feedback && 'Read feedback')]
           : []),
         ...(team.problem.general ? [] : [create('reference', 'Model answer')]),
         create('transcript', 'Download transcript'),

@@ -14,6 +14,7 @@ import {
 import { EXPECTED_SCOPE, findQuestion, MODEL_FOLLOW_UPS } from '../state/behavioral-questions.ts';
 import { createFeedback, FEEDBACK_INSTRUCTIONS, notesSchema } from '../state/story-feedback.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { addFocus } from './focus.ts';
 
 export const FOLLOW_UP_INSTRUCTIONS = `Ask one question per turn, in plain text and at most 60 words, about something that the candidate said. Follow their story, not a checklist.
 Press where the evidence is weakest: what they did themselves when they say "we", why they chose it over the alternatives, how a number was measured, who disagreed, a contradiction, or a mistake that they passed over. If an answer is vague, ask once more, narrowly, and then let it go. Never ask for what they have already told you. If they ask you something, answer briefly first.
@@ -44,16 +45,21 @@ export async function requestModelFollowUp(round: BehavioralRound, context: Inte
     input: z.object({}),
     run: () => (isFinished = true),
   };
-  const turn = await findModel(round, context)?.takeTurn({
-    account: getAccount(round),
-    instructions: `${formatStoryBrief(story, round.state)}\n\n${FOLLOW_UP_INSTRUCTIONS}\n\nNever ask for the next story yourself.`,
-    messages: listExchanges(story, round.state.level).flatMap(({ question, answer }) => [
-      { role: 'assistant' as const, content: question },
-      { role: 'user' as const, content: answer || '(The candidate skipped this question.)' },
-    ]),
-    tools: count < MODEL_FOLLOW_UPS.min ? [] : [finish],
-    isFinished: () => isFinished,
-  });
+  const turn = await findModel(round, context)?.takeTurn(
+    addFocus(
+      {
+        account: getAccount(round),
+        instructions: `${formatStoryBrief(story, round.state)}\n\n${FOLLOW_UP_INSTRUCTIONS}\n\nNever ask for the next story yourself.`,
+        messages: listExchanges(story, round.state.level).flatMap(({ question, answer }) => [
+          { role: 'assistant' as const, content: question },
+          { role: 'user' as const, content: answer || '(The candidate skipped this question.)' },
+        ]),
+        tools: count < MODEL_FOLLOW_UPS.min ? [] : [finish],
+        isFinished: () => isFinished,
+      },
+      round.state,
+    ),
+  );
   return { text: isFinished ? '' : turn?.text, isOverBudget: turn?.failure === 'over-budget' };
 }
 
@@ -70,13 +76,20 @@ export async function requestFeedback(round: BehavioralRound, page: number, cont
   const run = ({ notes }: z.infer<typeof input>) => {
     feedback = createFeedback(story, notes, model.name);
   };
-  const { failure } = await model.takeTurn({
-    account: getAccount(round),
-    instructions: `${formatStoryBrief(story, round.state)}\n\nThe user message is the transcript, as JSON. Call give_feedback. ${FEEDBACK_INSTRUCTIONS}`,
-    messages: [{ role: 'user', content: JSON.stringify(listExchanges(story, round.state.level)) }],
-    tools: [{ name: 'give_feedback', description: 'Give the candidate your notes in private.', input, run }],
-    isFinished: () => feedback !== undefined,
-  });
+  const { failure } = await model.takeTurn(
+    addFocus(
+      {
+        account: getAccount(round),
+        instructions: `${formatStoryBrief(story, round.state)}\n\nThe user message is the transcript, as JSON. Call give_feedback. ${FEEDBACK_INSTRUCTIONS}`,
+        messages: [{ role: 'user', content: JSON.stringify(listExchanges(story, round.state.level)) }],
+        tools: [
+          { name: 'give_feedback', description: 'Give the candidate your notes in private.', input, run },
+        ],
+        isFinished: () => feedback !== undefined,
+      },
+      round.state,
+    ),
+  );
   if (failure === 'over-budget') return failure;
   const updated = await context.store.behavioralRounds.update(round.id, ({ state }) => {
     const stored = state.stories[round.state.stories.indexOf(story)];

@@ -32,6 +32,7 @@ import { addTestOffer, TEST_REQUEST } from '../state/test-offer.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
 import { createTranslationMove, loadTranslationSource } from '../whiteboard/translation.ts';
 import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
+import { addFocus } from './focus.ts';
 import { INTERVIEWER_ACTIONS, writeDebrief } from './tools.ts';
 import { nextQuestion } from './topics.ts';
 import type { InterviewerAction, WorkingCopy } from './working-copy.ts';
@@ -250,5 +251,5 @@ async function buildRequest(
       run: (input) => action.run(input, copy, context),
     })),
   };
-  return { request, copy };
+  return { request: addFocus(request, state), copy };
 }

@@ -12,6 +12,7 @@ import { countWords } from '../parsing/sentences.ts';
 import { getTopic, listAllTopicIds, listTopicIds } from '../state/agenda.ts';
 import { getDiscussion, updateDiscussion } from '../state/design.ts';
 import { cleanQuote } from '../state/facts.ts';
+import { FOCUS_RESULTS, findSharedFocus } from '../state/focus.ts';
 import { markPushback, nextQuestion } from './topics.ts';
 import type { InterviewerAction } from './working-copy.ts';
 
@@ -79,13 +80,19 @@ const debriefInput = z.object({
     .max(100)
     .optional()
     .describe('The id of the topic that this exercise is about, if any.'),
+  focusResult: z
+    .enum(FOCUS_RESULTS)
+    .optional()
+    .describe(
+      'Only if Quorum reported a focus: better if they now do it, same if not, or absent if it didn’t come up.',
+    ),
 });
 
 export const writeDebrief = {
   description:
     'Save your assessment for the candidate’s private debrief. Quorum checks every quote, which needs three words or more.',
   input: debriefInput,
-  run({ summary, strengths, points, errors, nextStep, nextTopic }, copy) {
+  run({ summary, strengths, points, errors, nextStep, nextTopic, focusResult }, copy) {
     const { problem, messages } = copy;
     let { interview } = copy;
     const { interviewer, level } = interview;
@@ -144,6 +151,7 @@ export const writeDebrief = {
       })),
       nextStep: sanitizeTurnText(nextStep),
       nextTopic: listAllTopicIds(interview).find((id) => id === nextTopic),
+      focusResult: findSharedFocus(interview, 'model') ? focusResult : undefined,
     };
     copy.interview = { ...interview, interviewer: { ...interviewer, review } };
     return 'Saved.';

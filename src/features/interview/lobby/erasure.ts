@@ -3,6 +3,7 @@
 import { pick } from 'es-toolkit';
 import { creditPartners } from '../flows/conclude.ts';
 import { closeCard, tellCandidate } from '../flows/departures.ts';
+import { forgetQuotedWords } from '../flows/focus-sharing.ts';
 import { forgetFormAuthor } from '../flows/form-authors.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange } from '../state/lobby.ts';
@@ -19,6 +20,7 @@ export async function withdrawFromInterviews(learner: number, services: Intervie
   const { interviews, behavioralRounds, lobbies } = services.store;
   await creditPartners(learner, services);
   await forgetFormAuthor(learner, services);
+  await forgetQuotedWords(learner, services);
   const own = [
     ...(await interviews.listByLearner(learner, MAX_RECENT_ROUNDS)),
     ...(await behavioralRounds.listByLearner(learner, MAX_RECENT_ROUNDS)),

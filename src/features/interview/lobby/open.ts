@@ -20,6 +20,7 @@ import type { InterviewIdArgs } from '../actions.ts';
 import { runExclusively } from '../card/live-card.ts';
 import { assertThreadIsFree, isSameConversation } from '../card/thread.ts';
 import { drawNextTurn, drawProblem } from '../flows/choose-problem.ts';
+import { addReminder } from '../flows/focus-sharing.ts';
 import { buildAlreadyRunningReply } from '../flows/start-design.ts';
 import type { InterviewContext } from '../services.ts';
 import { getTargetLevel } from '../state/agenda.ts';
@@ -52,8 +53,10 @@ export async function requestRound(
   if (choices.level)
     await context.store.learners.updatePreferences(context.learner.id, { interviewLevel: choices.level });
   const isDecided = (choices.problem !== undefined && !choices.isUndecided) || choices.round === 'behavioral';
-  if (isDecided && !options.usesWaitingRoom && interviewers.length === 0 && !(await canOthersJoin(context)))
-    return beginRound(await completeSetup(choices, context.learner, context), [], context);
+  if (isDecided && !options.usesWaitingRoom && interviewers.length === 0 && !(await canOthersJoin(context))) {
+    const response = await beginRound(await completeSetup(choices, context.learner, context), [], context);
+    return response.thread ? addReminder(response, context) : response;
+  }
   return openLobby({ ...choices, usesWaitingRoom: options.usesWaitingRoom }, context, { interviewers });
 }
 

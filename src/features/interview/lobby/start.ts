@@ -20,6 +20,7 @@ import {
 import { postOnce } from '../../../chat/post-once.ts';
 import { lobbyActions } from '../actions.ts';
 import { syncRoundCard } from '../card/sync.ts';
+import { addReminder } from '../flows/focus-sharing.ts';
 import { startAmazonRound, startBehavioralRound } from '../flows/start-behavioral.ts';
 import { startInterview } from '../flows/start-design.ts';
 import type { InterviewContext } from '../services.ts';
@@ -75,11 +76,13 @@ export const startFromLobby = (
       });
     const unposted = messenger ? await postOpening(round, response.thread, messenger, roundContext) : [];
     await showLobbyChanges(lobbyId, context);
-    if (!messenger) return response;
+    if (!messenger) return addReminder(response, context);
     // The card says what the first block does.
     const notes = [...response.blocks.slice(1), ...unposted];
-    if (isPressOnCard(lobby, context)) return notes.length > 0 ? privateReply(...notes) : EMPTY_REPLY;
-    return reply(text(`The interview has started${place.thread ? ' in the card’s thread' : ''}.`), ...notes);
+    if (isPressOnCard(lobby, context))
+      return addReminder(notes.length > 0 ? privateReply(...notes) : EMPTY_REPLY, context);
+    const receipt = text(`The interview has started${place.thread ? ' in the card’s thread' : ''}.`);
+    return addReminder(reply(receipt, ...notes), context);
   });
 
 /** The thread goes under the card, whose message is unknown if posting it was interrupted. */

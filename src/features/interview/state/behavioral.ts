@@ -17,6 +17,7 @@ import {
 } from './behavioral-questions.ts';
 import type { CardPosts } from './card-posts.ts';
 import type { FeedbackStage } from './design.ts';
+import type { SharedFocus } from './focus.ts';
 import type { StoryFeedback } from './story-feedback.ts';
 
 const STORIES_PER_ROUND = 3;
@@ -109,6 +110,8 @@ export interface BehavioralRoundState {
   /** When the bot found that it couldn't post in the thread, until it can again. */
   readonly lostThreadAt?: number | undefined;
   readonly feedbackStage?: FeedbackStage;
+  /** Show it only through `findSharedFocus`, except to the candidate. An Amazon round's design takes it over. */
+  readonly focus?: SharedFocus;
   /** Set once the candidate has been told that the bot can't read their messages. */
   readonly hasUnreadText?: true;
   /** The messages that show a round in a channel. The state machine never reads this. */

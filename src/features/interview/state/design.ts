@@ -10,6 +10,7 @@ import type { ClarifyingQuestion } from '../parsing/clarifying-questions.ts';
 import type { InterviewMinutes } from './agenda.ts';
 import type { CardPosts } from './card-posts.ts';
 import { type Clock, createClock } from './clock.ts';
+import type { FocusResult, SharedFocus } from './focus.ts';
 
 export interface InterviewState {
   readonly problem: string;
@@ -49,6 +50,8 @@ export interface InterviewState {
   /** Present if this is the design of an Amazon round, whose stories are in that behavioral round. */
   readonly stories?: { readonly roundId: number; readonly areAllTold: boolean };
   readonly feedbackStage?: FeedbackStage;
+  /** Show it only through `findSharedFocus`, except to the candidate. */
+  readonly focus?: SharedFocus;
 }
 
 /** How far the wait for a team's feedback has come. See `flows/feedback-reminder.ts`. */
@@ -125,6 +128,7 @@ export interface ModelReview {
   readonly nextStep: string;
   /** The ID of the topic that `nextStep` is about, if the model named one. */
   readonly nextTopic?: string;
+  readonly focusResult?: FocusResult;
 }
 
 export interface EstimateResult {
@@ -170,7 +174,10 @@ interface PendingMessages {
 }
 
 export const createInterviewState = (
-  setup: Pick<InterviewState, 'problem' | 'question' | 'level' | 'interviewer' | 'deepDives' | 'stories'>,
+  setup: Pick<
+    InterviewState,
+    'problem' | 'question' | 'level' | 'interviewer' | 'deepDives' | 'stories' | 'focus'
+  >,
   now: number,
   minutes?: InterviewMinutes,
 ): InterviewState => ({

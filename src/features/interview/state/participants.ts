@@ -2,6 +2,7 @@
 
 import { DAY_MS, HOUR_MS } from '@quorum/util';
 import type { InterviewState } from './design.ts';
+import type { FocusResult } from './focus.ts';
 
 export type ParticipantRole = 'interviewer' | 'observer';
 
@@ -10,6 +11,8 @@ export interface InterviewFeedback {
   readonly hire: boolean;
   readonly worked?: string;
   readonly change?: string;
+  /** Only the candidate reads this, because the rest of the panel may not have been given the focus. */
+  readonly focusResult?: FocusResult;
   /** Only feedback from version 3.0 or earlier has this. */
   readonly comment?: string;
   /** In epoch milliseconds. */

@@ -15,6 +15,7 @@ import {
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
 import type { BehavioralRoundState } from '../state/behavioral.ts';
+import { type FocusResult, parseFocusResult } from '../state/focus.ts';
 
 export interface BehavioralRound {
   readonly id: number;
@@ -24,7 +25,12 @@ export interface BehavioralRound {
   readonly state: BehavioralRoundState;
   /** When the round started, in epoch milliseconds. */
   readonly at: number;
-  readonly partner?: { readonly learner: number; readonly name: string; readonly feedback: string | null };
+  readonly partner?: {
+    readonly learner: number;
+    readonly name: string;
+    readonly feedback: string | null;
+    readonly focusResult?: FocusResult;
+  };
   /** A partner who left the candidate to go on alone. All that they can still do is give feedback. */
   readonly formerPartner?: BehavioralRound['partner'];
 }
@@ -72,6 +78,15 @@ const toStateColumns = (state: BehavioralRoundState) => ({
   activeAt: state.isEnded ? null : state.activeAt,
 });
 
+/** A partner's answer about the focus is the last line of their feedback, so it is exported, merged and erased with that. */
+const FOCUS_RESULT_PREFIX = '\n\nFocus: ';
+
+function parseFeedback(stored: string | null, { focus }: BehavioralRoundState) {
+  const parts = stored?.split(FOCUS_RESULT_PREFIX) ?? [];
+  const focusResult = focus && parts.length > 1 && parseFocusResult(parts.pop());
+  return focusResult ? { feedback: parts.join(FOCUS_RESULT_PREFIX), focusResult } : { feedback: stored };
+}
+
 export type BehavioralRoundRepository = ReturnType<typeof createBehavioralRoundRepository>;
 
 export function createBehavioralRoundRepository(database: Database) {
@@ -102,7 +117,14 @@ export function createBehavioralRoundRepository(database: Database) {
       ({ round, learner, name, feedback }): BehavioralRound =>
         learner === null || name === null
           ? round
-          : { ...round, [round.state.isSolo ? 'formerPartner' : 'partner']: { learner, name, feedback } },
+          : {
+              ...round,
+              [round.state.isSolo ? 'formerPartner' : 'partner']: {
+                learner,
+                name,
+                ...parseFeedback(feedback, round.state),
+              },
+            },
     );
 
   async function selectRounds(db: DatabaseConnection, condition: SQL | undefined, limit?: number) {
@@ -202,7 +224,8 @@ export function createBehavioralRoundRepository(database: Database) {
         return true;
       }),
     /** Replaces the partner's feedback. */
-    async saveFeedback(id: number, feedback: string): Promise<void> {
+    async saveFeedback(id: number, words: string, focusResult?: FocusResult): Promise<void> {
+      const feedback = focusResult ? words + FOCUS_RESULT_PREFIX + focusResult : words;
       await database.write((db) => db.update(partners).set({ feedback }).where(eq(partners.round, id)));
     },
   };

@@ -7,6 +7,7 @@ import type { DatabaseConnection } from '../../../infra/db/sql/index.ts';
 import { isInterviewOver } from '../state/design.ts';
 import { behavioralTables } from './behavioral-rounds.ts';
 import { type InterviewRecord, interviewTables } from './interviews.ts';
+import type { RoundPart } from './rounds.ts';
 
 const HIDDEN = 'hidden until this interview ends';
 
@@ -33,20 +34,30 @@ export async function exportInterviews(
     !isInterviewOver(state) && state.design.awaiting.kind === 'prediction' ? state.design.submissions : [],
   );
   return {
-    interviews: interviewRows.map((row) => (isInterviewOver(row.state) ? row : redactRunningInterview(row))),
+    interviews: interviewRows.map((row) =>
+      isInterviewOver(row.state) ? omitFocusReaders(row) : redactRunningInterview(row),
+    ),
     designSubmissions: submissions.map((row) =>
       held.some(({ id }) => id === row.id)
         ? { ...row, verdict: 'hidden until the interview shows it', recheck: null, isAccepted: null }
         : row,
     ),
-    behavioralRounds: roundRows.map((row) =>
-      row.state.isEnded
-        ? row
-        : { ...row, state: { ...row.state, plan: HIDDEN, otherInterviewers: undefined } },
-    ),
+    behavioralRounds: roundRows
+      .map(omitFocusReaders)
+      .map((row) =>
+        row.state.isEnded
+          ? row
+          : { ...row, state: { ...row.state, plan: HIDDEN, otherInterviewers: undefined } },
+      ),
     interviewFeedbackReceived: await listReceivedFeedback(db, learner),
   };
 }
+
+/** The readers are other people's IDs. */
+const omitFocusReaders = <Row extends RoundPart>(row: Row) => ({
+  ...row,
+  state: { ...(row.state as Row['state']), focus: row.state.focus?.text },
+});
 
 /** This lists what is shown, so that a new field is hidden like the agenda, the ticked points and the checked estimates. */
 const redactRunningInterview = ({ state, ...row }: InterviewRecord) => ({
@@ -56,6 +67,7 @@ const redactRunningInterview = ({ state, ...row }: InterviewRecord) => ({
     // A topic's id can name a question that the interviewer has opened but not yet asked.
     answers: Object.values(state.discussions).flatMap(({ answer }) => answer || []),
     design: state.design.latest?.text,
+    focus: state.focus?.text,
     rest: HIDDEN,
   },
 });

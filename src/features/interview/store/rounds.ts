@@ -3,6 +3,7 @@
 import { isRequestFromChannel } from '../../../bot/access.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
+import type { DebriefRef, FocusSource } from '../debrief-api.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { formatThreadSubject, isRoundOver, parseThreadSubject } from '../state/behavioral.ts';
 import { getCardAudience } from '../state/card-posts.ts';
@@ -50,6 +51,9 @@ export const hasCard = (part: RoundPart): boolean =>
 /** Names a part, such as `12` or `behavioral 5`, as the subject of its thread and of its messages in the outbox. */
 export const getSubject = (part: RoundPart): string =>
   isDesign(part) ? String(part.id) : formatThreadSubject(part.id);
+
+export const getPartRef = (part: RoundPart): DebriefRef =>
+  isDesign(part) ? { interviewId: part.id } : { roundId: part.id };
 
 export function loadPart(subject: string, { store }: InterviewServices): Promise<RoundPart | undefined> {
   const roundId = parseThreadSubject(subject);
@@ -170,6 +174,16 @@ export async function loadRound(
   const round = Number.isSafeInteger(id) ? await store.behavioralRounds.get(id) : undefined;
   if (!round) throw createRoundNotFoundError();
   return round;
+}
+
+/** Loads the part that either ID names or, if an Amazon round has moved on since, its design. */
+export async function loadLatestPart(
+  { interviewId, roundId = 0 }: FocusSource,
+  context: InterviewContext,
+): Promise<RoundPart> {
+  if (interviewId !== undefined) return loadInterview(interviewId, context);
+  const stories = await loadRound({ args: { roundId }, selectedValues: [] }, context);
+  return (await loadWholeRound(stories, context)).last;
 }
 
 export function getRoundRole(

@@ -10,6 +10,7 @@ import type { Attendance } from '../store/attendance.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { isListedAlone } from './advice.ts';
 import { MAX_OPTION_LABEL_LENGTH } from './behavioral.ts';
+import { addFeedbackLine } from './focus.ts';
 import { describeOutcome } from './outcome.ts';
 
 /** This many rounds are enough to answer every question four times. */
@@ -51,11 +52,11 @@ export async function buildBehavioralHistoryBlocks(
   const rounds = past
     .filter(isListedAlone)
     .slice(0, MAX_HISTORY_ROUNDS)
-    .map((round) => summarizeRound(round, records, context.now()));
+    .map((round) => ({ round, ...summarizeRound(round, records, context.now()) }));
   if (rounds.length === 0) return past.length > 0 ? [buttons(MY_STORIES_BUTTON)] : [];
-  const lines = rounds
-    .slice(0, MAX_HISTORY_LINES)
-    .map(({ at, title, status }) => `${formatTimeTag(at)} **${title}** ${status}`);
+  const lines = [];
+  for (const { round, at, title, status } of rounds.slice(0, MAX_HISTORY_LINES))
+    lines.push(await addFeedbackLine(`${formatTimeTag(at)} **${title}** ${status}`, round, context));
   return [
     text(['**Behavioral rounds**', ...lines].join('\n')),
     ...past

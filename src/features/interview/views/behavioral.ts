@@ -49,6 +49,7 @@ import { describeStoryTime } from '../state/behavioral-timer.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { type BehavioralRoundRole, getRoundRole } from '../store/rounds.ts';
 import { buildEndQuestion, formatHowToAnswer, highlightFirst } from './controls.ts';
+import { formatGuideFocus } from './focus.ts';
 import { PRIVATE_READERS_NOTICE } from './story-wording.ts';
 
 export const MAX_STORY_ANSWER_LENGTH = 10_000;
@@ -232,23 +233,21 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   return [...buildDesignReminder(state), { ...row, role: 'interview-controls' }];
 }
 
-export const createStoryFeedbackButton = (roundId: number): Button => ({
-  action: behavioralActions['star-feedback'].id({ roundId }),
+export const createStoryFeedbackButton = ({ id, state }: BehavioralRound): Button => ({
+  action: behavioralActions['star-feedback'].id({ roundId: id, topic: state.focus && 'focus' }),
   label: 'Give feedback',
 });
 
 /** @param reader The role of a private reply's reader, who gets only their own button. */
-export function buildEndBlocks(
-  { id: roundId, partner }: BehavioralRound,
-  reader?: BehavioralRoundRole,
-): MessageBlock[] {
-  if (reader === 'partner') return [buttons(createStoryFeedbackButton(roundId), createContinueButton())];
+export function buildEndBlocks(round: BehavioralRound, reader?: BehavioralRoundRole): MessageBlock[] {
+  const { id: roundId, partner } = round;
+  if (reader === 'partner') return [buttons(createStoryFeedbackButton(round), createContinueButton())];
   return [
     footnote('Only the candidate can see the debrief, now or in their interview history.'),
     buttons(
       { action: behavioralActions['star-summary'].id({ roundId }), label: 'My debrief', role: 'chat-only' },
       ...(partner && !reader
-        ? [{ ...createStoryFeedbackButton(roundId), role: 'interviewer-only' as const }]
+        ? [{ ...createStoryFeedbackButton(round), role: 'interviewer-only' as const }]
         : []),
       createContinueButton(),
     ),
@@ -262,7 +261,12 @@ function previewNextStory(state: BehavioralRoundState): string {
 }
 
 /** Builds a glance at the current story or, if it `isFull`, also the question, its pitfalls and every follow-up. */
-export function buildPartnerGuide(round: BehavioralRound, { isFull = false } = {}): MessageBlock[] {
+export function buildPartnerGuide(
+  round: BehavioralRound,
+  { learner }: InterviewContext,
+  { isFull = false } = {},
+): MessageBlock[] {
+  const focus = compact([formatGuideFocus(round, learner.id)]).map(footnote);
   const { level } = round.state;
   const story = getCurrentStory(round.state);
   const question = requireQuestion(story);
@@ -288,6 +292,7 @@ export function buildPartnerGuide(round: BehavioralRound, { isFull = false } = {
   if (!isFull)
     return [
       footnote(`**${title}**`),
+      ...focus,
       text(`**Listen for ${question.principle.name}**\n${formatList(question.principle.listenFor)}`),
       text(followUp ? `**Follow up on what was vague, or ask:** ${followUp.wording}` : NO_FOLLOW_UPS_TEXT),
       footnote(previewNextStory(round.state)),
@@ -299,6 +304,7 @@ export function buildPartnerGuide(round: BehavioralRound, { isFull = false } = {
     ];
   return [
     heading(title),
+    ...focus,
     text(`${formatBlockquote(question.text)}\n\nThe candidate was told: “${EXPECTED_SCOPE[level]}”`),
     text(formatPrincipleAdvice(question.principle)),
     text(

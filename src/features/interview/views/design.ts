@@ -143,7 +143,6 @@ type ButtonName =
   | 'test'
   | 'more'
   | 'verdict'
-  | 'feedback'
   | 'leave'
   | 'alone'
   | 'card'
@@ -160,7 +159,6 @@ const BUTTON_ROLES: Partial<Record<ButtonName, ButtonRole>> = {
   whiteboard: 'chat-only',
   guide: 'chat-only',
   card: 'chat-only',
-  feedback: 'interviewer-only',
   extend: 'turn',
   pause: 'stop',
   end: 'stop',
@@ -174,6 +172,12 @@ export const createButtonFactory =
     label,
     role: BUTTON_ROLES[name],
   });
+
+export const createFeedbackButton = ({ id, state }: InterviewRecord, label = 'Give feedback'): Button => ({
+  action: mockInterviewActions.feedback.id({ interviewId: id, topic: state.focus && 'focus' }),
+  label,
+  role: 'interviewer-only',
+});
 
 /** `advance` is the same button in an interviewer's guide. */
 export function createNextButton({ id, state }: InterviewRecord, name: 'next' | 'advance' = 'next'): Button {

@@ -44,6 +44,7 @@ import {
   DISMISSALS,
   formatInterviewTimeLeft,
 } from './design.ts';
+import { formatGuideFocus } from './focus.ts';
 import { createSheetButton } from './prep-sheet.ts';
 
 /** This many facts fit in one Discord message. */
@@ -82,6 +83,7 @@ export async function loadInterviewerGuide(
   return {
     topic,
     title: `${topic === state.deepDives[0] ? 'The central question' : SECTIONS[section].title}${ids.includes(topic) ? ` (${ids.indexOf(topic) + 1} of ${ids.length})` : ''}`,
+    focus: formatGuideFocus(record, context.learner.id),
     ...(held && {
       alert: `**First let them answer the judge’s question in the thread, and then press Show result.** The answer is: ${breakLinks(held.verdict.headline)}`,
     }),
@@ -282,6 +284,7 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
       ]);
   return [
     footnote(`**${title}**`),
+    ...compact([guide.focus]).map(footnote),
     ...body,
     footnote(next.preview),
     buttons(
@@ -306,6 +309,7 @@ function buildFullGuide(record: InterviewRecord, guide: InterviewerGuide, now: n
   const canDismiss = canLead && script.some(({ dismissals }) => dismissals);
   return [
     heading(title),
+    ...compact([guide.focus]).map(footnote),
     ...(topic === state.topic
       ? []
       : [text(`**The interview ${place} this topic.** You can still tick its points.`)]),

@@ -13,6 +13,7 @@ import { buildBriefBlocks, TRANSLATION_RULES } from '../../../design/index.ts';
 import { loadDebrief } from '../../debrief/load.ts';
 import { buildDebriefBlocks, buildDetailBlocks } from '../../debrief/view.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH, saveSlowUpdate, takeMessage } from '../../flows/design-turn.ts';
+import { listAssistantOpening } from '../../flows/focus-sharing.ts';
 import { receiveDrawing } from '../../flows/receive-drawing.ts';
 import { startInterview } from '../../flows/start-design.ts';
 import {
@@ -21,6 +22,7 @@ import {
   formatStatus,
   INTERVIEWER_INSTRUCTIONS,
 } from '../../language-model/brief.ts';
+import { listFocusNotes } from '../../language-model/focus.ts';
 import { INTERVIEWER_ACTIONS, writeDebrief } from '../../language-model/tools.ts';
 import type { InterviewerAction, WorkingCopy } from '../../language-model/working-copy.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
@@ -59,7 +61,7 @@ const startInput = assistantChoiceSchema.extend({
 const formatOpening = async (
   record: InterviewRecord,
   rest: string,
-  { now }: InterviewContext,
+  context: InterviewContext,
 ): Promise<string> =>
   [
     ASSISTANT_INSTRUCTIONS,
@@ -68,8 +70,9 @@ const formatOpening = async (
     ...buildGeneralNotices(record.state.problem, record.channelRef).map(
       (notice) => `Tell the candidate before they begin: ${toPlainText([notice])}`,
     ),
+    ...(await listAssistantOpening(record, context)),
     rest,
-    `Status: ${formatStatus(record.state, now())}`,
+    `Status: ${formatStatus(record.state, context.now())}`,
   ].join('\n\n');
 
 const start = {
@@ -158,6 +161,7 @@ const recordMessage = {
     return [
       ...notice,
       ...(await reportTurn('Recorded.', turn, context)),
+      ...listFocusNotes(record.state).map((note) => code(note)),
       ...(drawing ? [code(JSON.stringify({ drawing }), 'json')] : []),
     ];
   },

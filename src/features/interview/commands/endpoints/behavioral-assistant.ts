@@ -6,8 +6,10 @@ import { INTERVIEW_LEVELS } from '../../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { saveMove } from '../../flows/behavioral-turn.ts';
 import { drawProblem } from '../../flows/choose-problem.ts';
+import { listAssistantOpening } from '../../flows/focus-sharing.ts';
 import { startBehavioralRound } from '../../flows/start-behavioral.ts';
 import { FOLLOW_UP_INSTRUCTIONS, formatStoryBrief } from '../../language-model/behavioral.ts';
+import { listFocusNotes } from '../../language-model/focus.ts';
 import { parseTypedControl } from '../../parsing/typed-controls.ts';
 import type { InterviewContext } from '../../services.ts';
 import { getTargetLevel } from '../../state/agenda.ts';
@@ -86,11 +88,17 @@ export const BEHAVIORAL_ACTIONS: Record<string, AssistantAction> = {
       if (!input.message && !input.notes && !input.move) {
         const story = getCurrentStory(state);
         const transcript = JSON.stringify(listExchanges(story, state.level));
-        return [INSTRUCTIONS, formatStoryBrief(story, state), transcript, formatTurn(state)].join('\n\n');
+        return [
+          INSTRUCTIONS,
+          formatStoryBrief(story, state),
+          transcript,
+          ...listFocusNotes(state),
+          formatTurn(state),
+        ].join('\n\n');
       }
       const message = parseTypedControl(input.message ?? '') ? undefined : input.message;
       const { round, replyText } = await saveMove(id, { type: 'relay', ...input, message }, context);
-      return formatTurn(round.state, replyText);
+      return [...listFocusNotes(round.state), formatTurn(round.state, replyText)].join('\n\n');
     },
   },
 };
@@ -99,13 +107,18 @@ async function startRound(options: z.infer<typeof amazonInput>, context: Intervi
   await startBehavioralRound(options, { ...context, interviewerModel: undefined });
   // Otherwise, a concept that the assistant looks up with `say` would become part of the story.
   await context.store.threads.release(context.channelRef);
-  const { state } = await requireRound(context);
+  const round = await requireRound(context);
+  const { state } = round;
   const opening = [
     ASSISTANT_READERS_NOTICE,
     ...(state.amazon ? [describeStoryTime(state, state.activeAt)] : []),
     formatCurrentPrompt(state),
   ];
-  return `${INSTRUCTIONS}\n\n${formatTurn(state, opening.join('\n\n'))}`;
+  return [
+    INSTRUCTIONS,
+    ...(await listAssistantOpening(round, context)),
+    formatTurn(state, opening.join('\n\n')),
+  ].join('\n\n');
 }
 
 async function requireRound({ store, learner, channelRef, eventKey, now }: InterviewContext) {

@@ -9,8 +9,10 @@ import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
 import { playQuizMove } from '../../debrief/quiz.ts';
 import { exportTranscript } from '../../debrief/transcript.ts';
 import type { DebriefApi } from '../../debrief-api.ts';
-import { describeFocusForm, saveFocus } from '../../flows/focus.ts';
+import { describeCurrentFocus, describeFormAdvice, saveFocus } from '../../flows/focus.ts';
+import { describeReminder, shareFocus } from '../../flows/focus-sharing.ts';
 import type { InterviewServices } from '../../services.ts';
+import { loadLatestPart } from '../../store/rounds.ts';
 import { describeReviewTrace, loadReviewedProblem } from '../../whiteboard/colleague-design.ts';
 import { focusSourcePolicy, debriefCandidatePolicy as policy } from '../policies.ts';
 
@@ -56,10 +58,26 @@ export const debriefEndpoints = defineEndpoints<DebriefApi, InterviewServices>({
   'mock/focus': {
     input: z.object({ interviewId: counter, roundId: counter }).partial(),
     policy: focusSourcePolicy,
-    run: async (source, context) => ({
-      focus: context.learner.preferences?.focus,
-      about: await describeFocusForm(context.learner, source, context),
+    async run(source, context) {
+      const focus = context.learner.preferences?.focus;
+      const advice = await describeFormAdvice(context.learner, source, context);
+      return { focus, about: `${advice}\n\n${describeCurrentFocus(focus)}`.trim() };
+    },
+  },
+  'mock/focus-reminder': {
+    input: refInput,
+    policy: focusSourcePolicy,
+    run: async (ref, context) => ({
+      reminder: await describeReminder(await loadLatestPart(ref, context), context),
     }),
+  },
+  'mock/share-focus': {
+    input: refInput,
+    policy: focusSourcePolicy,
+    async run(ref, context) {
+      const part = await shareFocus(await loadLatestPart(ref, context), context);
+      return { reminder: await describeReminder(part, context) };
+    },
   },
   'mock/set-focus': {
     input: z.object({ focus: z.string() }),

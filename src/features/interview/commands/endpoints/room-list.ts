@@ -15,7 +15,8 @@ import { isLobbyOpen, lacksChannel, listPeople } from '../../state/lobby-rules.t
 import type { Attendance } from '../../store/attendance.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { isListedAlone } from '../../views/advice.ts';
+import { isDesign } from '../../store/rounds.ts';
+import { isListedAlone, summarizeFeedback } from '../../views/advice.ts';
 import { summarizeRound } from '../../views/behavioral-history.ts';
 import { formatLobbyTitle } from '../../views/lobby-card.ts';
 import { getInterviewTitle, loadDisplayNames, loadInterviewDisplayNames } from '../../views/names.ts';
@@ -31,10 +32,14 @@ export async function listInterviews(
   const interviews = await store.interviews.listByLearner(learner.id, MAX_LISTED_INTERVIEWS);
   const rounds = await store.behavioralRounds.listByLearner(learner.id, MAX_LISTED_INTERVIEWS);
   const attendance = await store.attendance.listByLearner(learner.id);
-  const own = [
-    ...interviews.map((record) => summarizeInterview(record, now(), attendance)),
-    ...rounds.filter(isListedAlone).map((round) => summarizeBehavioralRound(round, now(), attendance)),
-  ];
+  const own: InterviewSummary[] = [];
+  for (const part of [...interviews, ...rounds.filter(isListedAlone)])
+    own.push({
+      ...(isDesign(part)
+        ? summarizeInterview(part, now(), attendance)
+        : summarizeBehavioralRound(part, now(), attendance)),
+      feedback: await summarizeFeedback(part, context),
+    });
   return {
     ownInterviews: own.sort((a, b) => b.startedAt - a.startedAt),
     invitations: await listInvitations(context),
