@@ -665,3 +665,45 @@ it('writes a story through a reload, practices it, and revises it beside what it
   await waitForText(page, 'No story yet (16)');
   await page.context().close();
 }, 120_000);
+
+it('carries advice into the next interview as a focus', async () => {
+  const [advice, focus] = ['You never say what happens when a write times out.', 'Cover every timeout.'];
+  const candidate = await workspace.openPage('Flo', '/interviews', { viewport: VIEWPORTS.phone });
+  const interviewer = await workspace.openPage('Gil', '/interviews');
+  async function start() {
+    await candidate.goto(`/interviews?problem=${PROBLEM_ID}`);
+    await candidate.getByLabel('Interviewer').selectOption('general');
+    await getButton(candidate, 'Invite others').click();
+    await interviewer.goto(await candidate.getByLabel('Send this link').inputValue());
+    await getButton(interviewer, 'Join').click();
+    await candidate.getByRole('listitem').getByText('Gil').waitFor();
+    await getButton(candidate, 'Start').click();
+    await interviewer.getByRole('region', { name: 'Guide' }).waitFor();
+  }
+  async function finish(...choices: string[]) {
+    for (const name of ['End', 'End interview', 'Give feedback']) await getButton(interviewer, name).click();
+    for (const name of choices) await interviewer.getByRole('radio', { name, exact: true }).check();
+    await interviewer.getByLabel('What to change').fill(advice);
+    await getButton(interviewer, 'Send').click();
+    await getDebrief(candidate).getByText(advice).waitFor();
+  }
+  await start();
+  await finish('No hire');
+
+  await start();
+  await candidate.getByRole('complementary', { name: 'Private reminder' }).getByText(advice).waitFor();
+  await getButton(candidate, 'Set my focus').click();
+  await candidate.getByRole('dialog').getByText(advice).waitFor();
+  await candidate.getByLabel('What will you do differently?').fill(focus);
+  await getButton(candidate, 'Save').click();
+  await getButton(candidate, 'Share my focus').waitFor();
+  expect(await auditViewOn('phone', candidate, 'focus-reminder')).toEqual([]);
+  expect(await interviewer.getByText(focus).count()).toBe(0);
+  await getButton(candidate, 'Share my focus').click();
+  await interviewer.getByRole('region', { name: 'Guide' }).getByText(focus).waitFor();
+  await finish('Better', 'Hire');
+  await getDebrief(candidate).getByText('Gil: Better').waitFor();
+  await candidate.goto('/interviews');
+  await waitForText(candidate, `Hire · Focus: better · “${advice}”`);
+  for (const page of [candidate, interviewer]) await page.context().close();
+}, 120_000);

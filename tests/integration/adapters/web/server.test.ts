@@ -364,8 +364,10 @@ describe('posted events', () => {
     const [ana, ben] = [await joinAs(page, 'Ana'), await joinAs(page, 'Ben')];
     await ana.post(ana.createMessage('/simulate raft'));
     const notice = await ben.waitForMessage('This takes long.');
-    finish(reply(text('Here it is.')));
+    finish({ ...reply(text('Here it is.')), privateFollowUp: [text('An aside.')] });
     expect((await ben.waitForMessage('Here it is.')).id).toBe(notice.id);
+    await ana.waitForMessage('An aside.');
+    expect(await (await ben.call('/api/history?channel=general')).text()).not.toContain('An aside.');
 
     await ana.post(ana.createMessage('/simulate raft'));
     const second = await ben.waitForMessage('This takes long.');
