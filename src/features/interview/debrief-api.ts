@@ -91,7 +91,7 @@ export interface Debrief {
 }
 
 /** What one interviewer said to change. Both fields are plain text. */
-export interface Advice {
+interface Advice {
   readonly author: string;
   readonly text: string;
 }
