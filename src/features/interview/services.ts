@@ -5,6 +5,7 @@ import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
+import type { WebChatStore } from '../../chat/web-store.ts';
 import type {
   DeliveryRepository,
   DraftRepository,
@@ -43,6 +44,7 @@ interface InterviewStore
   readonly sketches: SketchRepository;
   readonly learners: LearnerRepository;
   readonly threads: ThreadBindingRepository;
+  readonly webChat: Pick<WebChatStore, 'exportUserMessages' | 'delete'>;
   readonly ratings: RatingRepository;
   readonly drafts: DraftRepository;
   readonly designs: DesignRepository;

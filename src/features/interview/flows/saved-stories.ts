@@ -7,8 +7,11 @@ import { UserError } from '../../../bot/command.ts';
 import { cacheLearnerFormText, clearFormDrafts, getFormDraft } from '../../../bot/form-drafts.ts';
 import type { ChatUser } from '../../../chat/index.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
+import { storyActions } from '../actions.ts';
 import type { SavedStory, StoryContent, StoryInventory, TellingRef } from '../api.ts';
 import type { InterviewContext } from '../services.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { getRoundKey, getSubject } from '../store/rounds.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';
 import { listPastRounds } from '../views/behavioral-history.ts';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../views/saved-stories.ts';
@@ -108,10 +111,45 @@ export async function editStory(edited: SavedStory, context: InterviewContext): 
   return story;
 }
 
+/**
+ * Deletes a story with its practice rounds, even one that is running. They earn nothing, so nothing else changes. Their
+ * messages in the outbox have no text of their own, and are dropped when they are due.
+ */
 export async function deleteStory(id: number, context: InterviewContext): Promise<void> {
   const { store, learner } = context;
-  await store.savedStories.delete(id);
-  await clearFormDrafts(await store.learners.listIdentities(learner.id), context);
+  const identities = await store.learners.listIdentities(learner.id);
+  const kept = (await store.savedStories.listByLearner(learner.id)).filter((story) => story.id !== id);
+  // This includes the rounds that version 5.0 left behind when it deleted a story.
+  const rounds = (await store.behavioralRounds.listByLearner(learner.id)).filter(
+    ({ state }) => state.savedStoryId !== undefined && !kept.some((story) => story.id === state.savedStoryId),
+  );
+  // The messages go first, so that the member can try again if the process stops in between.
+  for (const { platform, userId } of identities)
+    if (platform === 'page') await deleteWebMessages(userId, id, rounds, context);
+  await store.transaction(async () => {
+    for (const round of rounds) {
+      await store.behavioralRounds.delete(round.id);
+      await store.attendance.deleteByRound(getRoundKey(round));
+      if ((await store.threads.getOwner(round.channelRef))?.subject === getSubject(round))
+        await store.threads.release(round.channelRef);
+    }
+    await store.savedStories.delete(id);
+  });
+  await clearFormDrafts(identities, context);
+}
+
+/** Quorum stores the web app's chat itself, including the rounds' threads and the replies that show the story. */
+async function deleteWebMessages(
+  userId: string,
+  storyId: number,
+  rounds: readonly BehavioralRound[],
+  { store }: InterviewContext,
+): Promise<void> {
+  const threads = new Set(rounds.flatMap(({ channelRef }) => channelRef.thread ?? []));
+  // Every reply that shows the story has this button.
+  const button = JSON.stringify(storyActions['story-delete'].id({ storyId }));
+  for (const { id, thread, blocks } of await store.webChat.exportUserMessages(userId))
+    if (threads.has(thread ?? id) || JSON.stringify(blocks).includes(button)) await store.webChat.delete(id);
 }
 
 /** Chat's form has to open without a database query. */

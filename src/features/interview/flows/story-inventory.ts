@@ -94,7 +94,7 @@ export function buildStoryInventory(
     assessment: findLatestAssessment(story, rounds),
   }));
   const unsaved = rounds
-    // A deleted story must not come back once for each time that it was practiced.
+    // Version 5.0 kept a deleted story's practice rounds, which must not bring it back.
     .filter(({ state }) => state.savedStoryId === undefined)
     .flatMap(listTellings)
     .filter((telling) => !records.some((story) => isTellingOf(story, telling)))

@@ -69,12 +69,22 @@ let cachedPrinciples: readonly Principle[] | undefined;
 export const getPrinciples = (): readonly Principle[] =>
   (cachedPrinciples ??= parseQuestionBank(readTextFile(join(projectRoot, QUESTION_BANK_FILE))));
 
+/** Returns the question with which a saved story is practiced, because those in the bank each fit only some stories. */
+export const createPracticeQuestion = ({ name }: Principle) => ({
+  id: `any-${toPrincipleSlug(name)}`,
+  text: `Tell me about a time when you put this principle into practice: ${name}.`,
+  rephrased: 'Tell me the story that you saved. What was the situation, what did you do, and what came of it?',
+});
+
+let cachedQuestions: ReadonlyMap<string, BehavioralQuestion> | undefined;
+
 export function findQuestion(id: string): BehavioralQuestion | undefined {
-  for (const principle of getPrinciples()) {
-    const question = principle.questions.find((candidate) => candidate.id === id);
-    if (question) return { ...question, principle };
-  }
-  return undefined;
+  cachedQuestions ??= new Map(
+    getPrinciples().flatMap((principle) =>
+      [...principle.questions, createPracticeQuestion(principle)].map((one) => [one.id, { ...one, principle }]),
+    ),
+  );
+  return cachedQuestions.get(id);
 }
 
 /** Converts a principle's name to the form that is typed in a command, such as `dive-deep`. */
@@ -174,7 +184,8 @@ export function listOpenFollowUps(
   { id, principle: { questions, probes } }: BehavioralQuestion,
   level: InterviewLevel,
 ): FollowUpId[] {
-  const probeIndex = questions.findIndex((question) => question.id === id) % probes.length;
+  // A practice question isn't in the bank, and gets the first probe.
+  const probeIndex = Math.max(0, questions.findIndex((question) => question.id === id)) % probes.length;
   const planned: FollowUpId[] = [
     'situation',
     'action',

@@ -9,6 +9,7 @@ import type { InterviewLevel, ProblemChoice } from '../../../content/problems/in
 import type { SavedStory } from '../api.ts';
 import {
   type BehavioralQuestion,
+  createPracticeQuestion,
   type FollowUpId,
   findFollowUpPrompt,
   findQuestion,
@@ -241,8 +242,7 @@ export function choosePrinciples(
   const stories = pastRounds.toSorted((a, b) => a.activeAt - b.activeAt).flatMap(listToldStories);
   const entries = getPrinciples()
     .map((principle) => {
-      const isAbout = ({ questionId }: BehavioralStory) =>
-        principle.questions.some(({ id }) => id === questionId);
+      const isAbout = ({ questionId }: BehavioralStory) =>findQuestion(questionId)?.principle === principle;
       return {
         principle,
         score: scoreFrequency(principle.frequency, level),
@@ -295,9 +295,7 @@ export function createRound(
     : choosePrinciples({ level, pastRounds, daysUntilInterview }).map((chosen) => chosen.principle);
   const questionsByStory = savedStory
     ? [
-        getPrinciples().flatMap(({ name, questions }) =>
-          savedStory.principles.includes(name) ? questions : [],
-        ),
+        getPrinciples().filter(({ name }) => savedStory.principles.includes(name)).map(createPracticeQuestion),
       ]
     : principles
         .slice(0, problem ? AMAZON_ROUND.storyCount : STORIES_PER_ROUND)

@@ -99,6 +99,9 @@ export function createAttendanceRepository(database: Database) {
           .where(and(eq(attendance.learner, learner), eq(attendance.round, round))),
       );
     },
+    async deleteByRound(round: string): Promise<void> {
+      await database.write((db) => db.delete(attendance).where(eq(attendance.round, round)));
+    },
     listByRound: (round: string): Promise<readonly Attendance[]> =>
       database.read((db) => selectByRound(db, { round })),
     /** Locks the round's members before it reads their records, so that two rounds can't fill the same unit. */

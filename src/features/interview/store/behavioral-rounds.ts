@@ -161,8 +161,11 @@ export function createBehavioralRoundRepository(database: Database) {
     async setChannel(id: number, channelRef: ChannelRef): Promise<void> {
       await database.write((db) => db.update(rounds).set({ channelRef }).where(eq(rounds.id, id)));
     },
+    async delete(id: number): Promise<void> {
+      await database.write((db) => db.delete(rounds).where(eq(rounds.id, id)));
+    },
     /** Lists a candidate's rounds, newest first. */
-    listByLearner: (learner: number, limit: number): Promise<BehavioralRound[]> =>
+    listByLearner: (learner: number, limit?: number): Promise<BehavioralRound[]> =>
       database.read((db) => selectRounds(db, eq(rounds.learner, learner), limit)),
     /** Lists the rounds that have not been ended, or only one candidate's. */
     listActive: (learner?: number): Promise<BehavioralRound[]> =>

@@ -197,7 +197,9 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   const next = control('next', getNextLabel(round));
   const answer = createAnswerButton(round);
   const [rephrase, skip] = [control('rephrase', 'Rephrase'), control('skip', 'Skip')];
-  const another = control('another', 'Another question');
+  // A saved story has only one question for each of its principles.
+  const hasAnother = state.savedStoryId === undefined || findNextQuestionId(state, story.number) !== undefined;
+  const another = hasAnother ? [control('another', 'Another question')] : [];
   const done: Button = { ...control('done', 'Done'), role: 'send' };
   const tell = { action: storyActions['story-tell'].id({ roundId: id }), label: 'Tell it as written' };
   const offersSavedStory = state.savedStoryId !== undefined && story.messages.length === 0;
@@ -205,13 +207,13 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   const unanswered = [
     ...(channelRef.platform === 'page' ? [done] : []),
     answer,
-    ...(offersSavedStory ? [tell, another] : [skip]),
+    ...(offersSavedStory ? [tell, ...another] : [skip]),
   ];
   const asking = isAwaitingAnswer(story) ? unanswered : [done, answer];
   const main = story.phase === 'finished' ? [next, answer] : asking;
   const rest = {
-    asked: [rephrase, another],
-    telling: [rephrase, another, next],
+    asked: [rephrase, ...another],
+    telling: [rephrase, ...another, next],
     probing: findOpenModelFollowUp(story) ? [next] : [rephrase, next],
     finished: [],
   }[story.phase];

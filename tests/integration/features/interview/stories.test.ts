@@ -109,6 +109,37 @@ it('practices in private, and shows a model only what is told', async () => {
   expect((await ana.callEndpoint<ProgressOverview>('progress/overview')).percent).toBe(0);
 });
 
+it('asks a question that any story for the principle answers', async () => {
+  await write(ana, { ...STORY, principles: ['Ownership'] });
+  const opening = await ana.press('Practice this story');
+  expect(opening).toContain('put this principle into practice: Ownership.');
+  expect(opening).not.toContain('Another question');
+  await play(ana, 'Tell it as written', 'Done', 'Skip', 'Skip');
+  expect(ana.replyText).toContain(getPrinciples()[1]!.probes[0]!.text);
+  await play(ana, 'More', 'Finish', 'My debrief');
+  expect(await ana.choose('Review an answer', /Ownership/)).toMatch(/into practice: Ownership.*Brazil/s);
+});
+
+it('deletes a story’s practice rounds with it, including one of an earlier text and one that is running', async () => {
+  const exportData = async () => group.store.learners.exportData(await ana.getLearnerId());
+  await write(ana, { ...STORY, text: 'Our logs cost too much.' });
+  await play(ana, 'Practice this story', 'Tell it as written');
+  await write(ana);
+  await play(ana, 'Practice this story', 'Tell it as written');
+  await ana.fill('Edit', { text: 'People in Chile couldn’t pay.' });
+  await play(ana, 'Practice this story', 'Tell it as written');
+  expect(JSON.stringify(await exportData())).toMatch(/Brazil.*Chile/);
+
+  expect(await ana.press('Delete')).toContain('practice rounds');
+  await ana.press('Delete story');
+  const data = await exportData();
+  expect(JSON.stringify(data)).not.toMatch(/Brazil|Chile/);
+  expect(data).toMatchObject({ behavioralRounds: [{ id: 1 }], attendance: [{ round: 'behavioral:1' }] });
+  expect(data.threads).toBeUndefined();
+  await expect(ana.press('Done')).rejects.toThrow('no longer exists');
+  await group.advance({ days: 2 });
+});
+
 it('merges, exports and erases stories, and keeps them from an assistant', async () => {
   const elsewhere = group.join('Ana', {}, { platform: 'discord' });
   const assistant = group.join('Ana', {}, { platform: 'mcp', channel: 'assistant', isDirect: true });
