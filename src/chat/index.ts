@@ -295,6 +295,8 @@ export type BlockRole =
   | 'turn'
   /** This menu becomes checkboxes, with which a candidate ticks their points during an interview. */
   | 'assessment'
+  /** It is left out while those checkboxes show it beside the candidate's answer. */
+  | 'strong-answer'
   /** This heading starts a debrief, which has a view of its own. */
   | 'debrief'
   /** This menu stays a dropdown, however few its options are. */

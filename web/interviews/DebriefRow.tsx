@@ -93,11 +93,11 @@ function Comparison({ exchanges, references }: Pick<Row, 'exchanges' | 'referenc
   return (
     <div className="columns">
       <div className="stack">
-        <h3>What you said</h3>
+        <h3>{exchanges[0]?.answer === undefined ? 'The question' : 'What you said'}</h3>
         {exchanges.map(({ question, answer }, index) => (
           <div key={index} className="exchange">
             <Markdown source={question} />
-            <blockquote dir="auto">{answer || <em>You gave no written answer.</em>}</blockquote>
+            {answer !== undefined && <blockquote dir="auto">{answer || <em>You gave no written answer.</em>}</blockquote>}
           </div>
         ))}
       </div>

@@ -1,3 +1,4 @@
+import { stripMarkdown } from '@quorum/util';
 import { partition } from 'es-toolkit';
 import { Lock } from 'lucide-react';
 import { useState } from 'react';
@@ -40,6 +41,7 @@ export function GuidePane({
     canMissRest,
     canTick,
     essentials,
+    deepDives,
     notes,
     facts,
     next,
@@ -92,6 +94,16 @@ export function GuidePane({
           </div>
         )}
         <Markdown source={essentials.join('\n\n')} />
+        {deepDives.length > 0 && (
+          <fieldset className="deep-dives" disabled={!canLead}>
+            <legend>Then go to the closest deep dive</legend>
+            {deepDives.map(({ id, title }) => (
+              <MoveButton key={id} move={{ interviewId, type: 'go-to', topic: id }} onMoved={() => mutate()}>
+                {stripMarkdown(title)}
+              </MoveButton>
+            ))}
+          </fieldset>
+        )}
         <div>{cues.map(renderCue)}</div>
         <details open={isFull} onToggle={({ currentTarget }) => setFull(currentTarget.open)}>
           <summary>Full guide</summary>

@@ -8,8 +8,10 @@ import type {
   WebChatMessage,
   WebMessageBlock,
 } from '../../adapters/web/wire.ts';
+import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { ActionButton, type BlockOf, MessageActionsContext } from '../chat/MessageBlock.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Markdown } from '../components/Markdown.tsx';
 import { RichText } from '../components/RichText.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { interviewApi } from './api.ts';
@@ -41,12 +43,13 @@ export function findChecklist({ blocks }: WebChatMessage): Checklist | undefined
 export function renderChecklistBlock(
   block: WebMessageBlock,
   message: WebChatMessage,
-  interviewId: number | undefined,
+  { interviewId, role }: Pick<InterviewRoom, 'role'> & { readonly interviewId?: number },
 ): ReactNode {
   if (interviewId === undefined) return undefined;
   const checklist = findChecklist(message);
   if (block === checklist?.menu)
     return <PointChecklist key={block.action} {...checklist} message={message} interviewId={interviewId} />;
+  if (checklist && role === 'candidate' && block.role === 'strong-answer') return null;
   return block === checklist?.list || block === checklist?.noneRow ? null : undefined;
 }
 
@@ -72,13 +75,30 @@ function useOwnTicks(interviewId: number, menuAction: string) {
       .then(() => saved && interviewApi.call('mock/save-ticks', { interviewId, topic: saved.topic, indexes }))
       .then(() => setError(undefined), setError);
   }
-  return { indexes: edited ?? saved?.indexes ?? [], isLoading: isValidating, error, queue, save };
+  return { saved, indexes: edited ?? saved?.indexes ?? [], isLoading: isValidating, error, queue, save };
+}
+
+/** The answers arrive after their message, and push its points out of view. */
+const revealMessage = (answers: HTMLElement | null) =>
+  answers?.closest('article')?.scrollIntoView({ block: 'nearest' });
+
+/** A long answer scrolls by itself, so that both stay in view above the points. */
+function Answer({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  return (
+    <div>
+      <strong>{title}</strong>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard. */}
+      <section aria-label={title} tabIndex={0}>
+        {children}
+      </section>
+    </div>
+  );
 }
 
 function PointChecklist({ menu, noneRow, list, message, interviewId }: PointChecklistProps) {
   const actions = use(MessageActionsContext);
   const items = listNumberedItems(list);
-  const { indexes, isLoading, error, queue, save } = useOwnTicks(interviewId, menu.action);
+  const { saved, indexes, isLoading, error, queue, save } = useOwnTicks(interviewId, menu.action);
   async function moveOn() {
     await queue.current;
     return indexes.length > 0
@@ -87,6 +107,18 @@ function PointChecklist({ menu, noneRow, list, message, interviewId }: PointChec
   }
   return (
     <fieldset className="points" aria-label={menu.placeholder} disabled={isLoading}>
+      {saved && (
+        <div className="answers" ref={revealMessage}>
+          <Answer title="You said">
+            <p dir="auto">{saved.answer || <em>You gave no written answer.</em>}</p>
+          </Answer>
+          {saved.strongAnswer && (
+            <Answer title="A strong answer">
+              <Markdown source={saved.strongAnswer} />
+            </Answer>
+          )}
+        </div>
+      )}
       <div className="prose">
         <RichText nodes={list?.words.filter((node) => !isNumberedList(node)) ?? []} />
       </div>

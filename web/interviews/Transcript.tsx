@@ -37,7 +37,7 @@ export const Transcript = memo(function Transcript({
   const isOver = status === 'over';
   const isAnswering = role === 'candidate' && !isOver;
   return (
-    <MessageBlockOverride value={(block, message) => renderChecklistBlock(block, message, seat.interviewId)}>
+    <MessageBlockOverride value={(block, message) => renderChecklistBlock(block, message, seat)}>
       <Conversation
         conversation={{ channel, thread }}
         header={isAnswering && lacksModel && <SetupTip />}

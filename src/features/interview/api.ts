@@ -140,8 +140,8 @@ export interface InterviewRoom {
   readonly levelName: string;
   readonly format: 'solo' | 'pair' | 'panel';
   readonly isAmazonRound: boolean;
-  /** Only the candidate gets these, while they compare their answer with a strong one. */
-  readonly ownTicks?: OwnTicks;
+  /** Only the candidate gets these, while they compare their `answer`, in plain text, with a strong one, in Markdown. */
+  readonly ownTicks?: OwnTicks & { readonly answer: string; readonly strongAnswer?: string };
   /** The user's role. An `onlooker` can read the interview's channel but has not joined. */
   readonly role: 'candidate' | 'interviewer' | 'observer' | 'onlooker';
   readonly people: readonly { readonly name: string; readonly role: InterviewRoom['role'] }[];
@@ -224,6 +224,8 @@ export interface InterviewerGuide {
   readonly canTick: boolean;
   /** What to check an answer against at a glance: the points for this level, or the key facts. */
   readonly essentials: readonly string[];
+  /** At the hardest part, the deep dives that the interviewer can go to. It is empty for any other topic. */
+  readonly deepDives: readonly ChecklistItem[];
   /** The strong answer or the calculations, and advice. */
   readonly notes: readonly string[];
   /** The answers to clarifying questions. */

@@ -57,8 +57,8 @@ export interface DebriefRow {
   /** `index` counts the stories that were told in that round, from 0. `isPractice` marks a retelling of a saved story. */
   readonly story?: { readonly roundId: number; readonly index: number; readonly isPractice: boolean };
   readonly wasAsked: boolean;
-  /** Each `answer` is the candidate's plain text, and is empty if they wrote nothing. */
-  readonly exchanges: readonly { readonly question: string; readonly answer: string }[];
+  /** Each `answer` is the candidate's plain text, and is empty if they wrote nothing. A row that is only to be read has none. */
+  readonly exchanges: readonly { readonly question: string; readonly answer?: string }[];
   /** What a model says about this story. */
   readonly feedback?: string;
   /** The strong answer or example, if there is a vetted one, and any pitfalls. */

@@ -328,7 +328,19 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await listControls(page)).toEqual(['Nothing to add', 'More', 'Pause', 'End']);
   expect(await auditView(page, 'solo-room-pushback')).toEqual([]);
   await finishAnswer(page, 'A retry gets the stored result.', 'A strong answer');
-  expect(await page.getByText('A retry gets the stored result.').count()).toBe(1);
+  expect(await page.locator('article.own').getByText('A retry gets the stored result.').count()).toBe(1);
+  expect(await page.getByText('A strong answer', { exact: true }).count()).toBe(1);
+  for (const viewport of [VIEWPORTS.phone, VIEWPORTS.desktop]) {
+    await page.setViewportSize(viewport);
+    await expect.poll(() => page.getByRole('tablist', { name: 'Interview room' }).count()).toBe(Number(viewport === VIEWPORTS.phone));
+    await getButton(page, 'None of these').scrollIntoViewIfNeeded();
+    const list = (await page.locator('.scroller').boundingBox())!;
+    for (const name of ['You said', 'A strong answer']) {
+      const { y, height } = (await page.getByRole('region', { name }).boundingBox())!;
+      expect([y >= list.y, y + height <= list.y + list.height], name).toEqual([true, true]);
+    }
+  }
+  expect(await page.getByRole('region', { name: 'You said' }).innerText()).toMatch(/POST.*A retry gets/s);
   expect(await page.getByText('I’m listening').count()).toBe(0);
   expect(await getButton(page, 'Already covered').count()).toBe(0);
   const checkboxes = page.getByRole('log').getByRole('checkbox');
@@ -663,5 +675,10 @@ it('writes a story through a reload, practices it, and revises it beside what it
   await getButton(page, 'Delete').click();
   await getButton(page, 'Delete story').click();
   await waitForText(page, 'No story yet (16)');
+  await page.goto('/chat/@');
+  await page.locator('textarea').fill('/privacy export ');
+  await page.getByRole('button', { name: 'Send' }).click();
+  const file = await page.getByRole('link', { name: /\.json/ }).getAttribute('href');
+  expect(await (await page.request.get(file!)).text()).not.toContain('Brazil');
   await page.context().close();
 }, 120_000);

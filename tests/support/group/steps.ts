@@ -98,6 +98,8 @@ export const answerAndFinish = (candidate: Member, answer = VAGUE_ANSWER): Promi
 export async function skipToTopic(member: Member, topic: string): Promise<string> {
   let shown = '';
   while ((await loadOwnInterview(member)).state.topic !== topic) {
+    if ((await loadOwnInterview(member)).state.clock.status === 'over')
+      throw new Error(`The interview ended without asking ${topic}.`);
     // The button on an older message is for a topic that the interview has left.
     if (!listControls(member.controls[0]!.message).some(({ label }) => label === 'Next topic'))
       await member.press('More');

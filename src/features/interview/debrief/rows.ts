@@ -15,6 +15,8 @@ import { listCriteria } from '../state/story-assessment.ts';
 import { formatFeedback } from '../state/story-feedback.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 
+const NOT_ASKED_TEXT = 'This topic wasn’t asked, or came up only on a call, so it isn’t assessed.';
+
 export function nameAssessor({ interviewer }: InterviewState, assessor: PointResult['assessor']): string {
   if (assessor === 'quorum') return 'Quorum';
   if (assessor === 'candidate') return 'you';
@@ -22,22 +24,28 @@ export function nameAssessor({ interviewer }: InterviewState, assessor: PointRes
   return interviewer.kind === 'model' ? `a language model (${interviewer.name})` : 'your assistant';
 }
 
-/** Lists the topics that were asked or ticked, and the colleague's design, which can still be reviewed afterward. */
+/**
+ * Lists the topics that were asked or ticked, and the colleague's design, which can still be reviewed afterward. Any
+ * other topic that has a strong answer is there only to be read, because a tick would make its other points misses.
+ */
 export function listTopicRows(state: InterviewState, problem: Problem): DebriefRow[] {
   const results = listPointResults(state, problem);
   return union(listAllTopicIds(state), ['design-review']).flatMap((id) => {
     const topic = findTopic(problem, id);
     const own = results.filter((one) => one.topic.id === id);
-    if (!topic || !(id in state.discussions || own.length > 0 || id === 'design-review')) return [];
     const strongAnswer = problem.general ? undefined : findInterviewQuestion(problem, id)?.answer;
+    const isReadOnly = !(id in state.discussions || own.length > 0 || id === 'design-review');
+    if (!topic || (isReadOnly && !strongAnswer)) return [];
+    const exchanges = listTopicExchanges(state, topic);
     const hasSeenTrace = state.hasSeenReviewTrace || state.lateReview;
     return {
       id,
       title: getTopicTitle(topic),
       wasAsked: id in state.discussions,
-      exchanges: listTopicExchanges(state, topic),
+      exchanges: isReadOnly ? exchanges.map(({ question }) => ({ question })) : exchanges,
       references: strongAnswer ? [{ label: 'A strong answer', text: strongAnswer }] : [],
       points: listTopicPoints(state, topic, own),
+      ...(isReadOnly && { tickHint: NOT_ASKED_TEXT }),
       ...(id === 'design-review' && { trace: hasSeenTrace ? 'seen' : 'unseen' }),
     };
   });

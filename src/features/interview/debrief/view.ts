@@ -58,7 +58,7 @@ const buildRowMenu = (ref: DebriefRef, rows: readonly DebriefRow[]): MessageBloc
   action:
     'roundId' in ref ? mockInterviewActions['star-summary'].id(ref) : mockInterviewActions.review.id(ref),
   placeholder: 'Review an answer',
-  options: rows.map(({ id, title }) => ({ value: id, label: truncateAtWord(title, MAX_OPTION_LENGTH) })),
+  options: rows.map(({ id, title, wasAsked }) => ({ value: id, label: truncateAtWord(title, MAX_OPTION_LENGTH), ...(!wasAsked && { description: 'Not asked' }) })),
 });
 
 const nameAssessors = (points: readonly DebriefPoint[]): string =>
@@ -81,6 +81,8 @@ export const buildDetailBlocks = ({ rows, background }: Debrief): MessageBlock[]
 export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[] {
   const { title, exchanges, feedback, references, points, story, tickHint } = row;
   const assessors = nameAssessors(points);
+  const canTick = points.some((point) => point.canTick);
+  const prompt = canTick ? 'Which of these did you say?' : 'The points';
   const lines = points.map(
     ({ outcome, text, quote }, index) =>
       `${index + 1}. ${OUTCOME_MARKS[outcome]}${text}${quote ? ` You said, “${quote}”` : ''}`,
@@ -90,9 +92,9 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
     ...(feedback ? [text(feedback)] : []),
     buildJudgeText(exchanges.map(formatExchange).join('\n\n')),
     ...references.flatMap(({ label, text }) => buildSection(label, [text])),
-    ...buildSection(assessors ? `Assessed by ${assessors}` : 'Which of these did you say?', lines),
+    ...buildSection(assessors ? `Assessed by ${assessors}` : prompt, lines),
     ...(tickHint ? [footnote(tickHint)] : []),
-    ...(points.some(({ canTick }) => canTick) ? buildTickControls(ref, row) : []),
+    ...(canTick ? buildTickControls(ref, row) : []),
     ...(story
       ? [buttons(story.isPractice ? MY_STORIES_BUTTON : createSaveStoryButton(story.roundId, story.index))]
       : []),
@@ -101,6 +103,7 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
 
 function formatExchange({ question, answer }: DebriefRow['exchanges'][number], index: number): string {
   const limit = MAX_QUOTE_LENGTHS[index === 0 ? 'answer' : 'followUp'];
+  if (answer === undefined) return truncateAtWord(question, limit);
   const quote = escapeDisplayName(truncateAtWord(answer.replace(/\s+/g, ' '), limit));
   return `${truncateAtWord(question, limit)}\n${answer === '' ? '*You gave no written answer.*' : formatBlockquote(quote)}`;
 }

@@ -55,8 +55,6 @@ interface AgendaProgress {
 
 /** How many deep dives an interview of each length asks. */
 const DEEP_DIVE_COUNTS = { 45: 3, 30: 2 };
-/** How many deep dives the candidate can choose from, besides the central question and the design review. */
-const FURTHER_DEEP_DIVE_COUNT = 3;
 /** A short interview asks these only if somebody chooses them. */
 const LONG_INTERVIEW_TOPIC_IDS = ['estimate', 'api'];
 
@@ -78,8 +76,11 @@ export const listAllTopicIds = ({ deepDives }: AgendaProgress): string[] => [
   'operations',
 ];
 
-/** Lists the central question and, so that a full interview has a verdict or a trace, the design review if it is needed. */
-export const listRequiredDeepDives = ({ deepDives, design, clock }: AgendaProgress): string[] =>
+/**
+ * Lists the deep dives that no choice displaces: the central question and, so that a full interview has a verdict or a
+ * trace, the design review if it is needed.
+ */
+const listFixedDeepDives = ({ deepDives, design, clock }: AgendaProgress): string[] =>
   deepDives.filter(
     (id, index) =>
       index === 0 || (id === 'design-review' && design.submissions.length === 0 && clock.minutes !== 30),
@@ -89,7 +90,7 @@ export const listRequiredDeepDives = ({ deepDives, design, clock }: AgendaProgre
 export function listTopicIds(progress: AgendaProgress): string[] {
   const { deepDives, discussions, design, clock } = progress;
   const settled = union(
-    listRequiredDeepDives(progress),
+    listFixedDeepDives(progress),
     deepDives.filter((id) => discussions[id]),
   );
   const wanted = deepDives.filter((id) => id !== 'design-review' || design.submissions.length === 0);
@@ -119,23 +120,23 @@ export function getTopicTitle({ id, section, question }: Topic): string {
 }
 
 /**
- * Returns the ids of the deep dives on offer, the most important first: the central question, the design review, and those
- * that `earlier` interviews asked least often. There is often time for only two, so whoever has had the design review
- * gets another of the rubric's questions before it.
+ * Returns the ids of the deep dives on offer, the most important first: the central question, a second of the problem's
+ * own, the design review, and the rest. Those that `earlier` interviews asked least often come first, so a first
+ * interview's second question is the problem's hard part, and a retake gets another.
  */
 export function chooseDeepDives(problem: Problem, earlier: readonly AgendaProgress[]): string[] {
-  const ids = Object.keys(problem.rubric.agenda.deepDives);
+  const { deepDives, hardPart } = problem.rubric.agenda;
+  const ids = Object.keys(deepDives);
   // The subject is new each time, so the most important probes stay first.
   if (problem.general) return ids;
   const listIfPresent = (id: string) => (findTopic(problem, id) ? [id] : []);
   const countAsked = (id: string) =>
     earlier.filter((one) => one.problem === problem.id && one.discussions[id]).length;
-  const others = [...listIfPresent('follow-up'), ...ids.slice(1)]
-    .sort((a, b) => countAsked(a) - countAsked(b))
-    .slice(0, FURTHER_DEEP_DIVE_COUNT);
-  const promoted =
-    countAsked('design-review') > 0 ? others.filter((id) => id !== 'follow-up').slice(0, 1) : [];
-  return union([...ids.slice(0, 1), ...promoted, ...listIfPresent('design-review')], others);
+  const others = [...listIfPresent('follow-up'), ...union(hardPart ? [hardPart] : [], ids.slice(1))].sort(
+    (a, b) => countAsked(a) - countAsked(b),
+  );
+  const second = others.filter((id) => id !== 'follow-up').slice(0, 1);
+  return union([...ids.slice(0, 1), ...second, ...listIfPresent('design-review')], others);
 }
 
 /** Lists the gentler hint of every point before the stronger ones. */

@@ -8,7 +8,6 @@ import {
   getTopic,
   getTopicTitle,
   listAllTopicIds,
-  listRequiredDeepDives,
   listTopicIds,
   OPENING_TOPIC_IDS,
 } from './agenda.ts';
@@ -24,7 +23,8 @@ import {
 
 /** This many deep dives are asked however long they take. */
 const MIN_DEEP_DIVES = 2;
-const DEEP_DIVE_MS = 5 * MINUTE_MS;
+/** Any further one has to fit before the last section. The design review has no pushback, and the debrief offers it too. */
+const estimateDeepDiveMs = (id: string): number => (id === 'design-review' ? 3 : 5) * MINUTE_MS;
 
 /** A topic is open until somebody finishes or skips it. One that is interrupted stays open. */
 export const isTopicOpen = ({ discussions, bookmarks }: InterviewState, id: string): boolean =>
@@ -32,25 +32,25 @@ export const isTopicOpen = ({ discussions, bookmarks }: InterviewState, id: stri
 
 /**
  * Returns the first open topic from this section on, or else an earlier one that is still worth asking. Returns undefined
- * if there is none, which is never the case before the required deep dives have been asked.
+ * if there is none, which is never the case before the central question has been asked.
  */
 export function findNextTopicId(interview: InterviewState, now: number): string | undefined {
   const { topic, deepDives, discussions, clock } = interview;
   const { totalMs } = getTimeLeft(clock, now);
-  const required = listRequiredDeepDives(interview);
+  const [central] = deepDives;
   const diveCount = deepDives.filter((id) => discussions[id]).length;
-  const hasTimeToDive =
-    diveCount < MIN_DEEP_DIVES || totalMs >= DEEP_DIVE_MS + getSectionMs('failure', clock.minutes);
+  const hasTimeFor = (id: string) =>
+    diveCount < MIN_DEEP_DIVES || totalMs >= estimateDeepDiveMs(id) + getSectionMs('failure', clock.minutes);
   const isDue = (id: string): boolean => {
     if (id === topic || !isTopicOpen(interview, id)) return false;
     if (id === 'hardest') return diveCount === 0;
-    return !deepDives.includes(id) || id in discussions || required.includes(id) || hasTimeToDive;
+    return !deepDives.includes(id) || id in discussions || id === central || hasTimeFor(id);
   };
   const ids = listTopicIds(interview);
   return (
     ids.slice(ids.indexOf(deepDives.includes(topic) ? 'hardest' : topic)).find(isDue) ??
     // Whoever jumped over the opening topics has no use for them at the end.
-    ids.filter(isDue).find((id) => (totalMs > 0 ? !OPENING_TOPIC_IDS.includes(id) : required.includes(id)))
+    ids.filter(isDue).find((id) => (totalMs > 0 ? !OPENING_TOPIC_IDS.includes(id) : id === central))
   );
 }
 

@@ -119,6 +119,8 @@ export function openTopic(
     );
   const isFinished =
     bookmarks?.[topic]?.isOpen === false ||
+    // Choosing a deep dive follows the answer about the hardest part, which may have been given on a call.
+    (topic === 'hardest' && before.deepDives.includes(topicId)) ||
     (isLedByQuorum(before) && topic !== 'clarify' && topic !== 'hardest'
       ? step.kind === 'self-assessment'
       : wasDiscussed(before, topic));

@@ -103,12 +103,12 @@ async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, conte
     : blocks.filter(({ kind }) => kind !== 'footnote');
 }
 
-/** Sets the candidate's answer beside the strong one. The room has just shown that answer, so it doesn't quote it. */
+/** Sets the candidate's answer beside the strong one. The room's checklist does that by itself. */
 function buildComparison(interview: InterviewState, { id, answer }: Topic): MessageBlock[] {
   const { answer: own, afterthought = '' } = getDiscussion(interview, id);
   return [
     ...quoteCandidate('You said', own).map(markChatOnly),
-    ...(answer ? [text(`**A strong answer**\n${formatBlockquote(answer)}`)] : []),
+    ...(answer ? [{ ...text(`**A strong answer**\n${formatBlockquote(answer)}`), role: 'strong-answer' as const }] : []),
     ...quoteCandidate('You added afterward', afterthought, MAX_AFTERTHOUGHT_LENGTH),
   ];
 }

@@ -28,7 +28,7 @@ import {
   listTopicIds,
   SECTIONS,
 } from '../state/agenda.ts';
-import { findNextTopicId, isTopicOpen } from '../state/checklist.ts';
+import { findNextTopicId, isTopicOpen, listChecklist } from '../state/checklist.ts';
 import { listCues } from '../state/cues.ts';
 import { getDiscussion, getPosition, type InterviewState, isInterviewOver } from '../state/design.ts';
 import { formatList, listKeyFacts } from '../state/facts.ts';
@@ -119,6 +119,9 @@ export async function loadInterviewerGuide(
     canTick,
     canLead,
     essentials: listEssentials(state, problem, topic),
+    deepDives: listChecklist(state, problem, { isForInterviewer: true }).filter(
+      ({ id }) => topic === 'hardest' && state.deepDives.includes(id),
+    ),
     notes: [
       dismissal && DISMISSAL_TEXTS[dismissal],
       topic === 'estimate' &&
@@ -148,14 +151,9 @@ function listEssentials({ level }: InterviewState, problem: Problem, topic: stri
   const { points, answer } = getTopic(problem, topic);
   // These topics have the same point in every problem, so only the answer says what is right.
   if (answer && (topic === 'design-review' || topic === 'follow-up')) return [`**Listen for:** ${answer}`];
-  const listTerms = (id: string) =>
-    getTopic(problem, id).points.flatMap((point) => (point.level <= level ? point.term : []));
   const expected = points.flatMap((point) => (point.level <= level ? point.text : []));
   return compact([
     expected.length > 0 && `**Listen for**\n${formatList(expected)}`,
-    topic === 'hardest' &&
-      !problem.general &&
-      `**The hard parts here**\n${formatList(Object.keys(problem.rubric.agenda.deepDives).map((id) => listTerms(id).join(', ')))}`,
     topic === 'clarify' &&
       !problem.general &&
       `**Answer when asked, and tell them the rest before you move on:**\n${formatList(listKeyFacts(problem))}`,
@@ -261,7 +259,7 @@ function buildFactsPage(
 /** The thread has the question just above, and the card has the time, so neither is repeated. */
 function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageBlock[] {
   const { id: interviewId } = record;
-  const { topic, title, alert, script, essentials, facts, next, canLead } = guide;
+  const { topic, title, alert, script, essentials, deepDives, facts, next, canLead } = guide;
   const findCue = (kind: GuideCue['kind']) => script.find((cue) => cue.kind === kind);
   const [question, pushback, hint] = [findCue('question'), findCue('pushback'), findCue('hint')];
   const nextCue = script.find(({ kind, isPosted }) => kind !== 'hint' && !isPosted);
@@ -269,7 +267,11 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
     action: mockInterviewActions.cue.id({ interviewId, page: 0, cueId }),
     label,
   }));
-  const isLong = [...essentials, pushback?.text].join('').length > MAX_LARGE_TEXT_LENGTH;
+  const problem = requireInterviewProblem(record);
+  // The menu has to shorten the problem's own questions.
+  const own = deepDives.flatMap((one) => (one.id in problem.rubric.agenda.deepDives ? one.title : []));
+  const questions = own.length > 0 && `**Then go to the closest deep dive**\n${formatList(own)}`;
+  const isLong = [...essentials, ...own, pushback?.text].join('').length > MAX_LARGE_TEXT_LENGTH;
   // The full guide has this button too, so it is left out where a third row wouldn't fit.
   const showsFacts = facts.length > 0 && (topic === 'clarify' || !isLong);
   const body = alert
@@ -277,12 +279,16 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
     : compact([
         question && !question.isPosted && text(formatCue(question)),
         ...essentials.map(text),
+        questions && (isLong ? footnote : text)(questions),
         pushback && (isLong ? footnote : text)(formatCue(pushback)),
         hint && footnote(formatCue(hint)),
       ]);
   return [
     footnote(`**${title}**`),
     ...body,
+    ...(deepDives.length > 0 && canLead && !alert
+      ? [buildAgendaSelect(record, problem, { isForInterviewer: true, isFirstChoice: true })]
+      : []),
     footnote(next.preview),
     buttons(
       ...(canLead ? [{ ...createNextButton(record, 'advance'), style: 'primary' as const }] : []),

@@ -1,7 +1,7 @@
 /** The prep sheet: what a partner reads in five minutes before leading an interview. */
 
 import { capitalize } from '@quorum/util';
-import { compact, difference } from 'es-toolkit';
+import { compact } from 'es-toolkit';
 import type { Button } from '../../../chat/index.ts';
 import type { InterviewLevel, Problem, Topic } from '../../../content/problems/index.ts';
 import { mockInterviewActions } from '../actions.ts';
@@ -12,7 +12,6 @@ import {
   getTopic,
   getTopicTitle,
   LEVEL_NAMES,
-  listAllTopicIds,
   listEstimates,
   listMisconceptions,
   listTopicIds,
@@ -79,8 +78,8 @@ export function listSheetPages(interview: InterviewState, problem: Problem): She
         listEstimates(problem).map(({ name, calculation }) => `${capitalize(name)}: ${calculation}`),
       ),
     ],
-    // A candidate's design covers every hard part, including those that this interview won't ask about.
-    'A strong design': ['design', ...difference(listAllTopicIds(interview), listTopicIds(interview))]
+    // A candidate's design covers hard parts that this interview won't ask about, but five minutes allow only one of them.
+    'A strong design': ['design', ...deepDives.filter((id) => id in problem.rubric.agenda.deepDives).slice(1, 3)]
       .map((id) => getTopic(problem, id))
       .map(({ id, question, answer }) => answer && (id === 'design' ? answer : `**${question}**\n${answer}`)),
     'The questions': listTopicIds(interview).map((id) =>

@@ -5,6 +5,7 @@ import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
   answerAndFinish,
+  giveFeedback,
   loadOwnInterview,
   play,
   skipToTopic,
@@ -73,7 +74,9 @@ it('agrees with /progress about a pasted answer, and rates nothing that wasn’t
   await ana.say('No monitoring needed, DynamoDB never fails.');
   const debrief = await play(ana, '/mock end', 'My debrief');
   expect(debrief).toContain('was accepted.');
-  expect(debrief).not.toMatch(/out of 100|Operations|Assessed by/);
+  // Only the menu names the topics that weren't asked.
+  expect(debrief.replace(/^.*Review an answer.*$/m, '')).not.toMatch(/out of 100|Operations|Assessed by/);
+  expect(await ana.press('Details')).not.toMatch(/Operations|Assessed by/);
   expect(await ana.run('/progress')).toMatch(/✅➖ \*\*1\. Estimation/);
 });
 
@@ -87,6 +90,22 @@ it('records whether the candidate found the colleague’s bug, also if they revi
   expect(await ana.run('/review')).toMatch(inOrder('A colleague', 'What goes wrong?'));
   expect(Object.keys((await loadOwnInterview(ana)).state.discussions)).toEqual(['clarify']);
   expect(await tickAll(ana, menu)).toMatch(/What worked\W+Finds what goes wrong/);
+});
+
+it('has the strong answers of the topics that a call never opened, and calls none of them missed', async () => {
+  const uber = getProblem('uber');
+  await startInterview(ana, uber.id, ben);
+  await group.advance({ minutes: 46 });
+  await ana.run('/mock end');
+  await giveFeedback(ben, 'You drove the call.');
+  expect(await ana.press('My debrief')).not.toMatch(/missed/i);
+  for (const id of ['design', ...Object.keys(uber.rubric.agenda.deepDives), 'follow-up', 'failure']) {
+    const { question, answer = '' } = getTopic(uber, id);
+    expect(await ana.choose('Review an answer', id)).toMatch(inOrder(question, answer, 'wasn’t asked'));
+    expect(ana.replyText).not.toMatch(/✗|no written answer|did you say|None of these/);
+  }
+  expect(await ana.forgePress('mock:reassess:1:design')).toContain('wasn’t asked');
+  expect(await ana.run('/progress')).not.toMatch(/Review \d+ due/);
 });
 
 it('repeats an answer without its links', async () => {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
+import { chooseDeepDives, getTopic } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
@@ -17,7 +17,7 @@ beforeEach(async () => {
   ana = group.join('Ana');
 });
 
-it('holds the trace until Done, stores no submission, and then changes a requirement', async () => {
+it('holds the trace until Done, stores no submission, and then changes a requirement on request', async () => {
   await startInterview(ana, problem.id);
   expect(await skipToTopic(ana, review.id)).toContain(review.question);
   expect(await play(ana, 'More', 'Hint')).toContain(review.hint);
@@ -28,7 +28,9 @@ it('holds the trace until Done, stores no submission, and then changes a require
   expect(ana.replyText).not.toMatch(/Next topic|insert into/);
   expect(await group.store.designSubmissions.listProgress(await ana.getLearnerId())).toEqual([]);
 
-  expect(await ana.press('None of these')).toContain(problem.rubric.followUp);
+  expect(await ana.press('None of these')).toContain(getTopic(problem, 'failure').question);
+  await ana.press('More');
+  expect(await ana.choose('Go to a topic', 'follow-up')).toContain(problem.rubric.followUp);
   expect(await answerAndFinish(ana)).toContain(getTopic(problem, 'follow-up').answer);
 });
 
@@ -68,7 +70,7 @@ it('presents the design for a model, and shows the trace when the model moves on
   const script: ScriptedTurn[] = [{ next_question: {} }, 'Go on.', { next_question: {} }, 'Right.'];
   const server = await connectScriptedModel(group, script);
   await startInterview(ana, problem.id);
-  await skipToTopic(ana, 'double-charge');
+  await skipToTopic(ana, chooseDeepDives(problem, [])[1]!);
   expect(await ana.say(VAGUE_ANSWER)).toContain(review.question);
   await ana.say('Let me think.');
   expect(ana.read().join()).not.toContain(TRACE);

@@ -168,3 +168,19 @@ it('takes a partner 15 presses from Join to sent feedback, and asks every questi
   );
   for (const texts of [transcript, cy.read()]) expect(texts.join('\n')).toMatch(inOrder(...questions));
 });
+
+it('offers the deep dives’ questions at the hardest part, and asks the one that is chosen', async () => {
+  const [cy, dee] = [group.join('Cy'), group.join('Dee')];
+  const { question } = getTopic(getProblem('ticket-sales'), 'opening-rush');
+  await startInterview(cy, 'ticket-sales', dee);
+  await dee.press('Interviewer guide');
+  while (!dee.replyText.includes('Choose a deep dive') && !dee.replyText.includes('[Finish]'))
+    await pressInGuide(dee, 'Next topic');
+  expect(dee.replyText).toContain(question);
+  expect(cy.read().join()).not.toContain(question);
+  await dee.choose('Choose a deep dive', 'opening-rush');
+  expect(cy.read().at(-1)).toContain(question);
+  expect(await pressInGuide(dee, 'Next topic')).toContain('The central question');
+  while (!dee.replyText.includes('[Finish]')) await pressInGuide(dee, 'Next topic');
+  expect(dee.replyText).not.toContain('Still open');
+});

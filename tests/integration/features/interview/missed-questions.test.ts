@@ -36,7 +36,8 @@ it.each([
   ['operations', getTopic(problem, 'operations').answer!],
 ])('brings back a missed %s question in /review', async (topic, answer) => {
   const ana = await startAlone(problem.id);
-  await skipToTopic(ana, topic);
+  await skipToTopic(ana, topic === 'follow-up' ? 'design-review' : topic);
+  if (topic === 'follow-up') await ana.press('More').then(() => ana.choose('Go to a topic', topic));
   // Quorum checks the estimates itself, so nobody has to tick them.
   if (topic === 'estimate') await ana.fill('Enter my figures', { figure0: '3' });
   await ana.run('/mock end');

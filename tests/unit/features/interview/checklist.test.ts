@@ -2,12 +2,14 @@ import { InvalidInputError, MINUTE_MS } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { getProblemCatalog, INTERVIEW_LEVELS } from '../../../../src/content/problems/index.ts';
 import { listQuestionResults } from '../../../../src/features/interview/flows/deep-dive-results.ts';
 import {
   chooseDeepDives,
   getTopic,
   type InterviewMinutes,
   listAllTopicIds,
+  listTopicIds,
   SECTIONS,
 } from '../../../../src/features/interview/state/agenda.ts';
 import { listChecklist } from '../../../../src/features/interview/state/checklist.ts';
@@ -121,7 +123,8 @@ describe('going to a topic', () => {
         interview.wait(minutes);
         const rest = interview.finish();
         expect(rest).toEqual([...new Set(rest)]);
-        expect([...jumps, ...rest]).toEqual(expect.arrayContaining([central.id, 'design-review']));
+        expect([...jumps, ...rest]).toContain(central.id);
+        if (minutes <= 35) expect([...jumps, ...rest]).toContain('design-review');
         expect(isDesignCompleted(interview.state)).toBe(false);
         expect(listQuestionResults(interview.state, problem)).toEqual([]);
       }),
@@ -159,7 +162,36 @@ describe('the deep dives', () => {
     const interview = startInterview();
     interview.play(goTo('design'), next, next);
     interview.wait(60);
-    expect(interview.finish()).toEqual(['codes', 'design-review', 'failure', 'operations']);
+    expect(interview.finish()).toEqual(['codes', 'click-counts', 'failure', 'operations']);
+  });
+
+  it.each([
+    { minutesEach: 4, hasReview: true },
+    { minutesEach: 5, hasReview: false },
+  ])('leave the last section its time if each takes $minutesEach minutes', ({ minutesEach, hasReview }) => {
+    const interview = startInterview();
+    interview.play(goTo('design'), next);
+    // The deep dives are due to start at minute 25.
+    for (const minutes of [25 + 2, minutesEach, minutesEach, ...(hasReview ? [3] : [])]) {
+      interview.wait(minutes);
+      interview.play(next);
+    }
+    expect('design-review' in interview.state.discussions).toBe(hasReview);
+    expect(interview.state.topic).toBe('failure');
+    expect(interview.getMinutesLeft()).toBeGreaterThanOrEqual(SECTIONS.failure.minutes);
+  });
+
+  it('include two of every problem’s own in a first interview, and its hard part', () => {
+    for (const one of getProblemCatalog().problems)
+      for (const level of INTERVIEW_LEVELS)
+        for (const length of [45, 30] as const) {
+          const { deepDives: own, hardPart } = one.rubric.agenda;
+          const deepDives = chooseDeepDives(one, []);
+          const setup = { problem: one.id, level, deepDives, interviewer: { kind: 'quorum' } } as const;
+          const planned = listTopicIds(createInterviewState(setup, 0, length)).filter((id) => id in own);
+          expect(planned, one.id).toEqual([Object.keys(own)[0], hardPart ?? expect.any(String)]);
+          expect(deepDives, one.id).toContain('follow-up');
+        }
   });
 
   it.each([45, 30] as const)(
@@ -182,7 +214,7 @@ describe('the deep dives', () => {
   it('are two in 30 minutes', () => {
     expect(sumBy(Object.values(SECTIONS), ({ shortMinutes }) => shortMinutes)).toBe(30);
     expect(startInterview(undefined, 30).finish().join(' ')).toBe(
-      'clarify design hardest codes design-review failure operations',
+      'clarify design hardest codes click-counts failure operations',
     );
   });
 });

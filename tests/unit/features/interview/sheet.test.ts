@@ -21,9 +21,9 @@ const ids = [...getProblemCatalog().problems.map(({ id }) => id), OWN_QUESTION_I
 it.each(ids)('keeps the sheet of %s to five minutes, with one message for each page', (id) => {
   const problem = findInterviewProblem({ problem: id })!;
   const deepDives = chooseDeepDives(problem, []);
-  for (const level of INTERVIEW_LEVELS) {
+  for (const level of INTERVIEW_LEVELS) for (const minutes of [45, 30] as const) {
     const pages = listSheetPages(
-      createInterviewState({ problem: id, level, deepDives, interviewer: { kind: 'quorum' } }, 0),
+      createInterviewState({ problem: id, level, deepDives, interviewer: { kind: 'quorum' } }, 0, minutes),
       problem,
     );
     const words = pages.flatMap(({ paragraphs }) => paragraphs).join(' ');

@@ -69,9 +69,10 @@ export async function describeRoom(
 function findOwnTicks(record: InterviewRecord): InterviewRoom['ownTicks'] {
   const { state } = record;
   if (!isAssessing(state, state.topic)) return undefined;
-  const made = getDiscussion(state).assessment?.made ?? [];
-  const { points } = getTopic(requireInterviewProblem(record), state.topic);
-  return { topic: state.topic, indexes: points.flatMap(({ id }, index) => (made.includes(id) ? index : [])) };
+  const { answer, assessment } = getDiscussion(state);
+  const { points, answer: strongAnswer } = getTopic(requireInterviewProblem(record), state.topic);
+  const indexes = points.flatMap(({ id }, index) => (assessment?.made.includes(id) ? index : []));
+  return { topic: state.topic, indexes, answer, strongAnswer };
 }
 
 async function findNextLobbyId(record: InterviewRecord, { store, now }: InterviewContext) {
