@@ -121,6 +121,8 @@ export async function openLobby(
   );
   if (lobby.openEvent !== eventKey) throw new UserError(TURN_TAKEN_TEXT);
   const { card } = await lockLobby(lobby.id, context, async () => {
+    // A crash during the post leaves the card waiting for a retry, and any update makes it due at once.
+    if (context.chatEvent.crashedAttemptCount) await context.store.lobbies.update(lobby.id, {});
     // The next tick repeats a post that failed, so asking the member to try again would give them two cards.
     await showLobbyChanges(lobby.id, context);
     return loadLobby(lobby.id, context);
