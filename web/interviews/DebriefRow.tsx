@@ -97,7 +97,9 @@ function Comparison({ exchanges, references }: Pick<Row, 'exchanges' | 'referenc
         {exchanges.map(({ question, answer }, index) => (
           <div key={index} className="exchange">
             <Markdown source={question} />
-            {answer !== undefined && <blockquote dir="auto">{answer || <em>You gave no written answer.</em>}</blockquote>}
+            {answer !== undefined && (
+              <blockquote dir="auto">{answer || <em>You gave no written answer.</em>}</blockquote>
+            )}
           </div>
         ))}
       </div>

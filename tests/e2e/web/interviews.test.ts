@@ -329,10 +329,13 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await auditView(page, 'solo-room-pushback')).toEqual([]);
   await finishAnswer(page, 'A retry gets the stored result.', 'A strong answer');
   expect(await page.locator('article.own').getByText('A retry gets the stored result.').count()).toBe(1);
+  await page.getByRole('region', { name: 'You said' }).waitFor();
   expect(await page.getByText('A strong answer', { exact: true }).count()).toBe(1);
   for (const viewport of [VIEWPORTS.phone, VIEWPORTS.desktop]) {
     await page.setViewportSize(viewport);
-    await expect.poll(() => page.getByRole('tablist', { name: 'Interview room' }).count()).toBe(Number(viewport === VIEWPORTS.phone));
+    await expect
+      .poll(() => page.getByRole('tablist', { name: 'Interview room' }).count())
+      .toBe(Number(viewport === VIEWPORTS.phone));
     await getButton(page, 'None of these').scrollIntoViewIfNeeded();
     const list = (await page.locator('.scroller').boundingBox())!;
     for (const name of ['You said', 'A strong answer']) {
@@ -395,6 +398,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await finishAnswer(page, VAGUE_ANSWER, central.pushback!);
   await openMore(page);
   await press(page, 'Already covered');
+  await page.getByRole('region', { name: 'You said' }).waitFor();
   await press(page, 'None of these');
   while (await getButton(page, 'Next topic').count()) await press(page, 'Next topic');
   // The design comes back last, and already has an answer.
@@ -671,6 +675,13 @@ it('writes a story through a reload, practices it, and revises it beside what it
   expect(await auditView(page, 'story-editor')).toEqual([]);
   await getButton(page, 'Save').click();
   await section.getByText('Payments in Brazil').waitFor();
+  // The web chat stores the reply that shows a story, too.
+  await page.goto('/chat/@');
+  await page.locator('textarea').fill('/mock stories ');
+  await page.getByRole('button', { name: 'Send' }).click();
+  await page.getByRole('button', { name: /Payments in Brazil/ }).click();
+  await waitForText(page, 'People in Brazil');
+  await page.goto('/stories');
   await section.getByRole('link', { name: 'Edit' }).click();
   await getButton(page, 'Delete').click();
   await getButton(page, 'Delete story').click();
@@ -678,7 +689,9 @@ it('writes a story through a reload, practices it, and revises it beside what it
   await page.goto('/chat/@');
   await page.locator('textarea').fill('/privacy export ');
   await page.getByRole('button', { name: 'Send' }).click();
-  const file = await page.getByRole('link', { name: /\.json/ }).getAttribute('href');
-  expect(await (await page.request.get(file!)).text()).not.toContain('Brazil');
+  const file = await page.locator('a[download$=".json"]').getAttribute('href');
+  const exported = await (await page.request.get(file!)).text();
+  expect(exported).toContain('Ida');
+  expect(exported).not.toContain('Brazil');
   await page.context().close();
 }, 120_000);

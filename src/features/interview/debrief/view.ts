@@ -58,7 +58,11 @@ const buildRowMenu = (ref: DebriefRef, rows: readonly DebriefRow[]): MessageBloc
   action:
     'roundId' in ref ? mockInterviewActions['star-summary'].id(ref) : mockInterviewActions.review.id(ref),
   placeholder: 'Review an answer',
-  options: rows.map(({ id, title, wasAsked }) => ({ value: id, label: truncateAtWord(title, MAX_OPTION_LENGTH), ...(!wasAsked && { description: 'Not asked' }) })),
+  options: rows.map(({ id, title, wasAsked }) => ({
+    value: id,
+    label: truncateAtWord(title, MAX_OPTION_LENGTH),
+    ...(!wasAsked && { description: 'Not asked' }),
+  })),
 });
 
 const nameAssessors = (points: readonly DebriefPoint[]): string =>

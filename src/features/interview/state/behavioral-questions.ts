@@ -73,7 +73,8 @@ export const getPrinciples = (): readonly Principle[] =>
 export const createPracticeQuestion = ({ name }: Principle) => ({
   id: `any-${toPrincipleSlug(name)}`,
   text: `Tell me about a time when you put this principle into practice: ${name}.`,
-  rephrased: 'Tell me the story that you saved. What was the situation, what did you do, and what came of it?',
+  rephrased:
+    'Tell me the story that you saved. What was the situation, what did you do, and what came of it?',
 });
 
 let cachedQuestions: ReadonlyMap<string, BehavioralQuestion> | undefined;
@@ -81,7 +82,10 @@ let cachedQuestions: ReadonlyMap<string, BehavioralQuestion> | undefined;
 export function findQuestion(id: string): BehavioralQuestion | undefined {
   cachedQuestions ??= new Map(
     getPrinciples().flatMap((principle) =>
-      [...principle.questions, createPracticeQuestion(principle)].map((one) => [one.id, { ...one, principle }]),
+      [...principle.questions, createPracticeQuestion(principle)].map((one) => [
+        one.id,
+        { ...one, principle },
+      ]),
     ),
   );
   return cachedQuestions.get(id);
@@ -185,7 +189,11 @@ export function listOpenFollowUps(
   level: InterviewLevel,
 ): FollowUpId[] {
   // A practice question isn't in the bank, and gets the first probe.
-  const probeIndex = Math.max(0, questions.findIndex((question) => question.id === id)) % probes.length;
+  const probeIndex =
+    Math.max(
+      0,
+      questions.findIndex((question) => question.id === id),
+    ) % probes.length;
   const planned: FollowUpId[] = [
     'situation',
     'action',

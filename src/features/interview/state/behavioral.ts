@@ -242,7 +242,7 @@ export function choosePrinciples(
   const stories = pastRounds.toSorted((a, b) => a.activeAt - b.activeAt).flatMap(listToldStories);
   const entries = getPrinciples()
     .map((principle) => {
-      const isAbout = ({ questionId }: BehavioralStory) =>findQuestion(questionId)?.principle === principle;
+      const isAbout = ({ questionId }: BehavioralStory) => findQuestion(questionId)?.principle === principle;
       return {
         principle,
         score: scoreFrequency(principle.frequency, level),
@@ -295,7 +295,9 @@ export function createRound(
     : choosePrinciples({ level, pastRounds, daysUntilInterview }).map((chosen) => chosen.principle);
   const questionsByStory = savedStory
     ? [
-        getPrinciples().filter(({ name }) => savedStory.principles.includes(name)).map(createPracticeQuestion),
+        getPrinciples()
+          .filter(({ name }) => savedStory.principles.includes(name))
+          .map(createPracticeQuestion),
       ]
     : principles
         .slice(0, problem ? AMAZON_ROUND.storyCount : STORIES_PER_ROUND)

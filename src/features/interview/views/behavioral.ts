@@ -198,7 +198,8 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   const answer = createAnswerButton(round);
   const [rephrase, skip] = [control('rephrase', 'Rephrase'), control('skip', 'Skip')];
   // A saved story has only one question for each of its principles.
-  const hasAnother = state.savedStoryId === undefined || findNextQuestionId(state, story.number) !== undefined;
+  const hasAnother =
+    state.savedStoryId === undefined || findNextQuestionId(state, story.number) !== undefined;
   const another = hasAnother ? [control('another', 'Another question')] : [];
   const done: Button = { ...control('done', 'Done'), role: 'send' };
   const tell = { action: storyActions['story-tell'].id({ roundId: id }), label: 'Tell it as written' };

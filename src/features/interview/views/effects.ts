@@ -108,7 +108,9 @@ function buildComparison(interview: InterviewState, { id, answer }: Topic): Mess
   const { answer: own, afterthought = '' } = getDiscussion(interview, id);
   return [
     ...quoteCandidate('You said', own).map(markChatOnly),
-    ...(answer ? [{ ...text(`**A strong answer**\n${formatBlockquote(answer)}`), role: 'strong-answer' as const }] : []),
+    ...(answer
+      ? [{ ...text(`**A strong answer**\n${formatBlockquote(answer)}`), role: 'strong-answer' as const }]
+      : []),
     ...quoteCandidate('You added afterward', afterthought, MAX_AFTERTHOUGHT_LENGTH),
   ];
 }

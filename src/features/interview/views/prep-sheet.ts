@@ -79,7 +79,10 @@ export function listSheetPages(interview: InterviewState, problem: Problem): She
       ),
     ],
     // A candidate's design covers hard parts that this interview won't ask about, but five minutes allow only one of them.
-    'A strong design': ['design', ...deepDives.filter((id) => id in problem.rubric.agenda.deepDives).slice(1, 3)]
+    'A strong design': [
+      'design',
+      ...deepDives.filter((id) => id in problem.rubric.agenda.deepDives).slice(1, 3),
+    ]
       .map((id) => getTopic(problem, id))
       .map(({ id, question, answer }) => answer && (id === 'design' ? answer : `**${question}**\n${answer}`)),
     'The questions': listTopicIds(interview).map((id) =>

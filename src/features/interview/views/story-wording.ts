@@ -12,4 +12,5 @@ export const STAR_PROMPT =
 export const FIRST_STORY_ADVICE =
   'Aim for 10 to 12 true stories: projects, incidents, failures and disagreements. One story can show several principles.';
 
-export const DELETION_WARNING = 'Its practice rounds are deleted too, and this can’t be undone. Interviews in which you told it keep what you said, and so do messages in Discord or Slack.';
+export const DELETION_WARNING =
+  'Its practice rounds are deleted too, and this can’t be undone. Interviews in which you told it keep what you said, and so do messages in Discord or Slack.';
