@@ -679,7 +679,8 @@ it('writes a story through a reload, practices it, and revises it beside what it
   await page.goto('/chat/@');
   await page.locator('textarea').fill('/mock stories ');
   await page.getByRole('button', { name: 'Send' }).click();
-  await page.getByRole('button', { name: /Payments in Brazil/ }).click();
+  await page.getByLabel('Open a story').selectOption({ index: 1 });
+  await getButton(page, 'Submit').click();
   await waitForText(page, 'People in Brazil');
   await page.goto('/stories');
   await section.getByRole('link', { name: 'Edit' }).click();

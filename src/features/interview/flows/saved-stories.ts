@@ -149,7 +149,7 @@ async function deleteWebMessages(
   // Every reply that shows the story has this button.
   const button = JSON.stringify(storyActions['story-delete'].id({ storyId }));
   for (const { id, thread, blocks } of await store.webChat.exportUserMessages(userId))
-    if (threads.has(thread ?? id) || JSON.stringify(blocks).includes(button)) await store.webChat.delete(id);
+    if (threads.has(thread ?? '') || JSON.stringify(blocks).includes(button)) await store.webChat.delete(id);
 }
 
 /** Chat's form has to open without a database query. */
