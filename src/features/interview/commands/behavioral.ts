@@ -3,19 +3,13 @@
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
-import {
-  createOpenFormButtonReply,
-  privateReply,
-  type Reply,
-  type SelectOption,
-  text,
-} from '../../../chat/index.ts';
+import { privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
 import type { behavioralActions } from '../actions.ts';
 import { confirmJoin, syncRoundCard } from '../card/sync.ts';
 import { recordPresence } from '../flows/attendance.ts';
 import { concludeIfOver } from '../flows/conclude.ts';
 import { announceFeedback, UNANNOUNCED_NOTE } from '../flows/feedback.ts';
-import { addFocusQuestion, prepareFocusQuestion, readFocusResult } from '../flows/focus-sharing.ts';
+import { addFocusQuestion, readFocusResult } from '../flows/focus-sharing.ts';
 import { moveRoundToPrivate } from '../flows/private-place.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { canPartnerJoin, isRoundOver } from '../state/behavioral.ts';
@@ -108,19 +102,13 @@ export const behavioralHandlers: ActionHandlers<
   'star-feedback': {
     policy: storyFeedbackPolicy,
     ackMode: 'form',
-    form: ({ args }, _services, user) => addFocusQuestion(buildFeedbackForm(args.roundId), args, user),
+    form: ({ args }, _services, _user, event) =>
+      addFocusQuestion(buildFeedbackForm(args.roundId), args, event),
     async run(interaction, context) {
-      const round = await loadRound(interaction, context);
-      if (context.chatEvent.kind === 'press') {
-        await prepareFocusQuestion(round, context.learner.id, context);
-        return createOpenFormButtonReply({
-          ...buildFeedbackForm(round.id),
-          action: context.chatEvent.action,
-        });
-      }
       const feedback = getFormFieldValue(interaction, 'feedback').trim();
       if (feedback === '')
         throw new UserError('Your feedback was empty. Write a few sentences and try again.');
+      const round = await loadRound(interaction, context);
       const focusResult = readFocusResult(interaction, round, context.learner.id);
       await context.store.transaction(async () => {
         await context.store.behavioralRounds.saveFeedback(round.id, feedback, focusResult);

@@ -7,6 +7,7 @@ import { cacheLearnerFormText, getFormDraft } from '../../../bot/form-drafts.ts'
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
+  type ChatEvent,
   type ChatUser,
   type Form,
   footnote,
@@ -122,6 +123,7 @@ export function buildFeedbackForm(
   { args }: ActionInteraction<MockInterviewActionArgs<'feedback'>>,
   _services: unknown,
   user: ChatUser,
+  event: ChatEvent,
 ): Form | undefined {
   const about =
     getFormDraft(user, getFormTextName(args.interviewId))?.text ?? `How did they do? ${READERS_TEXT}`;
@@ -147,7 +149,7 @@ export function buildFeedbackForm(
       { ...paragraph, name: 'change', label: 'What to change', hint: 'Start with what matters most.' },
     ],
   };
-  return addFocusQuestion(form, args, user);
+  return addFocusQuestion(form, args, event);
 }
 
 /** @throws UserError if the form is incomplete, too long, too late, or not their first. */

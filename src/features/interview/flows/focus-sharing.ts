@@ -11,7 +11,7 @@ import { cacheLearnerFormText, clearFormDrafts, getFormDraft } from '../../../bo
 import {
   appendBlocks,
   buttons,
-  type ChatUser,
+  type ChatEvent,
   type Form,
   footnote,
   type MessageBlock,
@@ -45,7 +45,7 @@ import {
   type RoundPart,
 } from '../store/rounds.ts';
 import { loadLatestAdvice } from '../views/advice.ts';
-import { escapeWords, formatAdvice, formatFocus, formatGuideFocus } from '../views/focus.ts';
+import { escapeWords, formatAdvice, formatFocus } from '../views/focus.ts';
 import { loadDisplayNames } from '../views/names.ts';
 import { prepareFocusButton } from './focus.ts';
 
@@ -197,30 +197,29 @@ export async function prepareFocusQuestion(
   services: InterviewServices,
 ): Promise<void> {
   if (!part.state.focus) return;
-  const line = formatGuideFocus(part, learner) ?? '';
-  await cacheLearnerFormText(learner, getQuestionTextName(getPartRef(part)), line, services);
+  const focus = findSharedFocus(part.state, learner) ?? '';
+  await cacheLearnerFormText(learner, getQuestionTextName(getPartRef(part)), focus, services);
 }
 
 /**
- * Adds the question about the focus to a reader's feedback form, as its first field.
- *
- * @returns Undefined if the round has a focus that wasn't prepared lately, so that the form doesn't open without it.
+ * Adds the question about the focus to a reader's feedback form, as its first field. If the round has a focus that wasn't
+ * prepared lately, as after a restart, its readers are unknown. The question is then optional, and doesn't quote it.
  */
 export function addFocusQuestion(
   form: Form,
   args: DebriefRef & { readonly topic?: 'focus' },
-  user: ChatUser,
-): Form | undefined {
-  const line = getFormDraft(user, getQuestionTextName(args))?.text;
-  if (!line) return args.topic && line === undefined ? undefined : form;
+  event: ChatEvent,
+): Form {
+  const focus = canSender('use-focus', event)
+    ? getFormDraft(event.user, getQuestionTextName(args))?.text
+    : '';
+  if (!(focus ?? args.topic)) return form;
+  const label = focus ? 'How did they do on their focus?' : 'If they shared a focus, how did it go?';
   const options = FOCUS_RESULTS.map((value) => ({ value, label: FOCUS_RESULT_LABELS[value] }));
   return {
     ...form,
-    about: `${form.about}\n\n${line}`,
-    fields: [
-      { kind: 'one', name: 'focus', label: 'How did they do on their focus?', required: true, options },
-      ...form.fields,
-    ],
+    about: compact([form.about, focus && formatFocus(focus, 'Their focus')]).join('\n\n'),
+    fields: [{ kind: 'one', name: 'focus', label, required: Boolean(focus), options }, ...form.fields],
   };
 }
 

@@ -1,11 +1,12 @@
 /** Sets a member's focus, in a form that shows their advice above an empty field. */
 
 import { compact } from 'es-toolkit';
-import { assertSenderCan } from '../../../bot/assistant-policy.ts';
+import { assertSenderCan, canSender } from '../../../bot/assistant-policy.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { cacheLearnerFormText, getFormDraft } from '../../../bot/form-drafts.ts';
-import type { Button, ChatUser, Form } from '../../../chat/index.ts';
+import type { Button, ChatEvent, ChatUser, Form } from '../../../chat/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
+import { readMemberText } from '../../practice/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import type { FocusSource } from '../debrief-api.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
@@ -63,7 +64,10 @@ export function buildFocusForm(
   { args }: ActionInteraction<MockInterviewActionArgs<'focus'>>,
   _services: unknown,
   user: ChatUser,
+  event: ChatEvent,
 ): Form | undefined {
+  // A form opens before its policy is checked, and an assistant is one of its member's accounts.
+  if (!canSender('use-focus', event)) return undefined;
   const parts = [getFormTextName(args), CURRENT_FOCUS_NAME].map((name) => getFormDraft(user, name)?.text);
   if (parts.includes(undefined)) return undefined;
   return {
@@ -91,7 +95,7 @@ export function buildFocusForm(
  */
 export async function saveFocus(words: string, context: InterviewContext): Promise<string | undefined> {
   assertSenderCan('use-focus', context);
-  const focus = words.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ').trim();
+  const focus = readMemberText(words);
   const { length } = [...focus];
   if (length > MAX_FOCUS_LENGTH)
     throw new UserError(

@@ -199,7 +199,8 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   const answer = createAnswerButton(round);
   const [rephrase, skip] = [control('rephrase', 'Rephrase'), control('skip', 'Skip')];
   // A saved story has only one question for each of its principles.
-  const hasAnother = state.savedStoryId === undefined || findNextQuestionId(state, story.number) !== undefined;
+  const hasAnother =
+    state.savedStoryId === undefined || findNextQuestionId(state, story.number) !== undefined;
   const another = hasAnother ? [control('another', 'Another question')] : [];
   const done: Button = { ...control('done', 'Done'), role: 'send' };
   const tell = { action: storyActions['story-tell'].id({ roundId: id }), label: 'Tell it as written' };
@@ -265,10 +266,10 @@ function previewNextStory(state: BehavioralRoundState): string {
 /** Builds a glance at the current story or, if it `isFull`, also the question, its pitfalls and every follow-up. */
 export function buildPartnerGuide(
   round: BehavioralRound,
-  { learner }: InterviewContext,
+  context: InterviewContext,
   { isFull = false } = {},
 ): MessageBlock[] {
-  const focus = compact([formatGuideFocus(round, learner.id)]).map(footnote);
+  const focus = compact([formatGuideFocus(round, context)]).map(footnote);
   const { level } = round.state;
   const story = getCurrentStory(round.state);
   const question = requireQuestion(story);

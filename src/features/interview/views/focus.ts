@@ -1,22 +1,24 @@
 /** Words a member's focus, and the advice that they write it from. */
 
-import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { canSender } from '../../../bot/assistant-policy.ts';
 import { breakLinks } from '../../design/index.ts';
+import { escapeMemberText } from '../../practice/index.ts';
 import type { RoundAdvice } from '../debrief-api.ts';
+import type { InterviewContext } from '../services.ts';
 import { FOCUS_RESULT_LABELS, findSharedFocus } from '../state/focus.ts';
 import type { RoundPart } from '../store/rounds.ts';
 import { type AdviceServices, loadConclusions, summarizeFeedback, toExcerpt } from './advice.ts';
 import { quoteFeedback } from './feedback.ts';
 
 /** Makes someone's words safe to show within a line of Markdown. */
-export const escapeWords = (words: string): string => breakLinks(escapeDisplayName(words));
+export const escapeWords = (words: string): string => breakLinks(escapeMemberText(words));
 
 export const formatFocus = (focus: string, label = 'Your focus'): string =>
   `**${label}:** “${escapeWords(focus)}”`;
 
-/** Returns the line for an interviewer's guide, unless the focus wasn't shared with this learner. */
-export function formatGuideFocus({ state }: RoundPart, learner: number): string | undefined {
-  const focus = findSharedFocus(state, learner);
+/** Returns the line for an interviewer's guide, if the focus was shared with the requester. Their assistant isn't them. */
+export function formatGuideFocus({ state }: RoundPart, context: InterviewContext): string | undefined {
+  const focus = canSender('use-focus', context) ? findSharedFocus(state, context.learner.id) : undefined;
   return focus && formatFocus(focus, 'Their focus');
 }
 

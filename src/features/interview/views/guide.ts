@@ -83,7 +83,7 @@ export async function loadInterviewerGuide(
   return {
     topic,
     title: `${topic === state.deepDives[0] ? 'The central question' : SECTIONS[section].title}${ids.includes(topic) ? ` (${ids.indexOf(topic) + 1} of ${ids.length})` : ''}`,
-    focus: formatGuideFocus(record, context.learner.id),
+    focus: formatGuideFocus(record, context),
     ...(held && {
       alert: `**First let them answer the judge’s question in the thread, and then press Show result.** The answer is: ${breakLinks(held.verdict.headline)}`,
     }),

@@ -67,6 +67,10 @@ it('sets, limits, exports and clears a focus, in a form that shows the advice ab
   await ana.fill('Set my focus', { focus: '**Be\n> [brief](https://a.example)' });
   expect(ana.replyText).toContain('“\\*\\*Be > \\[brief\\]\u200b(https');
 
+  expect(await setFocus(ana, '\u200b\u2800')).toEqual({});
+  expect(await setFocus(ana, 'Be\ud800 brief.')).toEqual({ focus: 'Be brief.' });
+  expect(await ana.fill('Set my focus', { focus: '@everyone <@1> discord.gg/a' })).not.toMatch(/@e|<@|d\.gg/);
+
   await setFocus(ana);
   await ana.run('/privacy export');
   expect(ana.readFile('.json')).toContain(FOCUS);
@@ -114,7 +118,8 @@ it('gives a focus only to those who had a seat at the press, as it was then', as
 
   // The question must not get lost with the form's text.
   await forgetForms(ben);
-  await play(ben, 'Give feedback', 'Give feedback');
+  await group.restart();
+  await ben.press('Give feedback');
   expect(listFields(ben)).toEqual(['focus', 'hire', 'worked', 'change']);
   await ben.submit({ focus: 'Better', hire: 'yes', worked: 'Clear.' });
   await eva.press('Give feedback');
@@ -137,7 +142,9 @@ it('carries a focus from an Amazon round’s stories to its design, and forgets 
   await ana.run('/mock end');
   const button = ben.findControl('Give feedback');
   await eraseData(ana);
-  await expect(ben.press(button)).rejects.toThrow('no longer exists');
+  await ben.press(button);
+  expect(JSON.stringify(ben.form)).not.toContain(FOCUS);
+  await expect(ben.submit({ hire: 'no', change: ADVICE })).rejects.toThrow('no longer exists');
 });
 
 it('erases a partner’s answer and advice with them', async () => {
@@ -146,8 +153,7 @@ it('erases a partner’s answer and advice with them', async () => {
   await startInterview(ana, 'round=behavioral', ben);
   await play(ana, 'Share my focus', '/mock end');
   await forgetForms(ben);
-  await ben.press('Give feedback');
-  await ben.fill('Feedback for the candidate', { focus: 'Better', feedback: ADVICE });
+  await ben.fill('Give feedback', { focus: 'Better', feedback: ADVICE });
   expect(await ana.press('My debrief')).toContain(
     `> ${ADVICE}\n**Your focus:** “${FOCUS}”\n- Ben: **Better**`,
   );
@@ -191,4 +197,26 @@ it('keeps a focus from an assistant until the member shares it somewhere else', 
   expect(await act('record_message', { message: 'I would retry it.' })).toContain(FOCUS);
   await act('end', { summary: 'Close.', nextStep: 'Study races.', focusResult: 'same' });
   expect(await ana.run('/mock history')).toContain('Focus: the same · “Study races.”');
+});
+
+it('keeps a focus out of the forms and the guide that an assistant opens', async () => {
+  const { group, ana, ben } = await openGroup();
+  async function connectAssistant(member: Member) {
+    const assistant = group.join(member.user.name, {}, { platform: 'mcp', channel: 'mcp', isDirect: true });
+    await linkAccounts(assistant, member);
+    return assistant;
+  }
+  const [anaAssistant, benAssistant] = [await connectAssistant(ana), await connectAssistant(ben)];
+  const openForm = (assistant: Member, { action }: { action: string }) =>
+    JSON.stringify(group.bot.getAckMode(assistant.createEvent({ kind: 'press', action })));
+  await setFocus(ana);
+  await startInterview(ana, 'payments', ben);
+  await ana.press('Share my focus');
+  const guide = await benAssistant.forgePress(ben.findControl('Interviewer guide').action);
+  expect(guide).toContain('Listen for');
+  expect.soft(guide).not.toContain(FOCUS);
+
+  await play(ana, '/mock end', 'My debrief');
+  expect.soft(openForm(anaAssistant, ana.findControl('Change my focus'))).not.toContain(FOCUS);
+  expect(openForm(benAssistant, ben.findControl('Give feedback'))).not.toContain(FOCUS);
 });
