@@ -52,9 +52,12 @@ import { prepareFocusButton } from './focus.ts';
 /** The reminder has to be read in a moment. The focus form shows more of the advice. */
 const MAX_REMINDER_ADVICE_LENGTH = 300;
 
-/** Whatever an assistant relays, it also reads. */
-const ASSISTANT_REMINDER: FocusReminder = {
-  text: 'You have a private reminder for this interview. To read it, or to share a focus, open the interview in the web app, or use `/mock status` in Discord or Slack.',
+/** Whatever an assistant relays, it also reads. Advice must be within reach of someone who has only `quorum mcp`. */
+const ASSISTANT_REMINDERS = {
+  advice:
+    'You have advice from an earlier interview. To read it here, ask for its debrief in `/mock history`.',
+  focus:
+    'You have a private reminder for this interview. To read it, or to share a focus, open the interview in the web app, or use `/mock status` in Discord or Slack.',
 };
 
 /** Lists who leads a round now. The script can't use a focus, so it isn't among them. */
@@ -89,7 +92,8 @@ export async function describeReminder(
   if (part.learner !== learner.id || isPartOver(part, now()) || isPractice) return undefined;
   const { text: focus = learner.preferences?.focus, readers = [] } = part.state.focus ?? {};
   const advice = focus ? undefined : await loadLatestAdvice(learner.id, context);
-  if (!canSender('use-focus', context)) return focus || advice ? ASSISTANT_REMINDER : undefined;
+  if (!canSender('use-focus', context))
+    return focus ? { text: ASSISTANT_REMINDERS.focus } : advice && { text: ASSISTANT_REMINDERS.advice };
   if (!focus)
     return (
       advice && {

@@ -197,6 +197,12 @@ it('keeps a focus from an assistant until the member shares it somewhere else', 
   expect(await act('record_message', { message: 'I would retry it.' })).toContain(FOCUS);
   await act('end', { summary: 'Close.', nextStep: 'Study races.', focusResult: 'same' });
   expect(await ana.run('/mock history')).toContain('Focus: the same · “Study races.”');
+
+  // An assistant that runs `quorum mcp` has no web app or chat to send anyone to.
+  await setFocus(ana, '');
+  const next = await act('start', { problem: 'chat' });
+  expect(next).toContain('advice from an earlier interview');
+  expect(next).not.toContain('Study races.');
 });
 
 it('keeps a focus out of the forms and the guide that an assistant opens', async () => {
