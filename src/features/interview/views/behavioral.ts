@@ -266,10 +266,10 @@ function previewNextStory(state: BehavioralRoundState): string {
 /** Builds a glance at the current story or, if it `isFull`, also the question, its pitfalls and every follow-up. */
 export function buildPartnerGuide(
   round: BehavioralRound,
-  { learner }: InterviewContext,
+  context: InterviewContext,
   { isFull = false } = {},
 ): MessageBlock[] {
-  const focus = compact([formatGuideFocus(round, learner.id)]).map(footnote);
+  const focus = compact([formatGuideFocus(round, context)]).map(footnote);
   const { level } = round.state;
   const story = getCurrentStory(round.state);
   const question = requireQuestion(story);
