@@ -23,6 +23,7 @@ import { createAssistantTokens, createGuestSessions } from '../features/account/
 import { createDailyScheduler, type DailyScheduler, followGroupTimezone } from '../features/daily/index.ts';
 import { subscribeToDesignCacheUpdates } from '../features/design/index.ts';
 import { type CertificateKeyStore, openCertificateKeyStore } from '../features/exam/index.ts';
+import { rankWeakProblems } from '../features/interview/index.ts';
 import { createStudyPlanAdvisor } from '../features/plan/index.ts';
 import { createLearningService } from '../features/practice/index.ts';
 import { CHAT_GRADING_LIMITS, createGradingService, type GradingLimits } from '../grader/index.ts';
@@ -106,6 +107,7 @@ export async function createAppCore(
     generators:
       options.generators ??
       createQuestionGeneratorRegistry(scenarios, createWorkerQuestionGenerator(workers)),
+    rankWeakProblems: (learner) => rankWeakProblems(learner, store),
   });
   const issuer = openCertificateKeyStore(store.certificateKeys, { ...secrets, url: publicUrl });
   const allowlist =

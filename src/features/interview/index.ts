@@ -38,7 +38,7 @@
 
 export { MY_STORIES_BUTTON } from './actions.ts';
 export type { InterviewApi } from './api.ts';
-export { loadProblemResults, type ProblemResult } from './debrief/problem-results.ts';
+export { loadProblemResults, type ProblemResult, rankWeakProblems } from './debrief/problem-results.ts';
 export { prepareFocusButton } from './flows/focus.ts';
 export { buildStoryInventory } from './flows/story-inventory.ts';
 export { withdrawFromInterviews } from './lobby/erasure.ts';

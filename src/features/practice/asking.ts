@@ -158,6 +158,7 @@ interface QuizDependencies {
   readonly generators: QuestionGeneratorRegistry;
   readonly models: LearnerMemoryModels;
   isKnownQuestion(card: string): boolean;
+  rankWeakProblems(learner: Learner): Promise<readonly string[]>;
 }
 
 export function createPracticeSessionService(dependencies: QuizDependencies): PracticeSessionService {
@@ -278,7 +279,7 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
       const [writtenIds, quickIds] = partition(ids, (id) => isWrittenReview(id, bank));
       const ranked = sortByWeakestProblem(
         writtenIds,
-        writtenIds.length > 1 ? await store.answers.listSummaries(learner.id) : [],
+        writtenIds.length > 1 ? await dependencies.rankWeakProblems(learner) : [],
       );
       // Asking for more brings at most another day's written reviews, so that it is never half an hour of writing.
       const { written, quick } = shouldExceedLimit

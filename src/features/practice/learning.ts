@@ -36,12 +36,15 @@ export function createLearningService({
   bank,
   generators = NO_QUESTION_GENERATORS,
   parameters,
+  rankWeakProblems = async () => [],
 }: {
   readonly store: LearningStore;
   readonly bank: QuestionBank;
   readonly generators?: QuestionGeneratorRegistry;
   /** The FSRS parameters. The default is standard FSRS-6 with one learning step. */
   readonly parameters?: Partial<FSRSParameters>;
+  /** Lists the IDs of the problems with missed points, weakest first. Only the interview feature knows the points. */
+  readonly rankWeakProblems?: (learner: Learner) => Promise<readonly string[]>;
 }): LearningService {
   const isKnownQuestion = (card: string): boolean =>
     (bank.get(card) !== undefined && !bank.get(card)?.fixFor && !bank.get(card)?.retired) ||
@@ -52,7 +55,7 @@ export function createLearningService({
     bank,
     generators,
     isKnownQuestion,
-    ...createPracticeSessionService({ store, bank, generators, models, isKnownQuestion }),
+    ...createPracticeSessionService({ store, bank, generators, models, isKnownQuestion, rankWeakProblems }),
     ...createAnswerService(store, models),
     async getProgress(learner, scope, now) {
       const model = await models.load(learner.id, now);

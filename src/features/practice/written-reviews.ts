@@ -1,10 +1,8 @@
 /** The reviews that ask for an answer in the learner's own words: which they are, when they are due, and which come first. */
-import { sortBy } from 'es-toolkit/array';
-import { sumBy } from 'es-toolkit/math';
+import { union } from 'es-toolkit/array';
 import { getNextStudyDateStart, type ZonedLearner } from '../../bot/learner-days.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import { findDeepDive, isDeepDiveId } from './deep-dives.ts';
-import type { AnswerSummary } from './store/answers.ts';
 import type { ReviewCard } from './store/cards.ts';
 
 /**
@@ -28,27 +26,12 @@ export const getDueTime = (
     : due;
 
 /**
- * Puts the cards of the weakest problem first. That is the one with the largest share of its assessed points in questions
- * that are still missed. The bank's cards have no problem, and so follow. Among equals, the missed ones come first.
+ * Puts the cards of these problems first, in their order. The other cards follow as they were.
  *
- * @param answers The learner's whole log, oldest first.
+ * @param problemIds The problems that have missed points, weakest first.
  */
-export function sortByWeakestProblem(
-  cardIds: readonly string[],
-  answers: readonly AnswerSummary[],
-): string[] {
-  const latestScores = new Map(answers.map(({ question, score }) => [question, score]));
-  const isMissed = (id: string) => (latestScores.get(id) ?? 0) < 1;
-  const assessed = [...latestScores.keys()].flatMap((id) => {
-    const deepDive = findDeepDive(id);
-    return deepDive ? { id, problem: deepDive.problem, pointCount: deepDive.points.length } : [];
-  });
-  const missedShares = new Map<string, number>();
-  for (const questions of Map.groupBy(assessed, ({ problem }) => problem).values()) {
-    const missedCount = sumBy(questions, ({ id, pointCount }) => (isMissed(id) ? pointCount : 0));
-    const totalCount = sumBy(questions, ({ pointCount }) => pointCount);
-    for (const { id } of questions) missedShares.set(id, missedCount / Math.max(1, totalCount));
-  }
-  const ranked = cardIds.map((id) => ({ id, share: missedShares.get(id) ?? 0 }));
-  return sortBy(ranked, [({ share }) => -share, ({ id }) => Number(!isMissed(id))]).map(({ id }) => id);
-}
+export const sortByWeakestProblem = (cardIds: readonly string[], problemIds: readonly string[]): string[] =>
+  union(
+    problemIds.flatMap((problemId) => cardIds.filter((id) => findDeepDive(id)?.problem.id === problemId)),
+    cardIds,
+  );

@@ -3,6 +3,7 @@
 import { sortBy, uniqBy } from 'es-toolkit';
 import { findInterviewProblem, type Problem, type RubricPoint } from '../../../content/problems/index.ts';
 import { type AnswerSummary, formatDeepDiveCardId } from '../../practice/index.ts';
+import type { InterviewServices } from '../services.ts';
 import { isInterviewOver } from '../state/design.ts';
 import { listPointResults } from '../state/point-results.ts';
 import type { InterviewRecord, InterviewRepository } from '../store/interviews.ts';
@@ -92,4 +93,17 @@ export async function loadProblemResults(
     };
   });
   return sortBy(results, [(one) => -one.missed.length / one.assessedCount, (one) => -one.missed.length]);
+}
+
+/** Lists the IDs of the problems that have missed points, weakest first. */
+export async function rankWeakProblems(
+  learner: { readonly id: number },
+  store: Pick<InterviewServices['store'], 'answers' | 'interviews' | 'sketches'>,
+): Promise<string[]> {
+  const [sketches, answers] = await Promise.all([
+    store.sketches.listByLearner(learner.id),
+    store.answers.listSummaries(learner.id),
+  ]);
+  const results = await loadProblemResults({ learner, sketches, answers }, store.interviews);
+  return results.flatMap(({ problem, missed }) => (missed.length > 0 ? problem.id : []));
 }

@@ -1,7 +1,10 @@
 import { beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { listSketchPoints } from '../../../../src/features/interview/whiteboard/sketch.ts';
+import {
+  listSketchPoints,
+  listSketchQuestions,
+} from '../../../../src/features/interview/whiteboard/sketch.ts';
 import type { PlanOverview } from '../../../../src/features/plan/api.ts';
 import { computeReviewWorkload } from '../../../../src/features/practice/load.ts';
 import { fullBank, type Member, TestGroup } from '../../../support/group/index.ts';
@@ -36,6 +39,18 @@ it('brings three a day from the weakest problem, starting on the next day, and m
   expect(ana.replyText).toContain('You’ve finished today’s reviews. 2 more are spread over about 2 days');
   expect(await ana.press('Keep reviewing')).toContain('1 of 2');
   expect(await ana.run('/progress')).not.toContain(' due]');
+});
+
+it('agrees with Weak spots about the weakest problem, which goes by points and not by questions', async () => {
+  const problem = 'rate-limiter';
+  const questions = listSketchQuestions(getProblemCatalog().find(problem)!);
+  const pointIds = questions.flatMap(({ points }) => points.slice(1).map(({ id }) => id));
+  await ana.callEndpoint('mock/model-answer', { problem });
+  await ana.callEndpoint('mock/finish-sketch', { problem, pointIds });
+  await sketch('payments', getProblemCatalog().find('payments')!.rubric.agenda.design.points.length);
+  await group.advance({ days: 1 });
+  expect(await ana.run('/progress weak')).toContain('1. **Payment system');
+  expect(await ana.run('/review')).toContain('Payment system');
 });
 
 it('counts three minutes for each in a plan, within half of the day’s time for reviews', async () => {
