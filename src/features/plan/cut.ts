@@ -10,6 +10,7 @@ import {
   intersection,
   partition,
   pull,
+  sortBy,
   takeRight,
   takeWhile,
   union,
@@ -139,8 +140,10 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
     const newSketches = cut(toDay(chosenAt)).tasks.filter(
       ({ kind, completedAt = Infinity }) => kind === 'sketch' && completedAt > chosenAt,
     );
+    // After an unfinished interview, the problem itself may still be among them, and then it is the one to go.
+    const ranked = sortBy(newSketches, [({ id }) => repeats.some((task) => task.id === id)]);
     base.splice(base.findIndex(isProblemTask) + 1, 0, ...repeats);
-    pull(base, takeRight(newSketches, repeats.length));
+    pull(base, takeRight(ranked, repeats.length));
   }
 
   return {

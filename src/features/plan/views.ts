@@ -122,7 +122,8 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
   const { goal, days, completedToday, openToday } = plan;
   const [next] = openToday;
   const upcoming = days.slice(1).find(({ tasks }) => tasks.length > 0);
-  const task = next ?? upcoming?.tasks[0];
+  // Rereading Weak spots counts only on the last day.
+  const task = next ?? upcoming?.tasks.find(({ kind }) => kind !== 'reread');
   const mock = findNextMock(plan);
   const lines = [
     ...completedToday.map(({ title }) => `- ✓ ${title}`),

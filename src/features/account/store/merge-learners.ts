@@ -128,6 +128,8 @@ function mergePreferences(target: LearnerRow['preferences'], source: LearnerRow[
   if (!source || !target) return source ?? target;
   // Where both have a setting or a focus, the target's is kept.
   const merged = { ...source, ...target };
+  // The repeats were chosen for one plan's last week, so they go with that plan.
+  if (target.goal) merged.repeats = target.repeats;
   for (const name of ['skippedTasks', 'planRestDays'] as const)
     if (source[name] && target[name]) merged[name] = [...new Set([...target[name], ...source[name]])];
   for (const [unitId, work] of Object.entries(source.earlierWork ?? {})) {

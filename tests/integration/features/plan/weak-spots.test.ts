@@ -20,6 +20,7 @@ import { fullBank, type Member, TestGroup } from '../../../support/group/index.t
 import {
   answerAndFinish,
   holdInterview,
+  linkAccounts,
   play,
   skipToTopic,
   startInterview,
@@ -189,6 +190,39 @@ describe('a plan', () => {
 
     await savePlan('2027-02-12');
     expect(await listRepeats()).toEqual([]);
+  });
+
+  it('has a problem only once if it was still to be sketched after an unfinished interview', async () => {
+    await startInterview(ana, 'checkout');
+    await play(ana, '/mock end', 'My debrief');
+    await ana.choose('Review an answer', 'clarify');
+    await ana.press('None of these');
+    await ana.callEndpoint('plan/save', { interviewDate: '2027-01-12', level: 4, hoursPerWeek: 15 });
+    await group.advance({ days: 1 });
+    expect((await listOpenTasks()).filter((task) => getProblemId(task) === 'checkout')).toMatchObject([
+      { title: `Sketch again: ${getTitle('checkout')}` },
+    ]);
+  });
+
+  it('doesn’t take over the repeats of a linked account’s plan', async () => {
+    const other = group.join('Ana', {}, { platform: 'slack' });
+    await savePlan('2027-02-12');
+    await sketch('payments', () => false, other);
+    await savePlan('2027-01-12', other);
+    await group.advance({ days: 1 });
+    expect(await listRepeats(other)).toEqual(['payments']);
+    await linkAccounts(ana, other);
+    expect([(await ana.loadLearner()).interviewDate, await listRepeats()]).toEqual(['2027-02-12', []]);
+  });
+
+  it('doesn’t offer to reread Weak spots ahead of the day on which that counts', async () => {
+    await ana.callEndpoint('plan/save', { interviewDate: '2027-01-06', level: 4, hoursPerWeek: 2 });
+    const findOther = async () => (await listOpenTasks()).find(({ kind }) => kind !== 'reread');
+    for (let task = await findOther(); task; task = await findOther())
+      await (task.kind === 'quiz'
+        ? ana.callEndpoint('plan/skip', { key: task.key })
+        : doTask(task, ana, () => true));
+    expect(await ana.run('/plan')).toMatch(/Your next task is on Tue, Jan 5\.(?!.*Work ahead)/s);
   });
 
   it('repeats nothing in a single week, and ends with rereading Weak spots on its last day', async () => {
