@@ -292,7 +292,10 @@ export type InterviewApi = {
     input: SketchResult;
     output: Pick<SketchResult, 'pointIds'> & { readonly notice?: string };
   };
-  /** Lists the finished sketches. Ticks from an earlier day are left out, so that another attempt starts without them. */
+  /**
+   * Lists the finished sketches. Ticks from an earlier day, or from before the plan asked for the sketch again, are left
+   * out, so that another attempt starts without them.
+   */
   'mock/sketches': {
     input: NoInput;
     output: { readonly sketches: readonly (Pick<SketchResult, 'problem'> & Partial<SketchResult>)[] };

@@ -192,6 +192,17 @@ describe('a plan', () => {
     expect(await listRepeats()).toEqual([]);
   });
 
+  it('starts a repeat with empty ticks even if the problem was sketched earlier that day', async () => {
+    await savePlan('2027-01-12');
+    await group.advance({ days: 1 });
+    await sketch('payments', (index) => index === 0);
+    await group.advance({ minutes: 1 });
+    expect(await listRepeats()).toEqual(['payments']);
+    expect(await ana.callEndpoint('mock/sketches')).toEqual({ sketches: [{ problem: 'payments' }] });
+    await sketch('payments', () => true);
+    expect(JSON.stringify(await ana.callEndpoint('mock/sketches'))).toContain('pointIds');
+  });
+
   it('has a problem only once if it was still to be sketched after an unfinished interview', async () => {
     await startInterview(ana, 'checkout');
     await play(ana, '/mock end', 'My debrief');

@@ -92,9 +92,12 @@ export async function drawAnswerFigure(
 }
 
 export async function listSketches({ store, learner, now }: InterviewContext) {
-  const isToday = (at: number) => getLearnerStudyDate(learner, at) === getLearnerStudyDate(learner, now());
+  const { repeats } = learner.preferences ?? {};
+  const isCurrent = (problem: string, at: number) =>
+    getLearnerStudyDate(learner, at) === getLearnerStudyDate(learner, now()) &&
+    !(repeats?.problemIds.includes(problem) && at < repeats.chosenAt);
   return (await store.sketches.listByLearner(learner.id)).map(({ problem, at, retickedAt, pointIds }) => ({
     problem,
-    pointIds: isToday(retickedAt ?? at) ? pointIds : undefined,
+    pointIds: isCurrent(problem, retickedAt ?? at) ? pointIds : undefined,
   }));
 }
