@@ -73,8 +73,8 @@ async function buildPlan(
   const startedOn = goal.startedOn < today ? goal.startedOn : today;
   const cutter = createPlanCutter({ ...goal, startedOn }, list, history);
   const { completedTasks } = cutter;
-  const keptTasks = cutter.cut(today).tasks;
-  const absence = learner.preferences?.goal && findAbsence(goal, cutter, history);
+  const keptCut = cutter.cut(today);
+  const absence = learner.preferences?.goal && findAbsence(goal, list, keptCut, history);
   const schedule = buildSchedule(
     cutter,
     {
@@ -110,7 +110,7 @@ async function buildPlan(
     goal,
     today,
     days,
-    omittedTasks: cutter.openTasks.filter((task) => !keptTasks.includes(task)),
+    omittedTasks: cutter.openTasks.filter((task) => !keptCut.tasks.includes(task)),
     completedTasks,
     completedToday: [
       ...completedTasks.filter(({ day }) => day === today),
@@ -174,17 +174,22 @@ const createReviewTask = (reviews: ReviewTally, day: string): StudyTask => ({
 
 /** Compares today's cut with the plan that the learner last saw, on the day before they went away. */
 function findAbsence(
-  { startedOn }: ActiveGoal,
-  cutter: PlanCutter,
+  goal: ActiveGoal,
+  list: StudyList,
+  after: ReturnType<PlanCutter['cut']>,
   history: StudyHistory,
 ): StudyPlan['absence'] {
+  const { startedOn } = goal;
   const lastActiveDay = history.toDay(history.lastActiveAt);
   const firstDayAway = addDays(lastActiveDay > startedOn ? lastActiveDay : startedOn, 1);
   if (firstDayAway >= history.today) return undefined;
+  // They never saw the repeats if those were chosen since.
+  const chosenOn = history.toDay(history.learner.preferences?.repeats?.chosenAt ?? 0);
+  const cutter = createPlanCutter(goal, chosenOn < firstDayAway ? list : { ...list, repeats: [] }, history);
   const missedDays = buildSchedule(cutter, { today: firstDayAway }, history).filter(
     ({ day, tasks }) => day < history.today && tasks.length > 0,
   ).length;
-  const [before, after] = [cutter.cut(addDays(firstDayAway, -1)), cutter.cut(history.today)];
+  const before = cutter.cut(addDays(firstDayAway, -1));
   const droppedTasks = [
     ...difference(before.tasks, after.tasks).filter((task) => !isCompleted(task)),
     ...differenceBy(before.rounds, after.rounds, ({ key }) => key).map(() => BEHAVIORAL_ROUND),

@@ -203,6 +203,15 @@ describe('a plan', () => {
     expect(JSON.stringify(await ana.callEndpoint('mock/sketches'))).toContain('pointIds');
   });
 
+  it('doesn’t say that an absence dropped a repeat that the learner never saw', async () => {
+    await sketch('payments', () => false);
+    await savePlan('2027-01-25');
+    await group.advance({ days: 18 });
+    const { welcome } = await loadToday();
+    expect(welcome).toContain(getTitle('chat'));
+    expect(welcome).not.toContain(getTitle('payments'));
+  });
+
   it('has a problem only once if it was still to be sketched after an unfinished interview', async () => {
     await startInterview(ana, 'checkout');
     await play(ana, '/mock end', 'My debrief');
