@@ -53,3 +53,4 @@ export {
 } from './state/behavioral.ts';
 export { EXPECTED_SCOPE } from './state/behavioral-questions.ts';
 export { loadLatestAdvice } from './views/advice.ts';
+export { formatAdvice, formatFocus } from './views/focus.ts';

@@ -170,6 +170,7 @@ export interface WeakSpots {
   readonly focus?: string;
   readonly latestAdvice?: {
     readonly title: string;
+    readonly at: number;
     readonly advice: readonly { readonly author: string; readonly text: string }[];
   };
   readonly problems: readonly WeakProblem[];

@@ -6,11 +6,9 @@ import { upperFirst } from 'es-toolkit/string';
 import { canSender } from '../../bot/assistant-policy.ts';
 import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
-import { escapeDisplayName } from '../../chat/display-names.ts';
 import { type Button, buttons, code, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
 import { adaptMarkdownForChat } from '../../content/markdown.ts';
-import { MY_STORIES_BUTTON, prepareFocusButton } from '../interview/index.ts';
+import { formatAdvice, formatFocus, MY_STORIES_BUTTON, prepareFocusButton } from '../interview/index.ts';
 import { escapeMemberText } from '../practice/index.ts';
 import { progressActions } from './actions.ts';
 import type { WeakProblem, WeakSpot, WeakSpots } from './api.ts';
@@ -18,7 +16,7 @@ import type { PlanContext } from './services.ts';
 import { buildMenu, MAX_MENU_OPTIONS } from './views.ts';
 
 /** In characters. The browser shows all of a longer text. */
-const MAX_LENGTHS = { advice: 1000, notes: 1500 };
+const MAX_LENGTHS = { advice: 3000, notes: 1500 };
 
 interface Page {
   readonly id: string;
@@ -68,18 +66,12 @@ async function buildAdvicePage(
   context: PlanContext,
 ): Promise<Page | undefined> {
   if (!focus && !latestAdvice) return undefined;
-  const { title = '', advice = [] } = latestAdvice ?? {};
   return {
     id: 'advice',
     title: 'Focus and advice',
     blocks: compact([
-      focus && text(`**Your focus:** ${escapeMemberText(focus)}`),
-      latestAdvice && text(`**What to change, after ${escapeDisplayName(title)}**`),
-      ...advice.map((one) =>
-        text(
-          `**${escapeDisplayName(one.author)}:** ${escapeMemberText(truncateAtWord(one.text, MAX_LENGTHS.advice))}`,
-        ),
-      ),
+      focus && text(formatFocus(focus)),
+      latestAdvice && text(formatAdvice(latestAdvice, MAX_LENGTHS.advice)),
     ]),
     actions: canSender('use-focus', context) ? [await prepareFocusButton(context.learner, context)] : [],
   };
@@ -127,7 +119,7 @@ function buildLastPage({ topics, bugs, memory, principles }: WeakSpots, { learne
   };
 }
 
-/** Shows the page with this ID, or the first one if there is none. An assistant gets every page at once. */
+/** Shows the page with this ID, or the first one if there is none. */
 export async function buildWeakSpotBlocks(
   spots: WeakSpots,
   pageId: string | undefined,
@@ -136,12 +128,6 @@ export async function buildWeakSpotBlocks(
   const [first, last] = [buildFirstPage(spots), buildLastPage(spots, context)];
   const middle = compact([await buildAdvicePage(spots, context), ...spots.problems.map(buildProblemPage)]);
   const pages = [first, ...middle, last];
-  if (PLATFORM_TRAITS[context.channelRef.platform].isReadByModel)
-    return pages.flatMap(({ title, blocks, actions }) => [
-      heading(title),
-      ...blocks,
-      ...(actions.length > 0 ? [buttons(...actions)] : []),
-    ]);
   const page = pages.find(({ id }) => id === pageId) ?? first;
   const number = pages.indexOf(page) + 1;
   const next = pages[number];

@@ -303,9 +303,8 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     const progress = page.getByRole('region', { name: 'Your progress' });
     await progress.waitFor();
     expect(await progress.getByRole('img').count()).toBe(5 * listUnits().length);
-    expect(await progress.innerText()).toMatch(
-      new RegExp(`\\d+% of the ${listUnits().length} units.*remember`, 's'),
-    );
+    expect(await progress.innerText()).toMatch(new RegExp(`\\d+% of the ${listUnits().length} units`));
+    await page.getByRole('region', { name: 'What matters most' }).getByText('Weak topics').waitFor();
     await progress.scrollIntoViewIfNeeded();
     expect(await auditView(page, 'today')).toEqual([]);
     await page.getByRole('link', { name: 'Leaderboard' }).click();

@@ -515,6 +515,7 @@ async function createBystanders(): Promise<Record<string, string>> {
 /** Returns the attackers by description. Only the first two can read the victim's channel. */
 async function createAttackers(): Promise<Record<string, Member>> {
   const member = group.join('Mia');
+  await play(member, '/quiz level=2', 'I don’t know');
   // Fay took part in the victim's interview and behavioral round, and then lost access to the channel.
   const formerMember = fay.openDirectMessages();
   const outsider = group.join('Ana', { isManager: true }, { workspaceId: 'T2' });

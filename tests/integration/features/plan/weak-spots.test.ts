@@ -152,7 +152,7 @@ describe('Weak spots', () => {
     await group.store.learners.updatePreferences(await assistant.getLearnerId(), {
       focus: 'Name each failure.',
     });
-    expect(await assistant.run('/progress weak')).toMatch(/^(?!.*Name each).*Principles without a story/s);
+    expect(await assistant.run('/progress weak')).toMatch(/^(?!.*Name each).*Weak spots, page 1/s);
   });
 });
 

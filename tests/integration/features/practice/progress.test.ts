@@ -34,12 +34,6 @@ describe('/progress', () => {
     expect(ana.replyText).not.toContain('Weak topics');
   });
 
-  it('gives an assistant every page at once', async () => {
-    expect(await group.join('Ana', {}, { platform: 'mcp' }).run('/progress weak')).toContain(
-      'what you remember',
-    );
-  });
-
   it('suggests a subcommand for a typo', async () => {
     await expect(ana.run('/progress grup')).rejects.toThrow('`group`');
   });
