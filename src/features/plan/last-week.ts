@@ -30,7 +30,7 @@ export async function chooseRepeats(history: StudyHistory, { store }: StudyReque
   const isLastWeek = (day: string) => goal && countDaysBetween(day, goal.interviewDate) <= WEEK_DAYS;
   if (!goal || learner.preferences?.repeats || !isLastWeek(today) || isLastWeek(goal.startedOn))
     return history;
-  const problemIds = (await loadProblemResults(history, store.interviews))
+  const problemIds = (await loadProblemResults(history, store))
     .filter(isWeak)
     .slice(0, MAX_REPEATS)
     .map(({ problem }) => problem.id);
@@ -48,7 +48,7 @@ export function trackRepeats(history: StudyHistory): StudyTask[] {
       ...trackProblem(id, history),
       key: `repeat_${history.toDay(chosenAt)}_${id}`,
       title: `Sketch again: ${getProblemTitle(id)}`,
-      note: 'This is one of your weakest problems. Design it from memory, and then tick the points that you had this time.',
+      note: 'This is one of your weakest problems. Improve on your last design, and then tick the points that you had this time.',
       completedAt: [sketch?.at, sketch?.retickedAt].find((at) => at && at >= chosenAt) ?? undefined,
     };
   });

@@ -41,7 +41,7 @@ async function loadTriedProblems(
   { store, learner }: PlanContext,
 ): Promise<ProblemResult[]> {
   const [results, running] = await Promise.all([
-    loadProblemResults(history, store.interviews),
+    loadProblemResults(history, store),
     store.interviews.findActive(learner.id),
   ]);
   const unassessed = getProblemCatalog()

@@ -10,11 +10,12 @@ import {
   INTERVIEW_LEVELS,
   type InterviewLevel,
 } from '../../content/problems/index.ts';
-import { hasMadeEnoughPoints, type Question } from '../../content/questions/index.ts';
+import { fromStoredResponse, hasMadeEnoughPoints, type Question } from '../../content/questions/index.ts';
 import type { LearnerRepository } from '../../infra/db/index.ts';
 import { type FsrsMemoryModel, scheduleCardOnceMissed } from './fsrs/index.ts';
 import { findInterviewQuestion } from './interview-questions.ts';
 import type { AnswerRepository } from './store/answers.ts';
+import type { Review } from './store/reviews.ts';
 
 const TOPIC = 'Interview questions';
 
@@ -83,6 +84,15 @@ export function buildDeepDiveQuestion(instanceId: string): Question | undefined 
     expectations: [],
     file: `content/problems/${problem.id}/rubric.yaml`,
   };
+}
+
+/** Lists the IDs of the points that a logged answer to a deep dive ticked. An assessment or a skip has none. */
+export function listTickedPointIds({ question: id, level, response }: Review): string[] {
+  const [deepDive, question] = [findDeepDive(id), buildDeepDiveQuestion(`${id}#${level}`)];
+  if (!deepDive || !question) return [];
+  const answer = fromStoredResponse(question, response);
+  const points = listExpectedPoints(deepDive, question.level as InterviewLevel);
+  return answer.kind === 'text' ? answer.covered.flatMap((index) => points[index]?.id ?? []) : [];
 }
 
 export const formatDeepDiveCardId = (problemId: string, deepDiveId: string): string =>

@@ -21,7 +21,9 @@ export { findDuePuzzle, toBugCardId } from './bug-cards.ts';
 export { buildDailyReviewBlocks } from './daily-review.ts';
 export {
   formatDeepDiveCardId,
+  isDeepDiveId,
   isDeepDiveRecalled,
+  listTickedPointIds,
   recordDeepDiveResult,
 } from './deep-dives.ts';
 export { buildDraftAnswerBlocks } from './draft.ts';

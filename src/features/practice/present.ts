@@ -224,7 +224,7 @@ export function buildAnswerResultBlocks(
     footnote(
       question.retired
         ? 'This question has been retired, so I won’t ask it again.'
-        : `Graded *${GRADE_LABELS[review.grade]}* for recall, so I’ll ask this again ${nextDueText}.`,
+        : `Graded *${GRADE_LABELS[review.grade]}* for recall, so ${question.kind === 'text' ? 'it is due again' : 'I’ll ask this again'} ${nextDueText}.`,
     ),
     ...closing,
     ...(options.reviewBlocks ?? []),

@@ -2,11 +2,16 @@
 
 import { sortBy, uniqBy } from 'es-toolkit';
 import { findInterviewProblem, type Problem, type RubricPoint } from '../../../content/problems/index.ts';
-import { type AnswerSummary, formatDeepDiveCardId } from '../../practice/index.ts';
+import {
+  type AnswerSummary,
+  formatDeepDiveCardId,
+  isDeepDiveId,
+  listTickedPointIds,
+} from '../../practice/index.ts';
 import type { InterviewServices } from '../services.ts';
 import { isInterviewOver } from '../state/design.ts';
 import { listPointResults } from '../state/point-results.ts';
-import type { InterviewRecord, InterviewRepository } from '../store/interviews.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
 import type { FinishedSketch } from '../store/sketches.ts';
 import { listSketchQuestions } from '../whiteboard/sketch.ts';
 
@@ -61,7 +66,7 @@ function assessInterview({ state, at }: InterviewRecord): AssessedPoint[] {
 
 /**
  * Lists the problems that have an assessed point, starting with the largest share still missed. A point's latest
- * assessment decides, and passing its question afterward clears a miss, until the question is failed again.
+ * assessment decides, and a miss is cleared if the latest review of its question since then passed, or ticked the point.
  *
  * @param history The learner's finished sketches, and their answers from oldest to newest.
  */
@@ -71,16 +76,22 @@ export async function loadProblemResults(
     readonly sketches: readonly FinishedSketch[];
     readonly answers: readonly AnswerSummary[];
   },
-  interviews: Pick<InterviewRepository, 'listByLearner'>,
+  store: Pick<InterviewServices['store'], 'answers' | 'interviews'>,
 ): Promise<ProblemResult[]> {
   const latestResults = new Map(history.answers.map((row) => [row.question, row]));
-  const isCleared = ({ questionId, at }: AssessedPoint) => {
+  const tickedIds = new Map<string, string[]>();
+  for (const { question, score, mode } of latestResults.values())
+    if (isDeepDiveId(question) && score < 1 && mode !== 'interview') {
+      const review = await store.answers.findLatest(history.learner.id, question);
+      if (review) tickedIds.set(question, listTickedPointIds(review));
+    }
+  const isCleared = ({ questionId, point, at }: AssessedPoint) => {
     const result = latestResults.get(questionId);
-    return result !== undefined && result.score >= 1 && result.at >= at;
+    return result && result.at >= at && (result.score >= 1 || tickedIds.get(questionId)?.includes(point.id));
   };
   const assessments = [
     ...history.sketches.flatMap(assessSketch),
-    ...(await interviews.listByLearner(history.learner.id, MAX_INTERVIEWS)).flatMap(assessInterview),
+    ...(await store.interviews.listByLearner(history.learner.id, MAX_INTERVIEWS)).flatMap(assessInterview),
   ];
   const newestFirst = sortBy(assessments, [({ at }) => -at]);
   const results = [...Map.groupBy(newestFirst, ({ problem }) => problem)].map(([problem, all]) => {
@@ -104,6 +115,6 @@ export async function rankWeakProblems(
     store.sketches.listByLearner(learner.id),
     store.answers.listSummaries(learner.id),
   ]);
-  const results = await loadProblemResults({ learner, sketches, answers }, store.interviews);
+  const results = await loadProblemResults({ learner, sketches, answers }, store);
   return results.flatMap(({ problem, missed }) => (missed.length > 0 ? problem.id : []));
 }

@@ -79,9 +79,9 @@ async function answerAll(
   }
 }
 
-async function practice(problem: string, isRight: boolean) {
+async function practice(problem: string, isRight: boolean | (() => boolean)) {
   const { sessionId } = await ana.callEndpoint<{ sessionId: number }>('progress/practice', { problem });
-  await answerAll(ana, { sessionId, position: 0 }, () => isRight);
+  await answerAll(ana, { sessionId, position: 0 }, typeof isRight === 'function' ? isRight : () => isRight);
 }
 
 describe('Weak spots', () => {
@@ -110,6 +110,9 @@ describe('Weak spots', () => {
     const count = await sketch('payments', () => false);
     await practice('payments', false);
     expect(await loadResults()).toEqual([['payments', count]]);
+    let tickCount = 0;
+    await practice('payments', () => tickCount++ === 0);
+    expect(await loadResults()).toEqual([['payments', count - 1]]);
     await practice('payments', true);
     expect(await loadResults()).toEqual([['payments', 0]]);
     await expect(practice('payments', true)).rejects.toThrow('no missed points');

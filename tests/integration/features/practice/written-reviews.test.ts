@@ -34,7 +34,7 @@ it('brings three a day from the weakest problem, starting on the next day, and m
   await ana.run('/progress');
   for (const [index, label] of ['Review 3 due', 'Next', 'Next'].entries()) {
     expect(await ana.press(label)).toMatch(new RegExp(`${index + 1} of 3[\\s\\S]*URL shortener`));
-    expect(await ana.press('I don’t know')).toContain('ask this again in 1 day');
+    expect(await ana.press('I don’t know')).toContain('due again in 1 day');
   }
   expect(ana.replyText).toContain('You’ve finished today’s reviews. 2 more are spread over about 2 days');
   expect(await ana.press('Keep reviewing')).toContain('1 of 2');
