@@ -21,6 +21,7 @@ import { deriveFsrsGrade, isNewOrDue, measureResponseTimeMs } from './scoring.ts
 import type { FsrsCardState, FsrsGrade } from './store/cards.ts';
 import type { Review } from './store/reviews.ts';
 import type { PracticeSession } from './store/sessions.ts';
+import { isWrittenQuestion } from './written-reviews.ts';
 
 export interface AnsweredQuizItem extends QuizItem {
   readonly review: Review;
@@ -72,12 +73,12 @@ const findOpenPost = ({ mode, filter: { post } }: PracticeSession, now: number) 
 
 export function createAnswerService(store: LearningStore, models: LearnerMemoryModels): AnswerService {
   const computeDueDates = (
-    { kind }: Question,
+    question: Question,
     model: FsrsMemoryModel,
     card: FsrsCardState | undefined,
     answer: Pick<Review, 'mode' | 'at'>,
   ) => {
-    const earliest = kind === 'text' ? model.getNextDateStart(answer.at) : 0;
+    const earliest = isWrittenQuestion(question) ? model.getNextDateStart(answer.at) : 0;
     const getDueDate = (grade: FsrsGrade) =>
       Math.max(earliest, applyGradeToCard(model, card, answer, grade).due);
     return { 1: getDueDate(1), 2: getDueDate(2), 3: getDueDate(3), 4: getDueDate(4) } satisfies Record<

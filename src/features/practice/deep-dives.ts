@@ -92,7 +92,7 @@ export function listTickedPointIds({ question: id, level, response }: Review): s
   if (!deepDive || !question) return [];
   const answer = fromStoredResponse(question, response);
   const points = listExpectedPoints(deepDive, question.level as InterviewLevel);
-  return answer.kind === 'text' ? answer.covered.flatMap((index) => points[index]?.id ?? []) : [];
+  return 'covered' in answer ? answer.covered.flatMap((index) => points[index]?.id ?? []) : [];
 }
 
 export const formatDeepDiveCardId = (problemId: string, deepDiveId: string): string =>

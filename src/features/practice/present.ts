@@ -32,6 +32,7 @@ import type { AnsweredQuizItem, QuizItem } from './learning.ts';
 import { buildOrderingQuestionBlocks, toOrderingQuestionArgs } from './ordering.ts';
 import type { SessionSummary } from './session-summary.ts';
 import type { FsrsGrade } from './store/cards.ts';
+import { isWrittenQuestion } from './written-reviews.ts';
 
 /** No platform splits a message of this length, and it leaves room for footnotes. */
 export const MAX_QUIZ_MESSAGE_LENGTH = 1800;
@@ -224,7 +225,7 @@ export function buildAnswerResultBlocks(
     footnote(
       question.retired
         ? 'This question has been retired, so I won’t ask it again.'
-        : `Graded *${GRADE_LABELS[review.grade]}* for recall, so ${question.kind === 'text' ? 'it is due again' : 'I’ll ask this again'} ${nextDueText}.`,
+        : `Graded *${GRADE_LABELS[review.grade]}* for recall, so ${isWrittenQuestion(question) ? 'it is due again' : 'I’ll ask this again'} ${nextDueText}.`,
     ),
     ...closing,
     ...(options.reviewBlocks ?? []),

@@ -1,7 +1,7 @@
 /** The reviews that ask for an answer in the learner's own words: which they are, when they are due, and which come first. */
 import { union } from 'es-toolkit/array';
 import { getNextStudyDateStart, type ZonedLearner } from '../../bot/learner-days.ts';
-import type { QuestionBank } from '../../content/questions/index.ts';
+import { getQuestionKindHandler, type Question, type QuestionBank } from '../../content/questions/index.ts';
 import { findDeepDive, isDeepDiveId } from './deep-dives.ts';
 import type { ReviewCard } from './store/cards.ts';
 
@@ -9,8 +9,13 @@ import type { ReviewCard } from './store/cards.ts';
  * The questions of interviews and sketches are written, and so are the bank's free-text ones. A review lets the learner
  * reveal one of those instead, but working out its answer takes minutes either way.
  */
-export const isWrittenReview = (cardId: string, bank: QuestionBank): boolean =>
-  isDeepDiveId(cardId) || bank.get(cardId)?.kind === 'text';
+export const isWrittenQuestion = (question: Question): boolean =>
+  getQuestionKindHandler(question).manualGrading !== undefined;
+
+export function isWrittenReview(cardId: string, bank: QuestionBank): boolean {
+  const question = bank.get(cardId);
+  return question ? isWrittenQuestion(question) : isDeepDiveId(cardId);
+}
 
 /**
  * Returns when a card is due, in epoch milliseconds. A written one waits for the next day, because on the same day the

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { computeStreak, loadCurrentStreak } from '../../../../src/features/leaderboard/streak.ts';
 import { addDays } from '../../../../src/lib/time/index.ts';
 import { type Member, openSampleGroup } from '../../../support/group/index.ts';
-import { earnPoints } from '../../../support/group/steps.ts';
+import { earnPoints, play } from '../../../support/group/steps.ts';
 
 async function joinGroup() {
   const group = await openSampleGroup({ platform: 'discord', startsAt: '2026-11-15T12:00Z' });
@@ -80,8 +80,8 @@ describe('a streak', () => {
       expect(ana.replyText.includes('What time is it where you are?')).toBe(i === 0);
       expect(await ana.run('/progress')).toContain(`${i + 1}-day streak`);
     }
-    await ana.press('Details');
-    const menu = ana.controls.find(({ options }) => options)!;
+    await play(ana, 'Weak spots', /^Next/);
+    const menu = ana.findControl(/time/i);
     expect(menu.options).toContainEqual(
       expect.objectContaining({ label: '18:00 Thu', description: 'Same time as Los Angeles' }),
     );
@@ -91,7 +91,7 @@ describe('a streak', () => {
       days.map((time) => `2026-11-${time.slice(0, 2)}`),
     );
     expect(await ana.run('/progress')).toContain('4-day streak');
-    expect(await ana.press('Details')).not.toContain('What time is it');
+    expect(await play(ana, 'Weak spots', /^Next/)).not.toContain('What time is it');
   });
 
   it('counts a sitting once while the time zone is unknown', async () => {
