@@ -155,8 +155,9 @@ describe('chat', () => {
     it(line, async () => {
       const userName = line === '/assess certificate' ? 'Ben' : `U${eventCount}`;
       const prerequisite = PREREQUISITES.find(([command]) => command.test(line))?.[1];
-      const { blocks = [] } = prerequisite ? await runChatCommand(userName, prerequisite) : {};
-      const [action] = /mock:lobby-start:\d+/.exec(JSON.stringify(blocks)) ?? [];
+      const postCount = platform.posts.length;
+      if (prerequisite) await runChatCommand(userName, prerequisite);
+      const [action] = /mock:lobby-start:\d+/.exec(JSON.stringify(platform.posts.slice(postCount))) ?? [];
       if (action) await sendEvent(userName, { kind: 'press', action });
       const runId = line.includes('<run ID>') ? await failExercise(userName) : '';
       await runChatCommand(userName, fillPlaceholders(EXAMPLES[line] ?? line).replace('<run ID>', runId));

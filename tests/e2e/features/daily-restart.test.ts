@@ -46,7 +46,7 @@ it.each([
       await killed;
       expect(readChannel()).toEqual(['Unit 1']);
 
-      expect((await query(url, 'select 1 from announcements where "messageId" is not null'))[0]).toHaveLength(
+      expect((await query(url, 'select 1 from outbox where "messageId" is not null'))[0]).toHaveLength(
         isRecorded ? 1 : 0,
       );
       const store = await openStore(url);

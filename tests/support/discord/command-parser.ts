@@ -26,7 +26,7 @@ function listAvailableCommands(world: FakeDiscordState, channel: FakeDiscordChan
 const DEFAULT_SUBCOMMAND =
   /^(\/(?:design(?= submit)|daily(?= now)|exercise(?= list| show)|assess(?= status)|settings(?= set)|plan(?= today)|progress(?= me))) \w+/;
 const UNLISTED_SUBCOMMAND =
-  /^\/(?:design (?:stress|problem|help|saved)|exercise (?:submit|status|break)|settings (?:link|browser|assistant|home)|mock (?:status|end)|progress (?:bugs|group)|(?:daily|assess|plan) \w+)\b/;
+  /^\/(?:design (?:stress|problem|help|saved)|exercise (?:submit|status|break)|settings (?:link|browser|assistant|home)|mock (?:status|end)|progress (?:weak|group)|(?:daily|assess|plan) \w+)\b/;
 
 /**
  * Lets a test use one spelling on every platform. It returns what a user would choose in Discord's picker, or undefined
