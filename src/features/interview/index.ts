@@ -52,5 +52,5 @@ export {
   RETELLING_DAYS,
 } from './state/behavioral.ts';
 export { EXPECTED_SCOPE } from './state/behavioral-questions.ts';
-export { loadLatestAdvice } from './views/advice.ts';
+export { loadLatestAdvice, toExcerpt } from './views/advice.ts';
 export { formatAdvice, formatFocus } from './views/focus.ts';

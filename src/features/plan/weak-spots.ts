@@ -1,6 +1,6 @@
 /** Gathers what a learner should reread before their interview. It is all derived from what the activities recorded. */
 
-import { formatCountWithNoun, joinWithAnd, truncateAtWord } from '@quorum/util';
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { compact, partition, sortBy, uniq } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { canSender } from '../../bot/assistant-policy.ts';
@@ -13,6 +13,7 @@ import {
   loadLatestAdvice,
   loadProblemResults,
   type ProblemResult,
+  toExcerpt,
 } from '../interview/index.ts';
 import type { LearnerProgress, QuizItem } from '../practice/index.ts';
 import type { WeakProblem, WeakSpot, WeakSpots } from './api.ts';
@@ -120,7 +121,7 @@ function choosePriorities(
     advice && {
       kind: 'advice',
       title: focus ? 'Your focus' : 'Your latest advice',
-      text: truncateAtWord(advice.replace(/\s+/g, ' '), MAX_ADVICE_LENGTH),
+      text: toExcerpt(advice, MAX_ADVICE_LENGTH),
     },
     ...weak.map(describe),
     describeList(
@@ -138,9 +139,9 @@ function choosePriorities(
   ]).slice(0, PRIORITY_COUNT);
 }
 
-export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
+/** Loads all but each problem's notes and summary, which take a query and a model answer apiece. */
+async function loadOutline(history: StudyHistory, context: PlanContext) {
   const { learner, learning, channelRef, now } = context;
-  const history = await loadStudyHistory(context);
   const [memory, results, latestAdvice] = await Promise.all([
     learning.getProgress(learner, getWorkspaceScope(channelRef), now()),
     loadTriedProblems(history, context),
@@ -154,9 +155,17 @@ export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
     memory: describeMemory(memory),
     principles: buildStoryInventory(history.savedStories, history.behavioralRounds).missing,
   };
+  return { ...rest, results, priorities: choosePriorities(rest, results) };
+}
+
+export const loadPriorities = async (context: PlanContext): Promise<WeakSpot[]> =>
+  (await loadOutline(await loadStudyHistory(context), context)).priorities;
+
+export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
+  const history = await loadStudyHistory(context);
+  const { results, ...outline } = await loadOutline(history, context);
   return {
-    ...rest,
-    priorities: choosePriorities(rest, results),
+    ...outline,
     problems: await Promise.all(results.map((result) => describeProblem(result, history, context))),
   };
 }

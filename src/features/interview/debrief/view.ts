@@ -9,6 +9,7 @@ import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { createSaveStoryButton, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
 import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from '../debrief-api.ts';
+import { toExcerpt } from '../views/advice.ts';
 import { buildOpinionBlocks } from '../views/feedback.ts';
 
 /** Slack allows an option's label 75 characters. */
@@ -111,7 +112,7 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
 function formatExchange({ question, answer }: DebriefRow['exchanges'][number], index: number): string {
   const limit = MAX_QUOTE_LENGTHS[index === 0 ? 'answer' : 'followUp'];
   if (answer === undefined) return truncateAtWord(question, limit);
-  const quote = escapeDisplayName(truncateAtWord(answer.replace(/\s+/g, ' '), limit));
+  const quote = escapeDisplayName(toExcerpt(answer, limit));
   return `${truncateAtWord(question, limit)}\n${answer === '' ? '*You gave no written answer.*' : formatBlockquote(quote)}`;
 }
 

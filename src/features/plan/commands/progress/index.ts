@@ -25,7 +25,7 @@ import { chooseNextTask } from '../../next-task.ts';
 import { loadProgress } from '../../progress.ts';
 import { buildMarkGrid } from '../../progress-view.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
-import { loadWeakSpots, practiceMissedQuestions, practiceProblem } from '../../weak-spots.ts';
+import { loadPriorities, loadWeakSpots, practiceMissedQuestions, practiceProblem } from '../../weak-spots.ts';
 import { buildWeakSpotBlocks } from '../../weak-spots-view.ts';
 
 const progressCommand: Command<PlanServices> = defineCommandGroup({
@@ -45,7 +45,7 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
     'progress/priorities': {
       input: z.object({}),
       policy: allowAll,
-      run: async (_input, context) => ({ priorities: (await loadWeakSpots(context)).priorities }),
+      run: async (_input, context) => ({ priorities: await loadPriorities(context) }),
     },
     'progress/weak-spots': {
       input: z.object({}),
