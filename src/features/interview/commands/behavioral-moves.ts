@@ -31,6 +31,7 @@ import type { InterviewContext } from '../services.ts';
 import {
   findOpenModelFollowUp,
   getCurrentStory,
+  hasHandledEvent,
   isRoundOver,
   parseThreadSubject,
 } from '../state/behavioral.ts';
@@ -174,7 +175,7 @@ export async function handleBehavioralThreadMessage(
   if (!round) return undefined;
   const role = getRoundRole(round, context);
   if (role !== 'candidate' && role !== 'partner') return undefined;
-  const isRedelivery = round.state.handledEvents.some(({ key }) => key === eventKey);
+  const isRedelivery = hasHandledEvent(round.state, eventKey);
   if (isRoundOver(round.state, now()) && !isRedelivery) {
     // The design has taken over the thread in the meantime.
     if (round.state.amazon?.hasReachedDesign)

@@ -12,7 +12,7 @@ import { announceFeedback, UNANNOUNCED_NOTE } from '../flows/feedback.ts';
 import { addFocusQuestion, readFocusResult } from '../flows/focus-sharing.ts';
 import { moveRoundToPrivate } from '../flows/private-place.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { canPartnerJoin, isRoundOver } from '../state/behavioral.ts';
+import { canPartnerJoin, hasHandledEvent, isRoundOver } from '../state/behavioral.ts';
 import { searchPrinciples, toPrincipleSlug } from '../state/behavioral-questions.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadRound, loadWholeRound } from '../store/rounds.ts';
@@ -134,7 +134,7 @@ async function handleGuideControl(
   const { control: type, step } = interaction.args;
   const round = await loadRound(interaction, context);
   if (type === 'end') return askToEndRound(round, context);
-  const isRedelivery = round.state.handledEvents.some(({ key }) => key === context.eventKey);
+  const isRedelivery = hasHandledEvent(round.state, context.eventKey);
   if (isRedelivery || (step === round.state.step && !isRoundOver(round.state, context.now())))
     return playRoundMove(round, { type, step, followUp: interaction.selectedValues[0] }, context);
   return createGuideReply(

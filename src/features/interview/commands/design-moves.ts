@@ -38,6 +38,7 @@ import { keepsThreadAfterEnd } from '../flows/timekeeper.ts';
 import { showEndOnCard } from '../lobby/advance.ts';
 import { parseTypedControl, type TypedControl } from '../parsing/typed-controls.ts';
 import type { InterviewContext } from '../services.ts';
+import { hasHandledEvent } from '../state/behavioral.ts';
 import {
   getPosition,
   type InterviewState,
@@ -232,8 +233,8 @@ export async function endCurrentRound(context: InterviewContext): Promise<Reply>
   const [design] = await store.interviews.listByLearner(learner.id, 1);
   if (design && (await wasSavedBefore(design, context))) return endByCommand(design, context);
   const [stories] = await store.behavioralRounds.listByLearner(learner.id, 1);
-  const wasEnded = stories?.state.handledEvents.some(({ key }) => key === eventKey);
-  const part = stories && wasEnded ? stories : await requireCurrentPart(context, { prefersOwn: true });
+  const wasEnded = stories && hasHandledEvent(stories.state, eventKey);
+  const part = wasEnded ? stories : await requireCurrentPart(context, { prefersOwn: true });
   if (part.learner !== learner.id) return showStatus(part, context);
   return isDesign(part) ? endByCommand(part, context) : playRoundMove(part, { type: 'end' }, context);
 }

@@ -240,7 +240,7 @@ export const roundRoomPolicy = createRoundPolicy('people in its channel', [
 ]);
 
 /** Those on a card can also act from a notice in a direct message, for as long as they can read its channel. */
-const definePolicy = (
+const createLobbyPolicy = (
   audienceDescription: string,
   isAllowed: (lobby: Lobby, learner: number) => boolean,
   refusal: string,
@@ -256,23 +256,23 @@ const definePolicy = (
   },
 });
 
-export const lobbyCandidatePolicy = definePolicy('the candidate', isCandidate, NOT_CANDIDATE_TEXT);
+export const lobbyCandidatePolicy = createLobbyPolicy('the candidate', isCandidate, NOT_CANDIDATE_TEXT);
 
-export const lobbyInterviewerPolicy = definePolicy(
+export const lobbyInterviewerPolicy = createLobbyPolicy(
   'the interviewers',
   isInterviewer,
   'This is only for interviewers. Anyone but the candidate can press *Join* to become one.',
 );
 
-export const lobbyReaderPolicy = definePolicy('people in its channel', () => true, '');
+export const lobbyReaderPolicy = createLobbyPolicy('people in its channel', () => true, '');
 
-export const lobbyMemberPolicy = definePolicy(
+export const lobbyMemberPolicy = createLobbyPolicy(
   'the candidate and the interviewers',
   (lobby, learner) => listPeople(lobby).includes(learner),
   'You aren’t on this card. Press *Join* to take part.',
 );
 
-export const lobbyJoinPolicy = definePolicy(
+export const lobbyJoinPolicy = createLobbyPolicy(
   'people in its channel',
   (lobby, learner) => lobby.learner !== learner,
   'You are the candidate. Press *Start* when you’re ready, with or without others.',

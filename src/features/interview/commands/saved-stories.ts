@@ -40,7 +40,7 @@ import {
 import { saveNewRound } from '../flows/start-behavioral.ts';
 import { findLatestAssessment, removeFollowUps } from '../flows/story-inventory.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { formatThreadSubject, getCurrentStory, isRoundOver } from '../state/behavioral.ts';
+import { formatThreadSubject, getCurrentStory, hasHandledEvent, isRoundOver } from '../state/behavioral.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadRound } from '../store/rounds.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';
@@ -55,9 +55,6 @@ import { DELETION_WARNING } from '../views/story-wording.ts';
 import { playRoundMove } from './behavioral-moves.ts';
 import { roundAnswerPolicy } from './policies.ts';
 
-const hasHandled = ({ state }: BehavioralRound, { eventKey }: InterviewContext): boolean =>
-  state.handledEvents.some(({ key }) => key === eventKey);
-
 /** @throws UserError if no direct message can be used, or if another round is in the way. */
 export async function practiceStory(storyId: number, context: InterviewContext): Promise<BehavioralRound> {
   const { store, learner, eventKey, chatEvent, now } = context;
@@ -65,7 +62,7 @@ export async function practiceStory(storyId: number, context: InterviewContext):
   if (savedStory.principles.length === 0)
     throw new UserError('Edit this story first, and choose a Leadership Principle for me to ask about.');
   const [active] = await store.behavioralRounds.listActive(learner.id);
-  if (active && hasHandled(active, context) && !chatEvent.crashedAttemptCount) return active;
+  if (active && hasHandledEvent(active.state, eventKey) && !chatEvent.crashedAttemptCount) return active;
   // A new round ends the one before it, which one press must not do to anything but another practice round.
   if (active && !isRoundOver(active.state, now()) && active.state.savedStoryId === undefined)
     throw new UserError('You have a round in progress. Finish or end it before you practice a story.');
@@ -87,7 +84,7 @@ export async function practiceStory(storyId: number, context: InterviewContext):
 async function tellSavedStory(round: BehavioralRound, context: InterviewContext): Promise<Reply> {
   const { state } = round;
   const story = await loadOwnStory(state.savedStoryId ?? 0, context);
-  if (getCurrentStory(state).messages.length > 0 && !hasHandled(round, context))
+  if (getCurrentStory(state).messages.length > 0 && !hasHandledEvent(state, context.eventKey))
     throw new UserError('You have already told this story. Use the buttons on the latest message.');
   return playRoundMove(
     round,

@@ -4,9 +4,9 @@ import { findAskNotice, wasLedByModel } from '../debrief/model.ts';
 import { loadDebriefParts } from '../debrief/parts.ts';
 import { createAskButton } from '../debrief/view.ts';
 import type { InterviewContext } from '../services.ts';
-import { formatThreadSubject, parseThreadSubject } from '../state/behavioral.ts';
+import { formatThreadSubject, hasHandledEvent, parseThreadSubject } from '../state/behavioral.ts';
 import { isInterviewOver } from '../state/design.ts';
-import { isDesign, loadPart } from '../store/rounds.ts';
+import { getPartRef, isDesign, loadPart } from '../store/rounds.ts';
 import { handleBehavioralThreadMessage } from './behavioral-moves.ts';
 import { replyToQuestion } from './debrief.ts';
 import { handleInterviewThreadMessage } from './design-moves.ts';
@@ -25,7 +25,7 @@ export async function handleThreadMessage(
   const [round] = chatEvent.crashedAttemptCount
     ? await store.behavioralRounds.listByLearner(learner.id, 1)
     : [];
-  return round?.state.handledEvents.some(({ key }) => key === eventKey)
+  return round && hasHandledEvent(round.state, eventKey)
     ? handleBehavioralThreadMessage({ ...message, threadSubject: formatThreadSubject(round.id) }, context)
     : handleInterviewThreadMessage(message, context);
 }
@@ -47,7 +47,7 @@ async function answerAfterEnd(message: ThreadMessage, context: InterviewContext)
     ? isInterviewOver(part.state)
     : part.state.isEnded && !part.state.amazon?.hasReachedDesign;
   if (!isOver) return undefined;
-  const ref = isDesign(part) ? { interviewId: part.id } : { roundId: part.id };
+  const ref = getPartRef(part);
   const parts = await loadDebriefParts(ref, context);
   const notice = findAskNotice(parts, context);
   if (!notice) return undefined;

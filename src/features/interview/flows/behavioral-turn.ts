@@ -2,6 +2,7 @@
 
 import { findModel, requestModelFollowUp } from '../language-model/behavioral.ts';
 import type { InterviewContext } from '../services.ts';
+import { hasHandledEvent } from '../state/behavioral.ts';
 import { applyRoundMove, type BehavioralRoundInput } from '../state/behavioral-machine.ts';
 import { createRoundNotFoundError } from '../store/rounds.ts';
 import { startDesignIfReached } from './amazon-handover.ts';
@@ -38,10 +39,10 @@ export async function saveMove(id: number, move: BehavioralRoundInput, context: 
 export async function saveMoveAndRespond(id: number, move: BehavioralRoundInput, context: InterviewContext) {
   const { eventKey } = context;
   const saved = await saveMove(id, move, context);
-  const { pendingKey, handledEvents } = saved.round.state;
+  const { state } = saved.round;
   const turnKey = `${eventKey} followed up`;
-  const isWaiting = pendingKey === eventKey;
-  if (!isWaiting && !handledEvents.some(({ key }) => key === turnKey)) return saved;
+  const isWaiting = state.pendingKey === eventKey;
+  if (!isWaiting && !hasHandledEvent(state, turnKey)) return saved;
   const turn = isWaiting ? await requestModelFollowUp(saved.round, context) : undefined;
   return saveMove(
     id,

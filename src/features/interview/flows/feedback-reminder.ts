@@ -6,7 +6,7 @@ import { syncRoundCard } from '../card/sync.ts';
 import type { InterviewServices } from '../services.ts';
 import type { FeedbackStage } from '../state/design.ts';
 import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../state/participants.ts';
-import { isDesign, loadPart, type RoundPart } from '../store/rounds.ts';
+import { isDesign, loadPart, type RoundPart, updatePart } from '../store/rounds.ts';
 import { FEEDBACK_FOLLOW_UP } from './conclude.ts';
 import { prepareFeedbackForms } from './feedback.ts';
 import { prepareFocusQuestion } from './focus-sharing.ts';
@@ -23,8 +23,9 @@ export const feedbackFollowUp: MessageKind<InterviewServices> = {
     const ageMs = now - endedAt;
     const isClosed = state.feedbackStage === 'closed' || ageMs >= FEEDBACK_PERIOD_MS || !isOwed;
     const isOverdue = ageMs >= FEEDBACK_REMINDER_MS;
+    const feedbackStage: FeedbackStage = isClosed ? 'closed' : 'reminded';
     if (isClosed || (isOverdue && !wasRemoved))
-      await saveStage(part, isClosed ? 'closed' : 'reminded', services);
+      await updatePart(part, 'follow-up', (stored) => ({ ...stored, feedbackStage }), services);
     if (isDesign(part)) await prepareFeedbackForms(part, services);
     else if (part.partner) await prepareFocusQuestion(part, part.partner.learner, services);
     const isBlocked =
@@ -48,11 +49,3 @@ async function loadWait(part: RoundPart, { store }: InterviewServices) {
     wasRemoved: clock.status === 'over' && clock.endReason === 'removed',
   };
 }
-
-const saveStage = (part: RoundPart, feedbackStage: FeedbackStage, { store }: InterviewServices) =>
-  isDesign(part)
-    ? store.interviews.applyUpdate(part.id, 'follow-up', ({ state }) => ({
-        state: { ...state, feedbackStage },
-        lines: [],
-      }))
-    : store.behavioralRounds.update(part.id, ({ state }) => ({ state: { ...state, feedbackStage } }));

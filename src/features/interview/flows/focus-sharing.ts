@@ -43,6 +43,7 @@ import {
   listInterviewers,
   loadRoundByKey,
   type RoundPart,
+  updatePart,
 } from '../store/rounds.ts';
 import { loadLatestAdvice } from '../views/advice.ts';
 import { escapeWords, formatAdvice, formatFocus } from '../views/focus.ts';
@@ -69,14 +70,15 @@ async function listLeaders(part: RoundPart, context: InterviewContext): Promise<
   return hasModel ? ['model'] : [];
 }
 
-const listPeople = (readers: readonly FocusReader[]): number[] => readers.filter((one) => one !== 'model');
+const listHumanReaders = (readers: readonly FocusReader[]): number[] =>
+  readers.filter((one) => one !== 'model');
 
 async function nameReaders(
   readers: readonly FocusReader[],
   { channelRef }: RoundPart,
   context: InterviewContext,
 ): Promise<string> {
-  const people = listPeople(readers).map((learner) => ({ learner }));
+  const people = listHumanReaders(readers).map((learner) => ({ learner }));
   const names = (await loadDisplayNames(people, channelRef, context)).map(({ name }) => escapeWords(name));
   return joinWithAnd([...names, ...(readers.includes('model') ? ['the language model'] : [])]);
 }
@@ -172,7 +174,7 @@ export async function addReminder(response: Reply, context: InterviewContext): P
  * @throws UserError if the round is over, or there is no focus or nobody to share it with.
  */
 export async function shareFocus(part: RoundPart, context: InterviewContext): Promise<RoundPart> {
-  const { store, learner, now } = context;
+  const { learner, now } = context;
   if (isPartOver(part, now()))
     throw new UserError('That interview is over. You can share your focus when your next one starts.');
   const focus = part.state.focus?.text ?? learner.preferences?.focus;
@@ -180,15 +182,9 @@ export async function shareFocus(part: RoundPart, context: InterviewContext): Pr
   const shared = { text: focus, readers: await listLeaders(part, context) };
   if (shared.readers.length === 0)
     throw new UserError('This interview has no interviewer or language model to share your focus with.');
-  const saved = isDesign(part)
-    ? await store.interviews
-        .applyUpdate(part.id, 'focus', ({ state }) => ({ state: addFocusReaders(state, shared), lines: [] }))
-        .then((result) => result?.record)
-    : await store.behavioralRounds
-        .update(part.id, ({ state }) => ({ state: addFocusReaders(state, shared) }))
-        .then((result) => result?.round);
-  for (const reader of listPeople(shared.readers)) await prepareFocusQuestion(saved ?? part, reader, context);
-  return saved ?? part;
+  const saved = (await updatePart(part, 'focus', (state) => addFocusReaders(state, shared), context)) ?? part;
+  for (const reader of listHumanReaders(shared.readers)) await prepareFocusQuestion(saved, reader, context);
+  return saved;
 }
 
 const getQuestionTextName = (ref: DebriefRef) =>
@@ -243,7 +239,7 @@ export async function forgetQuotedWords(learner: number, services: InterviewServ
     const { last } = (await loadRoundByKey(key, services)) ?? {};
     if (last)
       others.push(
-        ...(last.learner === learner ? listPeople(last.state.focus?.readers ?? []) : [last.learner]),
+        ...(last.learner === learner ? listHumanReaders(last.state.focus?.readers ?? []) : [last.learner]),
       );
   }
   for (const other of uniq(others))

@@ -113,15 +113,15 @@ export function searchPrinciples(query: string): readonly Principle[] {
 /** `data` and `metric` are no longer asked, but stored rounds and posted buttons refer to them. */
 type StoryPart = 'situation' | 'action' | 'data' | 'result' | 'metric' | 'scope' | 'reflection';
 /** A part of the story, the index of one of the principle's probes, or the position of a language model's question. */
-/**
- * Code cannot tell what a story has covered, so each standard follow-up asks for more depth than a first telling has, and
- * none claims that something was missing.
- */
 export type FollowUpId = StoryPart | `probe-${number}` | `model-${number}`;
 
 /** Within these limits, a language model decides how many follow-ups a story gets. */
 export const MODEL_FOLLOW_UPS = { min: 3, max: 7 };
 
+/**
+ * Code cannot tell what a story has covered, so each standard follow-up asks for more depth than a first telling has, and
+ * none claims that something was missing.
+ */
 const PART_PROMPTS: Readonly<Record<StoryPart, Prompt>> = {
   situation: {
     text: 'Take me back to the start. What exactly was the situation, and what would have happened if you had done nothing?',

@@ -129,6 +129,9 @@ export const endRound = (state: BehavioralRoundState): BehavioralRoundState => (
   isEnded: true,
 });
 
+export const hasHandledEvent = ({ handledEvents }: BehavioralRoundState, eventKey: string): boolean =>
+  handledEvents.some(({ key }) => key === eventKey);
+
 /** Ends a round that no move has ended. */
 export const abandonRound = (state: BehavioralRoundState, now: number): BehavioralRoundState =>
   state.isEnded ? state : { ...endRound(state), closedAt: now };

@@ -15,6 +15,7 @@ import {
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
 import type { BehavioralRoundState } from '../state/behavioral.ts';
+import { hasHandledEvent } from '../state/behavioral.ts';
 import { type FocusResult, parseFocusResult } from '../state/focus.ts';
 
 export interface BehavioralRound {
@@ -147,7 +148,7 @@ export function createBehavioralRoundRepository(database: Database) {
       database.transaction(async (tx) => {
         await lockLearners(tx, [round.learner]);
         const latest = await fetchFirstRow(selectRounds(tx, eq(rounds.learner, round.learner), 1));
-        if (latest?.state.handledEvents.some(({ key }) => key === eventKey)) return latest;
+        if (latest && hasHandledEvent(latest.state, eventKey)) return latest;
         const { id } = await fetchFirstRowOrThrow(
           tx
             .insert(rounds)

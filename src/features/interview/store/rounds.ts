@@ -60,6 +60,26 @@ export function loadPart(subject: string, { store }: InterviewServices): Promise
   return roundId === undefined ? store.interviews.get(Number(subject)) : store.behavioralRounds.get(roundId);
 }
 
+/**
+ * Changes a field that both kinds of part have, and returns the updated part unless it has been erased.
+ *
+ * @param reason A design's store takes this as the event's key.
+ */
+export async function updatePart(
+  part: RoundPart,
+  reason: string,
+  change: <State extends RoundPart['state']>(state: State) => State,
+  { store }: InterviewServices,
+): Promise<RoundPart | undefined> {
+  if (!isDesign(part))
+    return (await store.behavioralRounds.update(part.id, ({ state }) => ({ state: change(state) })))?.round;
+  const saved = await store.interviews.applyUpdate(part.id, reason, ({ state }) => ({
+    state: change(state),
+    lines: [],
+  }));
+  return saved?.record;
+}
+
 /** Lists the parts that nothing has ended yet, including stories that have just expired. */
 export const listActiveParts = async ({ store }: InterviewServices): Promise<RoundPart[]> => [
   ...(await store.interviews.listActive()),

@@ -121,9 +121,12 @@ export async function loadInterviewerGuide(
     canTick,
     canLead,
     essentials: listEssentials(state, problem, topic),
-    deepDives: listChecklist(state, problem, { isForInterviewer: true }).filter(
-      ({ id }) => topic === 'hardest' && state.deepDives.includes(id),
-    ),
+    deepDives:
+      topic === 'hardest'
+        ? listChecklist(state, problem, { isForInterviewer: true }).filter(({ id }) =>
+            state.deepDives.includes(id),
+          )
+        : [],
     notes: [
       dismissal && DISMISSAL_TEXTS[dismissal],
       topic === 'estimate' &&

@@ -16,6 +16,7 @@ import { getTargetLevel } from '../../state/agenda.ts';
 import {
   type BehavioralRoundState,
   getCurrentStory,
+  hasHandledEvent,
   isRoundOver,
   listExchanges,
 } from '../../state/behavioral.ts';
@@ -123,7 +124,7 @@ async function startRound(options: z.infer<typeof amazonInput>, context: Intervi
 
 async function requireRound({ store, learner, channelRef, eventKey, now }: InterviewContext) {
   const [round] = await store.behavioralRounds.listByLearner(learner.id, 1);
-  const isRetry = round?.state.handledEvents.some(({ key }) => key === eventKey);
+  const isRetry = round && hasHandledEvent(round.state, eventKey);
   const isHere = round?.channelRef.platform === channelRef.platform;
   if (round && isHere && (isRetry || !isRoundOver(round.state, now()))) return round;
   const interview = await store.interviews.findActive(learner.id);
