@@ -10,10 +10,15 @@ import { isReachableFromOtherMachines } from './auth.ts';
 import { HttpRequestError } from './decode.ts';
 import { requireTrustedHostAndOrigin, type WebHonoEnv } from './guards.ts';
 import { EXAMPLE_IDLE_TIMEOUT_MS } from './limits.ts';
-import type { ExampleGroup, WebServices } from './options.ts';
+import type { ExampleBrowser, ExampleGroup, WebServices } from './options.ts';
 
 export const isExampleOffered = (services: WebServices): boolean =>
   services.openExample !== undefined && !isReachableFromOtherMachines(services);
+
+const readBrowser = ({ req }: Context): ExampleBrowser => ({
+  timezone: req.header('x-timezone')?.slice(0, 60),
+  theme: req.header('x-theme') === 'light' ? 'light' : 'dark',
+});
 
 /** Call this before adding the security headers, whose nonce would replace the one in the example's page. */
 export function addExampleRoutes(app: Hono<WebHonoEnv>, services: WebServices): void {
@@ -56,7 +61,7 @@ export function addExampleRoutes(app: Hono<WebHonoEnv>, services: WebServices): 
   // Only a POST opens it, so that neither a prefetch nor another site can.
   app.post('/example/open', async (c) => {
     await runInTurn(async () => {
-      group ??= await services.openExample?.(c.req.header('x-timezone')?.slice(0, 60));
+      group ??= await services.openExample?.(readBrowser(c));
       postponeClosing();
     });
     return c.json({});
@@ -69,6 +74,9 @@ export function addExampleRoutes(app: Hono<WebHonoEnv>, services: WebServices): 
   app.post(
     '/example/interview',
     serveScene((one) => one.openInterview()),
+  );
+  app.post('/example/theme', (c) =>
+    serveScene((one) => one.setTheme(readBrowser(c).theme).then(one.getStatus))(c),
   );
   // Every tab polls this, so it doesn't count as use.
   app.get('/example/status', (c) => c.json(requireGroup().getStatus(), 200, { 'cache-control': 'no-store' }));

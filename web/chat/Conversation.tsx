@@ -26,6 +26,8 @@ interface ConversationProps {
   readonly footer?: ReactNode;
   /** Moves the focus to the message box whenever this becomes true. */
   readonly autoFocus?: boolean;
+  /** Opens at the first message instead of the last, for a conversation that is over. */
+  readonly opensAtStart?: boolean;
   /** Shows the messages as a transcript, without avatars, times or hints about commands. */
   readonly isTranscript?: boolean;
   /** Whether an ordinary message can have a drawing's file. */
@@ -52,6 +54,7 @@ function ConversationView({
   header,
   footer,
   autoFocus,
+  opensAtStart,
   isTranscript,
   acceptsDrawings,
   renderControls,
@@ -61,7 +64,7 @@ function ConversationView({
 }: ConversationProps) {
   const { messages, history, error } = useMessages(conversation);
   const repliesInProgress = useChatStore((state) => state.repliesInProgress);
-  const scroll = useAutoScroll(messages, Boolean(footer), isUrgent);
+  const scroll = useAutoScroll(messages, { prefersEnd: Boolean(footer), opensAtStart, isUrgent });
   const composer = useRef<ComposerHandle>(null);
   const dropProps = useFileDrop((files) => composer.current?.attach(files));
   const [form, setForm] = useState<SignedForm>();

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 're
 import type { WebChatMessage } from '../../adapters/web/wire.ts';
 import { isReplyToOwnEvent } from './outbox.ts';
 
+const START = Symbol('start');
 const END = Symbol('end');
 /** A reader who is this close to the end, in pixels, counts as being there. */
 const END_TOLERANCE_PX = 24;
@@ -12,6 +13,15 @@ const listMoveActions = ({ blocks }: WebChatMessage): string[] =>
     .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
     .flatMap(({ role, action }) => (role === 'move' ? action : []));
 
+interface ScrollOptions {
+  /** True if something below the messages matters more than they do. */
+  readonly prefersEnd: boolean;
+  /** True if the view stays at the top until the user scrolls or acts. */
+  readonly opensAtStart?: boolean;
+  /** Finds the new messages that take the pin as a reply does. */
+  isUrgent?(message: WebChatMessage): boolean;
+}
+
 /**
  * Keeps the right part of a message list in view while it grows and changes.
  *
@@ -19,18 +29,14 @@ const listMoveActions = ({ blocks }: WebChatMessage): string[] =>
  * top if it is too tall, even after an edit. The reply to the user's own action always takes the pin. Other new
  * messages take it only if the user is at the end. After a move in a game, the bottom of the message stays where it
  * was, and so do its buttons.
- *
- * @param prefersEnd True if something below the messages matters more than they do.
- * @param isUrgent Finds the new messages that take the pin as a reply does.
  */
 export function useAutoScroll(
   messages: readonly WebChatMessage[],
-  prefersEnd: boolean,
-  isUrgent?: (message: WebChatMessage) => boolean,
+  { prefersEnd, opensAtStart, isUrgent }: ScrollOptions,
 ) {
   const scroller = useRef<HTMLDivElement>(null);
   const view = useRef({
-    pin: END as string | typeof END | undefined,
+    pin: (opensAtStart ? START : END) as string | symbol | undefined,
     /** The last position that this hook set, which tells its own scroll events from the user's. */
     scrollTop: 0,
     isAtEnd: true,
@@ -63,7 +69,7 @@ export function useAutoScroll(
         : element.scrollHeight;
       const showingBottom = Math.max(element.scrollTop, bottom - element.clientHeight);
       element.scrollTop = Math.min(pinned.offsetTop - MARGIN_PX, showingBottom);
-    } else if (view.pin) element.scrollTop = element.scrollHeight;
+    } else if (view.pin) element.scrollTop = view.pin === START ? 0 : element.scrollHeight;
     recordPosition(element);
   }
 
@@ -78,8 +84,10 @@ export function useAutoScroll(
       view.pin = reply.id;
       view.awaited = undefined;
       if (listMoveActions(reply).length === 0) view.game = undefined;
-    } else if (added.length > 0 && view.isAtEnd) view.pin = prefersEnd ? END : added.at(-1)?.id;
-    else if (added.length > 0) setHasUnseen(true);
+    } else if (added.length > 0 && view.pin !== START) {
+      if (view.isAtEnd) view.pin = prefersEnd ? END : added.at(-1)?.id;
+      else setHasUnseen(true);
+    }
     scrollToPin();
   });
   useLayoutEffect(() => followChanges(messages), [messages]);
@@ -88,7 +96,8 @@ export function useAutoScroll(
   const onResize = useEffectEvent(() => {
     const height = scroller.current?.clientHeight ?? 0;
     // A growing message box must not cover the question that it answers.
-    if (view.isAtEnd && height > 0 && height < view.height && !view.game) view.pin = END;
+    if (view.isAtEnd && height > 0 && height < view.height && !view.game && view.pin !== START)
+      view.pin = END;
     view.height = height;
     scrollToPin();
   });

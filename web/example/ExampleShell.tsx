@@ -1,5 +1,6 @@
 /** The frame around the example group. It replaces the app's five places, so that nobody studies where nothing is kept. */
 import './example.css';
+import { noop } from 'es-toolkit/function';
 import { ArrowLeftRight } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
@@ -14,6 +15,7 @@ import { ApiResponseError, requestJson } from '../lib/http.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { useSession } from '../lib/session.ts';
 import { listStoredKeys, writeStoredText } from '../lib/storage.ts';
+import { useTheme } from '../lib/theme.ts';
 import { Shell } from '../shell/Shell.tsx';
 import { getMemberUrl, openExample, postToExample, QUESTION_PATH } from './api.ts';
 import { InterviewChoices } from './InterviewChoices.tsx';
@@ -41,6 +43,7 @@ export default function ExampleShell() {
     },
   );
   useFirstSimulation(path === SIMULATION_PATH);
+  useThemedPictures();
   if (path === '/') return <Redirect replace href={QUESTION_PATH} />;
 
   const failure = error !== undefined && <ErrorMessage error={error} />;
@@ -102,6 +105,13 @@ function useFirstSimulation(isInChannel: boolean): void {
   }, [isInChannel, sent, setSent]);
 }
 
+/** Tells the example of each change of theme. A failure means that it has closed, which its status reports. */
+function useThemedPictures(): void {
+  const theme = useTheme();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Every request has the theme in a header.
+  useEffect(() => void postToExample('theme').catch(noop), [theme]);
+}
+
 interface StatusProps {
   readonly status: ExampleStatus | undefined;
 }
@@ -141,9 +151,8 @@ function Navigation({ status }: StatusProps) {
   );
 }
 
-/** Whether the page is the waiting room, the room or the thread of any interview but the scripted, finished one. */
-function useIsInInterview(status: ExampleStatus | undefined): boolean {
-  const [isWaiting] = useRoute('/invitations/:lobby');
+/** Returns the ID of the interview whose room or thread is on the page, if any. */
+function useOpenRoomId(): string | undefined {
   const [, room] = useRoute('/interviews/:id');
   const [, conversation] = useRoute('/chat/:channel/:thread');
   const { data } = useSWR(
@@ -151,8 +160,7 @@ function useIsInInterview(status: ExampleStatus | undefined): boolean {
     (thread) => interviewApi.call('mock/find-room', {}, { conversation: thread }),
     { refreshInterval: STATUS_INTERVAL_MS },
   );
-  const roomId = room?.id ?? data?.roomId;
-  return isWaiting || (roomId !== undefined && roomId !== String(status?.finishedInterview.id));
+  return room?.id ?? data?.roomId;
 }
 
 /** Names the day or the visitor's seat, and offers one action. `children` is that action unless they have a seat to change. */
@@ -160,7 +168,14 @@ function Situation({ status, children }: StatusProps & { readonly children: Reac
   const { me } = useSession();
   const [path] = useLocation();
   const isVisitor = useIsVisitor();
-  const isInInterview = useIsInInterview(status);
+  const [isWaiting] = useRoute('/invitations/:lobby');
+  const roomId = useOpenRoomId();
+  const isInInterview =
+    isWaiting || (roomId !== undefined && roomId !== String(status?.finishedInterview.id));
+  const interviewNote =
+    isVisitor && roomId === String(status?.liveInterviewId)
+      ? 'Use the guide’s buttons. Dara’s replies are written in advance.'
+      : 'You play both sides, so switch to reply.';
   if (isVisitor && !isInInterview)
     return (
       <>
@@ -175,11 +190,7 @@ function Situation({ status, children }: StatusProps & { readonly children: Reac
     <>
       <p>
         <strong>{isVisitor ? 'Example interview' : `You are ${me.name}`}</strong>{' '}
-        <span>
-          {isInInterview
-            ? 'You play both sides, so switch to reply.'
-            : 'This is their view. Nothing is kept.'}
-        </span>
+        <span>{isInInterview ? interviewNote : 'This is their view. Nothing is kept.'}</span>
       </p>
       <a
         className="button"

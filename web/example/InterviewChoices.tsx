@@ -29,7 +29,10 @@ export function InterviewChoices({ finished, onClose }: InterviewChoicesProps) {
           Be the candidate{' '}
           <span className="hint">Take Dara’s seat in the same interview, and draw on her whiteboard.</span>
         </button>
-        <a className="button" href={getMemberUrl('visitor', getConversationPath(finished.thread))}>
+        <a
+          className="button"
+          href={getMemberUrl('visitor', `${getConversationPath(finished.thread)}?from=start`)}
+        >
           Read a finished interview{' '}
           <span className="hint">Ben interviewed Ana in a thread on Wednesday.</span>
         </a>

@@ -8,7 +8,7 @@ export const QUESTION_PATH = '/chat/general';
 
 export const getMemberUrl = (member: string, path: string): string => `/example/${member}${path}`;
 
-export const postToExample = <T>(action: 'open' | 'close' | 'next-day' | 'interview'): Promise<T> =>
+export const postToExample = <T>(action: 'open' | 'close' | 'next-day' | 'interview' | 'theme'): Promise<T> =>
   requestJson<T>(`/example/${action}`, {}, AbortSignal.timeout(TIMEOUT_MS));
 
 /** Goes to the example group, which is created unless it is still open. */

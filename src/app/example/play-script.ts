@@ -15,10 +15,12 @@ import {
   DRAWING,
   FEEDBACK,
   FINISHED_INTERVIEW,
-  GREETING,
   INTERVIEW_PROBLEM,
   type InterviewTurn,
+  LIVE_ANSWERS,
   LIVE_INTERVIEW,
+  NO_ANSWER,
+  THREAD_REPLIES,
 } from './script.ts';
 
 const GENERAL = { channel: 'general' };
@@ -53,8 +55,10 @@ export async function playScript(stage: Stage) {
     getMember('dara'),
   ];
 
+  const findTodaysPost = () => store.dailyPosts.findByDay(SCHEDULE_ID, getToday());
+
   async function answerPost(): Promise<void> {
-    const post = await store.dailyPosts.findByDay(SCHEDULE_ID, getToday());
+    const post = await findTodaysPost();
     const question = learning.bank.get(post?.question ?? '');
     // The visitor may have changed the schedule.
     if (!post || !question) return;
@@ -92,10 +96,24 @@ export async function playScript(stage: Stage) {
     do day = addDays(day);
     while (getIsoWeekday(day) > 5);
     await pauseInterviews();
+    const { question = '', messageId } = (await findTodaysPost()) ?? {};
     await stage.skip(getPostTimeMs(timezone, day) - now());
     await stage.tick();
     await answerPost();
+    const reply = THREAD_REPLIES[question];
+    if (reply && messageId) await dara.send({ ...GENERAL, thread: messageId }, reply);
   }
+
+  /** Has the scheduler draw today's post again. */
+  async function refreshPost(): Promise<void> {
+    const post = await findTodaysPost();
+    if (post) await store.dailyPosts.markStale(post.id);
+    await stage.tick();
+  }
+
+  let live: (Awaited<ReturnType<typeof playInterview>> & { readonly heardIds: Set<string> }) | undefined;
+  const listCueIds = async (interviewId: number) =>
+    (await store.interviews.get(interviewId))?.state.postedCues?.map(({ id }) => id) ?? [];
 
   /** Returns Dara's interview with the visitor, and starts one if needed. It waits until now so that its clock hasn't run out. */
   async function openInterview(): Promise<{ roomId: string }> {
@@ -108,13 +126,29 @@ export async function playScript(stage: Stage) {
       // The visitor has given up the interviewer's seat.
       await dara.call('mock/move', { interviewId: Number(running.roomId), type: 'end' });
     }
-    return { roomId: String((await playInterview(dara, visitor, LIVE_INTERVIEW, stage)).interviewId) };
+    const started = await playInterview(dara, visitor, LIVE_INTERVIEW, stage);
+    live = { ...started, heardIds: new Set(await listCueIds(started.interviewId)) };
+    return { roomId: String(started.interviewId) };
+  }
+
+  /** Has Dara answer each cue that the visitor has posted in her interview, and whatever they typed last. */
+  async function answerInterviewer(): Promise<void> {
+    if (!live) return;
+    const { interviewId, thread, heardIds } = live;
+    const { messages } = await store.webChat.listRecentMessages({ ...thread, viewerId: dara.id, limit: 1 });
+    const typedIds = messages.filter(({ from }) => from.id === visitor.id).map(({ id }) => id);
+    // A fact's ID has no topic, and a fact needs no answer.
+    const askedIds = (await listCueIds(interviewId)).filter((id) => id.includes('.'));
+    for (const id of [...askedIds, ...typedIds]) {
+      if (heardIds.has(id)) continue;
+      heardIds.add(id);
+      await dara.send(thread, `*(Example reply)* ${LIVE_ANSWERS[id] ?? NO_ANSWER}`);
+    }
   }
 
   const seenLobbyIds = new Set<number>();
   /** Has Dara join each new invitation once, so that the visitor never waits for nobody. */
   async function acceptInvitations(): Promise<void> {
-    await stage.chat.waitUntilIdle();
     for (const { id: lobbyId, channelRef } of await store.lobbies.listOpen()) {
       if (seenLobbyIds.has(lobbyId) || channelRef.isDirect || channelRef.thread) continue;
       seenLobbyIds.add(lobbyId);
@@ -136,15 +170,20 @@ export async function playScript(stage: Stage) {
   await ben.call('mock/move', { interviewId, type: 'end' });
   await ben.press(thread, 'mock:feedback:', FEEDBACK);
   await playNextDay();
-  await ana.send(GENERAL, GREETING);
 
   const getStatus = (): ExampleStatus => ({
     day: getToday(),
     hasNextDay: getToday() < lastDay,
     memberIds: [...members.values()].map(({ id }) => id),
     finishedInterview: { id: interviewId, thread },
+    liveInterviewId: live?.interviewId,
   });
-  return { members, getStatus, playNextDay, openInterview, acceptInvitations };
+  async function respondToVisitor(): Promise<void> {
+    await stage.chat.waitUntilIdle();
+    await acceptInvitations();
+    await answerInterviewer();
+  }
+  return { members, getStatus, playNextDay, openInterview, refreshPost, respondToVisitor };
 }
 
 /** Plays an interview from its invitation through the last of `turns`, and leaves it running. */

@@ -4,8 +4,6 @@ import type { Drawing } from '../../lib/drawing.ts';
 export const CAST = ['ana', 'ben', 'chen', 'dara', 'emeka'] as const;
 type CastName = (typeof CAST)[number];
 
-export const GREETING = 'Welcome! Answer today’s question above, then its follow-up to see what we wrote.';
-
 interface DailyAnswer {
   readonly isRight: boolean;
   /** Their answer to the question's follow-up, which they share with the channel. */
@@ -81,6 +79,16 @@ export const DAILY_ANSWERS: Readonly<Record<string, Partial<Record<CastName, Dai
       'About 190 callers see a failure, although the partner still does their work. I’d cap the queue at ten, and refuse the rest right away.',
     ),
   },
+};
+
+/** What Dara says in a question's thread, which opens with its written answers on the next day. */
+export const THREAD_REPLIES: Readonly<Record<string, string>> = {
+  'unique-ids-for-shipments':
+    'Chen, to notice a duplicate, wouldn’t every insert need a lookup in 20 years of numbers? Ana’s way needs none.',
+  'caching-what-if-coalescing':
+    'Ana, I like that better than mine. The lease needs a timeout, though, in case its reader crashes.',
+  'url-shortener-design-review':
+    'Emeka, I hadn’t thought of a marker. Does every refill then have to be a conditional write?',
 };
 
 /** No unit uses this problem, so the example spoils none of a real season's interviews. */
@@ -191,6 +199,39 @@ export const LIVE_INTERVIEW: readonly InterviewTurn[] = [
     ],
   },
 ];
+
+/** Dara's answers to what the visitor can post from the guide, by the cue's ID. Any deep dive can follow the hardest part. */
+export const LIVE_ANSWERS: Readonly<Record<string, string>> = {
+  'design.pushback':
+    'Counts, because guests book a type. For that hotel, I’d set Saturday’s limit to 22. What gets harder is promising anyone a particular room.',
+  'design.hint-0':
+    'Right, so each night has its own row. A stay from Friday to Sunday takes one from Friday’s and one from Saturday’s.',
+  'design.hint-1':
+    'Yes, the reservation and each of its nights. I’d keep them in one database, and change them in one transaction.',
+  'design.hint-2':
+    'There are 200 searches for each booking, and they go by place and dates. That’s why they never touch the inventory.',
+  'hardest.question':
+    'Never selling the last room twice. I rejected locking the whole hotel, because one slow booking would hold up all of its others.',
+  'hardest.hint-0':
+    'That we never oversell. The simplest design checks and then books, so two guests could both pass the check.',
+  'search.question':
+    'The index has a summary of each room type, and I cache popular searches for a minute. Booking checks the real inventory, so a stale result never oversells.',
+  'search.pushback':
+    'The index follows the database’s log, so the crash can’t skip it. But its lag comes on top of my cache’s minute, so I’d cut that to 30 seconds.',
+  'last-room.question':
+    'I read the count, and book if it’s above zero. Both steps are in one transaction, so I think that’s safe.',
+  'last-room.hint-0':
+    'Oh, another guest could book between my read and my write. The update itself has to check that a room is left.',
+  'last-room.pushback':
+    'I’d make the update check that a room is left, take the nights in date order, and roll back if any is full.',
+  'slow-payment.question':
+    'I take the room out of the count with a ten-minute hold. A job puts it back if they haven’t paid by then.',
+  'slow-payment.pushback':
+    'Confirming and expiring both need the status to still be held, so only one wins. If the hold expired, I void the payment.',
+};
+
+/** Dara says this instead of guessing at an answer to anything else. */
+export const NO_ANSWER = 'I have no answer written for that. Press Switch sides to answer for me.';
 
 export const DRAWING: Drawing = {
   boxes: [

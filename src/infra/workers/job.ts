@@ -63,6 +63,16 @@ export interface WorkerJobDescriptor<Input, Output> {
 /** Receives the names of the stages that a running job has finished so far, such as a verdict's tests. */
 export type JobProgressListener = (stages: readonly string[]) => void;
 
+/** Gives a themed job's input this theme, unless it has one. */
+export function addDefaultTheme<Input>(
+  job: { readonly isThemed?: boolean },
+  input: Input,
+  theme: string | undefined,
+): Input {
+  if (!job.isThemed || !theme) return input;
+  return { ...input, theme: (input as { readonly theme?: string }).theme ?? theme };
+}
+
 export interface JobRunner {
   /**
    * Runs a job on behalf of the current request, or returns its cached output.

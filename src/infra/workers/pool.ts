@@ -12,7 +12,13 @@ import {
 } from '../../chat/request-context.ts';
 import { isInSharedTransaction } from '../db/sql/shared-transaction.ts';
 import { JobTimeoutError } from './errors.ts';
-import type { JobOutcome, JobProgressListener, JobRunner, WorkerJobDescriptor } from './job.ts';
+import {
+  addDefaultTheme,
+  type JobOutcome,
+  type JobProgressListener,
+  type JobRunner,
+  type WorkerJobDescriptor,
+} from './job.ts';
 import {
   collectGarbageWhenIdle,
   IDLE_TIMEOUT_MS,
@@ -177,19 +183,13 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
       job: WorkerJobDescriptor<Input, Output>,
       input: Input,
       onProgress?: JobProgressListener,
-    ) => runOnce(job, addCurrentTheme(job, input), onProgress) as Promise<Output>,
+    ) =>
+      runOnce(job, addDefaultTheme(job, input, getCurrentChatEvent()?.theme), onProgress) as Promise<Output>,
     close,
   };
 }
 
 type UntypedJob = WorkerJobDescriptor<unknown, unknown>;
-
-function addCurrentTheme(job: UntypedJob, input: unknown): unknown {
-  const theme = getCurrentChatEvent()?.theme;
-  if (!job.isThemed || !theme) return input;
-  const options = input as { readonly theme?: string };
-  return { ...options, theme: options.theme ?? theme };
-}
 
 function unwrapResponse(response: JobResponse, budgetMs: number): unknown {
   switch (response.status) {

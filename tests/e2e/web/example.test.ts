@@ -88,6 +88,7 @@ it('shows a newcomer each of the four uses within two presses, and touches nothi
   await press(page, 'Interview', /^Be the interviewer/);
   await page.getByRole('tab', { name: 'Guide' }).click();
   await press(page, 'Push back');
+  await page.getByText('Counts, because guests book a type').waitFor({ state: 'attached' });
   expect.soft(await auditView(page, 'example-interview')).toEqual([]);
   await press(page, 'Interview', /^Be the candidate/);
   await waitForText(page, 'You are Example Dara');
@@ -98,7 +99,8 @@ it('shows a newcomer each of the four uses within two presses, and touches nothi
   await waitForText(page, 'Example interview');
   await waitForText(page, 'I’d count them by type.');
   await press(page, 'Interview', /^Read a finished interview/);
-  await waitForText(page, 'That’s the end of the interview.');
+  await page.getByText('That’s the end of the interview.').waitFor();
+  expect(await page.locator('.thread-pane .scroller').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
   await press(page, 'Interview', /^See the debrief/);
   await waitForText(page, 'Feedback from Example Ben: Hire');
 
@@ -111,6 +113,8 @@ it('shows a newcomer each of the four uses within two presses, and touches nothi
 
   await press(page, 'Question', 'Next day');
   await waitForText(page, 'Example group · Friday');
+  await press(page, 'D', 'Break one yourself');
+  await waitForText(page, 'elevator');
   await press(page, 'Next day');
   await page.getByRole('table').getByText('Visitor').waitFor();
   await press(page, 'Start over');
@@ -121,6 +125,23 @@ it('shows a newcomer each of the four uses within two presses, and touches nothi
   expect(workspace.server.output).toBe('loaded the example\n');
   await page.close();
 });
+
+it.each([VIEWPORTS.phone, { width: 1280, height: 800 }, { width: 1920, height: 1200 }])(
+  'opens at the top of the prediction in a window of %j',
+  async (viewport) => {
+    const page = await workspace.openPage('Kim', '/', { viewport });
+    await press(page, 'Try an example group');
+    const post = page.locator('article', { hasText: 'What if reads are coalesced?' });
+    await post.getByRole('img', { name: /stampede/ }).evaluate((image: HTMLImageElement) => image.decode());
+    const list = (await page.locator('.scroller').boundingBox())!;
+    await expect.poll(async () => Math.abs((await post.boundingBox())!.y - list.y)).toBeLessThan(12);
+    if (viewport.width > 1000) {
+      const answer = (await post.getByRole('button', { name: 'A', exact: true }).boundingBox())!;
+      expect(answer.y + answer.height).toBeLessThan(list.y + list.height);
+    }
+    await page.close();
+  },
+);
 
 it('opens from Today, closes on Leave, and keeps unsent text out of the real channel', async () => {
   const page = await workspace.openPage('Ravi', '/');

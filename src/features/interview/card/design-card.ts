@@ -249,7 +249,8 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
   const { verdict } = (isNews && (await findLatestSubmission(team, services))) || {};
   const topicIds = listTopicIds(state);
   const notes = [
-    section === 'design' &&
+    // The note belongs to the design's question, and would read as part of a pushback or a hint.
+    state.postedCues?.at(-1)?.id === 'design.question' &&
       !latest &&
       isBriefRevealed(state, problem) &&
       'Writing the design down is optional.',

@@ -1,10 +1,23 @@
 // @module-tag slow
 
+import sharp from 'sharp';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { EXAMPLE_IDLE_TIMEOUT_MS } from '../../../../adapters/web/limits.ts';
-import type { ExampleStatus, WebBootstrapResponse, WebChatMessage } from '../../../../adapters/web/wire.ts';
+import type { ExampleBrowser } from '../../../../adapters/web/options.ts';
+import type {
+  ConversationRef,
+  ExampleStatus,
+  WebBootstrapResponse,
+  WebChatMessage,
+} from '../../../../adapters/web/wire.ts';
 import { openExampleGroup } from '../../../../src/app/example/index.ts';
-import { DAILY_ANSWERS, FEEDBACK } from '../../../../src/app/example/script.ts';
+import {
+  DAILY_ANSWERS,
+  FEEDBACK,
+  LIVE_ANSWERS,
+  NO_ANSWER,
+  THREAD_REPLIES,
+} from '../../../../src/app/example/script.ts';
 import { createTestCore } from '../../../support/app/test-app.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
@@ -16,7 +29,7 @@ const NOW_MS = Date.parse('2027-03-24T03:00Z');
 let core: Awaited<ReturnType<typeof createTestCore>>;
 let app: Awaited<ReturnType<typeof startTestWebApp>>;
 const usedServices = new Set<PropertyKey>();
-const openExample = vi.fn((timezone?: string) => {
+const openExample = vi.fn((browser: ExampleBrowser) => {
   const services = new Proxy(core.services, {
     get(target, name) {
       usedServices.add(name);
@@ -24,7 +37,7 @@ const openExample = vi.fn((timezone?: string) => {
     },
   });
   const log = createErrorCollectingLog(core.errors);
-  return openExampleGroup({ commands: core.commands, services }, { ...log, warn: log.error }, timezone);
+  return openExampleGroup({ commands: core.commands, services }, { ...log, warn: log.error }, browser);
 });
 
 beforeAll(async () => {
@@ -130,6 +143,75 @@ it('opens on Thursday, with a picture, a full board and a finished interview', a
     'consistency',
     'aws',
   ]);
+});
+
+it('draws the prediction in the browser’s theme, and again when that changes', async () => {
+  async function measureBrightness() {
+    const [url] = /\/images\/[^"]+/.exec(JSON.stringify((await readPosts()).at(-1)))!;
+    const picture = await (await fetch(`${app.url}/example/visitor${url}`)).bytes();
+    return (await sharp(picture).stats()).channels[0]!.mean / 255;
+  }
+  await post('close');
+  await post('open', { 'x-theme': 'light' });
+  expect(await measureBrightness()).toBeGreaterThan(0.7);
+  await post('theme', { 'x-theme': 'dark' });
+  expect(await measureBrightness()).toBeLessThan(0.3);
+});
+
+it('has answers and a reply in yesterday’s thread', async () => {
+  await post('open');
+  const thread = (await readPosts()).at(-2)!.id;
+  expect(JSON.stringify(await get(`visitor/api/history?channel=general&thread=${thread}`))).toMatch(
+    new RegExp(
+      `keyed permutation.*retry on a duplicate.*${THREAD_REPLIES['unique-ids-for-shipments']!.slice(0, 30)}`,
+    ),
+  );
+});
+
+it.each([
+  ['search', /searches per second/, /crashes right after the commit/],
+  ['last-room', /want the last room/, /part of a stay/],
+  ['slow-payment', /walk away/, /one second left/],
+])('has Dara answer each cue once, through the deep dive %s', async (dive, question, pushback) => {
+  await post('close');
+  await post('open');
+  const room = await openRoom();
+  const visitor = actAs('visitor', 'interviews');
+  const { venue } = await visitor.call('mock/room', room);
+  const { thread } = venue as ConversationRef;
+  const readTurns = async () =>
+    (
+      await get<{ messages: WebChatMessage[] }>(`visitor/api/history?channel=interviews&thread=${thread}`)
+    ).messages.map(({ blocks }) => JSON.stringify(blocks));
+  // If a cue's wording changes, check that her answer still fits it.
+  async function expectExchange(asked: RegExp, answer: string) {
+    await expect.poll(async () => (await readTurns()).at(-1)).toContain(answer);
+    const [cue, reply] = (await readTurns()).slice(-2);
+    expect(cue).toMatch(asked);
+    expect(cue).not.toContain('Writing the design down');
+    expect(reply).toContain('(Example reply)');
+  }
+  async function postCue(cueId: string, asked: RegExp) {
+    await visitor.call('mock/cue', { ...room, cueId });
+    await expectExchange(asked, LIVE_ANSWERS[cueId] ?? NO_ANSWER);
+  }
+  await postCue('design.pushback', /20 king rooms/);
+  await postCue('design.hint-0', /full on Saturday/);
+  await postCue('design.hint-1', /more than one record/);
+  await postCue('design.hint-2', /differ in volume/);
+  await visitor.call('mock/move', { ...room, type: 'next' });
+  await expectExchange(/hardest part/, LIVE_ANSWERS['hardest.question']!);
+  await postCue('hardest.hint-0', /simplest design/);
+  await visitor.call(
+    'mock/move',
+    dive === 'last-room' ? { ...room, type: 'next' } : { ...room, type: 'go-to', topic: dive },
+  );
+  await expectExchange(question, LIVE_ANSWERS[`${dive}.question`]!);
+  await postCue(`${dive}.pushback`, pushback);
+  await visitor.send('Why PostgreSQL?', thread);
+  await expectExchange(/Why PostgreSQL/, NO_ANSWER);
+  expect((await readTurns()).filter((turn) => turn.includes('(Example reply)'))).toHaveLength(9);
+  await post('close');
 });
 
 it('has written answers to the follow-ups as they are now worded', () => {
