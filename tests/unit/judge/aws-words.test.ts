@@ -342,11 +342,11 @@ it('keeps the spellings when a menu renames a table', () => {
   );
 });
 
-it('reads the example in the guide', () => {
-  const guide = readFileSync('docs/guide/judge.md', 'utf8');
-  expect(format(guide.split('## Write it with AWS words')[1]!.split('```')[1]!)).toContain(
-    'index (owner, added)',
-  );
+it('reads the examples in the guide and the reference', () => {
+  const guide = readFileSync('docs/guide/judge.md', 'utf8').split('## Write it with AWS words')[1]!;
+  expect(format(guide.split('```')[1]!)).toContain('key (album, photo)');
+  const reference = readFileSync('docs/reference/aws-words.md', 'utf8');
+  expect(format(reference.split('```')[1]!)).toContain('index (owner, added)');
 });
 
 it('names a write as the learner did when it asks how a transaction ends', () => {
