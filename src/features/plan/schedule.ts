@@ -31,6 +31,9 @@ const SHORT_TASK_MINUTES = 10;
 /** These kinds can be done early, because they build only on the earlier tasks of their own unit. */
 const MOVABLE_KINDS = ['simulation', 'reading', 'quiz', 'lesson', 'sketch'];
 
+/** This lesson explains how to tell a story, so it comes before the first behavioral round. */
+const isBehavioralLesson = ({ kind, id }: StudyTask) => kind === 'lesson' && id === 'leadership-principles';
+
 /** Returns one entry per day, from today to the day before the interview. */
 export function buildSchedule(
   { cut, finalRound, essentials, completedTasks }: PlanCutter,
@@ -87,6 +90,7 @@ export function buildSchedule(
       const dueTasks = [
         ...(day === firstMockDay && canCatchUp(openingLeft) ? openingLeft : []),
         ...(day === essentialsDay ? intersection(queue, essentials) : []),
+        ...(fixed.some(({ kind }) => kind === 'behavioral') ? queue.filter(isBehavioralLesson) : []),
         ...booked
           .filter((mock) => day === sessions.findLast((one) => one <= mock.day))
           .flatMap((mock) => listReading(mock, queue)),

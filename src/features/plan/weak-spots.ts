@@ -8,6 +8,7 @@ import { UserError } from '../../bot/command.ts';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { getSketchDraftName } from '../../lib/drafts.ts';
+import { createLessonFinder } from '../course/index.ts';
 import {
   buildStoryInventory,
   loadLatestAdvice,
@@ -81,15 +82,26 @@ async function describeProblem(
   };
 }
 
-function listWeakTopics({ topics }: LearnerProgress): WeakSpots['topics'] {
+/** A topic is as broad as AWS, so each also names the lessons of its weakest questions, and leads to such questions. */
+function listWeakTopics(
+  { topics, weakestQuestions }: LearnerProgress,
+  context: PlanContext,
+): WeakSpots['topics'] {
+  const findLesson = createLessonFinder(context);
+  const describeLessons = (topicId: string) => {
+    const titles = weakestQuestions.flatMap(
+      ({ question }) => (question.topic === topicId && findLesson(question.id)?.title) || [],
+    );
+    return titles.length > 0 ? ` Go over ${formatNames(uniq(titles).map((title) => `“${title}”`))}.` : '';
+  };
   // The count is rounded as it is shown, or a topic could be weak at "1 of 1".
   const weak = topics.filter((one) => Math.round(one.recalledCount) < WEAK_RECALL * one.seenCount);
   return sortBy(weak, [(one) => one.recalledCount - one.seenCount])
     .slice(0, MAX_TOPICS)
     .map(({ topic, recalledCount, seenCount }) => ({
       name: topic.title,
-      detail: `You would remember ${Math.round(recalledCount)} of ${formatCountWithNoun(seenCount, 'question')}.`,
-      path: `/quiz?topic=${topic.id}`,
+      detail: `You would remember ${Math.round(recalledCount)} of ${formatCountWithNoun(seenCount, 'question')}.${describeLessons(topic.id)}`,
+      path: '/quiz?mode=weak',
     }));
 }
 
@@ -150,7 +162,7 @@ async function loadOutline(history: StudyHistory, context: PlanContext) {
   const rest = {
     focus: canSender('use-focus', context) ? learner.preferences?.focus : undefined,
     latestAdvice,
-    topics: listWeakTopics(memory),
+    topics: listWeakTopics(memory, context),
     bugs: describeWeakBugs(history),
     memory: describeMemory(memory),
     principles: buildStoryInventory(history.savedStories, history.behavioralRounds).missing,

@@ -86,13 +86,14 @@ export function buildDeepDiveQuestion(instanceId: string): Question | undefined 
   };
 }
 
-/** Lists the IDs of the points that a logged answer to a deep dive ticked. An assessment or a skip has none. */
-export function listTickedPointIds({ question: id, level, response }: Review): string[] {
+/** Says whether a logged answer to a deep dive ticked each point on its list, by ID. An assessment or a skip has no list. */
+export function readTicks({ question: id, level, response }: Review): Record<string, boolean> {
   const [deepDive, question] = [findDeepDive(id), buildDeepDiveQuestion(`${id}#${level}`)];
-  if (!deepDive || !question) return [];
+  if (!deepDive || !question) return {};
   const answer = fromStoredResponse(question, response);
+  if (!('covered' in answer)) return {};
   const points = listExpectedPoints(deepDive, question.level as InterviewLevel);
-  return 'covered' in answer ? answer.covered.flatMap((index) => points[index]?.id ?? []) : [];
+  return Object.fromEntries(points.map((point, index) => [point.id, answer.covered.includes(index)]));
 }
 
 export const formatDeepDiveCardId = (problemId: string, deepDiveId: string): string =>

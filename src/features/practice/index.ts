@@ -21,9 +21,8 @@ export { formatAnkiExport } from './anki.ts';
 export { findDuePuzzle, toBugCardId } from './bug-cards.ts';
 export {
   formatDeepDiveCardId,
-  isDeepDiveId,
   isDeepDiveRecalled,
-  listTickedPointIds,
+  readTicks,
   recordDeepDiveResult,
 } from './deep-dives.ts';
 export { buildDraftAnswerBlocks } from './draft.ts';

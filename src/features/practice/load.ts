@@ -151,6 +151,6 @@ export function computeReviewWorkload(
 export function formatReviewBacklog({ backlogCount, daysToClearBacklog }: ReviewWorkload): string {
   const subject = `${backlogCount} more ${backlogCount === 1 ? 'is' : 'are'}`;
   if (daysToClearBacklog === Infinity) return `${subject} beyond your daily limit.`;
-  if (daysToClearBacklog === 1) return `${subject} scheduled for tomorrow.`;
+  if (daysToClearBacklog === 1) return `${subject} carried over to tomorrow.`;
   return `${subject} spread over about ${formatCountWithNoun(daysToClearBacklog, 'day')}, starting with the ones you’re most likely to forget.`;
 }

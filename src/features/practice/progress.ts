@@ -24,7 +24,7 @@ export interface LearnerProgress {
   readonly points: { readonly week: number; readonly all: number };
 }
 
-const MAX_WEAK_POINTS = 3;
+const MAX_WEAK_QUESTIONS = 10;
 
 export async function computeLearnerProgress(
   learner: Learner,
@@ -69,7 +69,7 @@ export async function computeLearnerProgress(
   const weakestQuestions = seen
     .filter(({ card, recall }) => (recall < 0.9 || card.lapses > 0) && isKnownQuestion(card.question))
     .sort((a, b) => a.recall - b.recall)
-    .slice(0, MAX_WEAK_POINTS);
+    .slice(0, MAX_WEAK_QUESTIONS);
   return {
     topics,
     seenCount: seen.length,

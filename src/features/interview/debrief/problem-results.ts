@@ -2,12 +2,7 @@
 
 import { sortBy, uniqBy } from 'es-toolkit';
 import { findInterviewProblem, type Problem, type RubricPoint } from '../../../content/problems/index.ts';
-import {
-  type AnswerSummary,
-  formatDeepDiveCardId,
-  isDeepDiveId,
-  listTickedPointIds,
-} from '../../practice/index.ts';
+import { type AnswerSummary, formatDeepDiveCardId, readTicks } from '../../practice/index.ts';
 import type { InterviewServices } from '../services.ts';
 import { isInterviewOver } from '../state/design.ts';
 import { listPointResults } from '../state/point-results.ts';
@@ -66,7 +61,8 @@ function assessInterview({ state, at }: InterviewRecord): AssessedPoint[] {
 
 /**
  * Lists the problems that have an assessed point, starting with the largest share still missed. A point's latest
- * assessment decides, and a miss is cleared if the latest review of its question since then passed, or ticked the point.
+ * assessment decides, and a miss is cleared if the latest review of its question since then ticked the point,
+ * or passed without listing it.
  *
  * @param history The learner's finished sketches, and their answers from oldest to newest.
  */
@@ -79,20 +75,22 @@ export async function loadProblemResults(
   store: Pick<InterviewServices['store'], 'answers' | 'interviews'>,
 ): Promise<ProblemResult[]> {
   const latestResults = new Map(history.answers.map((row) => [row.question, row]));
-  const tickedIds = new Map<string, string[]>();
-  for (const { question, score, mode } of latestResults.values())
-    if (isDeepDiveId(question) && score < 1 && mode !== 'interview') {
-      const review = await store.answers.findLatest(history.learner.id, question);
-      if (review) tickedIds.set(question, listTickedPointIds(review));
-    }
-  const isCleared = ({ questionId, point, at }: AssessedPoint) => {
-    const result = latestResults.get(questionId);
-    return result && result.at >= at && (result.score >= 1 || tickedIds.get(questionId)?.includes(point.id));
-  };
   const assessments = [
     ...history.sketches.flatMap(assessSketch),
     ...(await store.interviews.listByLearner(history.learner.id, MAX_INTERVIEWS)).flatMap(assessInterview),
   ];
+  const ticks = new Map<string, Record<string, boolean>>();
+  for (const id of new Set(
+    assessments.filter(({ isMissed }) => isMissed).map(({ questionId }) => questionId),
+  )) {
+    const isReviewed = (latestResults.get(id)?.mode ?? 'interview') !== 'interview';
+    const review = isReviewed && (await store.answers.findLatest(history.learner.id, id));
+    if (review) ticks.set(id, readTicks(review));
+  }
+  const isCleared = ({ questionId, point, at }: AssessedPoint) => {
+    const result = latestResults.get(questionId);
+    return result && result.at >= at && (ticks.get(questionId)?.[point.id] ?? result.score >= 1);
+  };
   const newestFirst = sortBy(assessments, [({ at }) => -at]);
   const results = [...Map.groupBy(newestFirst, ({ problem }) => problem)].map(([problem, all]) => {
     const assessed = uniqBy(all, ({ point }) => point.id);

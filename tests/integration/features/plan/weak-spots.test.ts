@@ -106,13 +106,17 @@ describe('Weak spots', () => {
     expect((await loadSpots(group.join('Ben'))).problems).toEqual([]);
   });
 
-  it('clears a point when its question is passed or it is made again, until it is missed again', async () => {
+  it('clears a point when a review ticks it or it is made again, until it is missed again', async () => {
     const count = await sketch('payments', () => false);
     await practice('payments', false);
     expect(await loadResults()).toEqual([['payments', count]]);
     let tickCount = 0;
     await practice('payments', () => tickCount++ === 0);
     expect(await loadResults()).toEqual([['payments', count - 1]]);
+    // One point in three may be left out of a question that passes.
+    tickCount = 0;
+    await practice('payments', () => tickCount++ !== 1);
+    expect(await loadResults()).toEqual([['payments', 1]]);
     await practice('payments', true);
     expect(await loadResults()).toEqual([['payments', 0]]);
     await expect(practice('payments', true)).rejects.toThrow('no missed points');

@@ -293,7 +293,7 @@ describe('/progress', () => {
       inOrder('of the 5 questions', 'Weak topics', 'Consensus', '0 of 3'),
     );
     await user.press('Practice missed questions');
-    expect(user.replyText).toContain('1 of 3');
+    expect(user.replyText).toContain('1 of 5');
     await user.run('/progress');
     await user.press('Review 4 due');
     expect(user.replyText).toContain('1 of 4');
