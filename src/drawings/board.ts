@@ -25,6 +25,7 @@ const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
   store: 'postgres',
   cache: 'redis',
   queue: 'queue',
+  'third party': 'external',
 };
 
 /**

@@ -1,14 +1,8 @@
 /** Proposes a name, a kind and a shape for one box of a parsed diagram. */
+import { SHAPES_BY_KIND } from '../infra/render/shapes.ts';
 import type { BoxShape } from '../lib/drawing.ts';
 import { type ParsedArrow, type ParsedBox, splitLabelIntoLines } from './parsed-diagram.ts';
-import {
-  type BoxKind,
-  findProductTerm,
-  isStorage,
-  recognizeTerm,
-  refineTerm,
-  type Term,
-} from './vocabulary.ts';
+import { findProductTerm, isStorage, recognizeTerm, refineTerm, type Term } from './vocabulary.ts';
 
 /** A line that only finishes the name above it, as in `Metadata<br>Service`. */
 const NAME_ENDING =
@@ -56,22 +50,11 @@ export function classifyBox(box: ParsedBox, arrows: readonly ParsedArrow[]): Ter
   return term?.role === 'frontend' && isEntrance ? { kind: 'client' } : term;
 }
 
-/** Every other kind is drawn as a service. */
-const SHAPES_BY_KIND: Readonly<Partial<Record<BoxKind, BoxShape>>> = {
-  client: 'client',
-  postgres: 'store',
-  dynamodb: 'store',
-  cassandra: 'store',
-  opensearch: 'store',
-  s3: 'store',
-  redis: 'cache',
-  cdn: 'cache',
-  queue: 'queue',
-  stream: 'queue',
-};
-
-export const chooseShape = (box: ParsedBox, arrows: readonly ParsedArrow[]): BoxShape =>
-  SHAPES_BY_KIND[classifyBox(box, arrows)?.kind ?? 'service'] ?? 'service';
+export function chooseShape(box: ParsedBox, arrows: readonly ParsedArrow[]): BoxShape {
+  const kind = classifyBox(box, arrows)?.kind ?? 'service';
+  if (kind === 'infrastructure') return 'service';
+  return SHAPES_BY_KIND[kind === 'external' ? 'third party' : kind];
+}
 
 /** Chooses the shape that a box on the whiteboard would get if it were imported with this name. */
 export function chooseShapeByName(id: string, name: string, arrows: readonly ParsedArrow[]): BoxShape {

@@ -3,7 +3,7 @@
  * share these types and limits. Coordinates are those of the top left corner, in pixels.
  */
 
-export const BOX_SHAPES = ['client', 'service', 'store', 'cache', 'queue'] as const;
+export const BOX_SHAPES = ['client', 'service', 'store', 'cache', 'queue', 'third party'] as const;
 export type BoxShape = (typeof BOX_SHAPES)[number];
 
 /** Every ID is unique within its drawing. */
@@ -60,6 +60,16 @@ export function getDrawing(whiteboard: Partial<Drawing> | undefined): Drawing {
 }
 
 export const isDrawingEmpty = ({ boxes, notes }: Drawing): boolean => boxes.length + notes.length === 0;
+
+/** @param moved The new position of each box or note that moves, by its ID. */
+export const moveItems = (
+  { boxes, arrows, notes }: Drawing,
+  moved: ReadonlyMap<string, { readonly x: number; readonly y: number }>,
+): Drawing => ({
+  boxes: boxes.map((box) => ({ ...box, ...moved.get(box.id) })),
+  arrows,
+  notes: notes.map((note) => ({ ...note, ...moved.get(note.id) })),
+});
 
 /**
  * Writes a drawing as text, for a model, an assistant or alt text. An empty drawing gives an empty string. The learner's

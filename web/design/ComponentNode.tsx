@@ -2,8 +2,9 @@ import type { BoxStress } from '@quorum/judge/stress-report';
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react';
 import { Flame, Power, TriangleAlert } from 'lucide-react';
 import { createContext, use } from 'react';
-import { KIND_ICONS } from './kind-icons.ts';
-import type { OutlineComponent } from './layout.ts';
+import { SHAPES_BY_KIND } from '../../src/infra/render/shapes.ts';
+import { NODE_SIZE, type OutlineComponent } from './layout.ts';
+import { Outline } from './Outline.tsx';
 
 export type ComponentNodeType = Node<{ component: OutlineComponent }, 'component'>;
 
@@ -62,8 +63,7 @@ function StressReadout({ name, stress }: { readonly name: string; readonly stres
 }
 
 export function ComponentNode({ data: { component }, isConnectable }: NodeProps<ComponentNodeType>) {
-  const Icon = KIND_ICONS[component.kind];
-  const { name, definition, activity, stress } = component;
+  const { name, kind, definition, activity, stress } = component;
   // Without `nokey`, Shift starts a selection rectangle on the box, and the slightest movement then selects nothing.
   return (
     <div
@@ -76,7 +76,7 @@ export function ComponentNode({ data: { component }, isConnectable }: NodeProps<
         isConnectable={isConnectable}
         isConnectableStart={false}
       />
-      <Icon />
+      <Outline shape={SHAPES_BY_KIND[kind]} {...NODE_SIZE} />
       <strong>{name}</strong>
       {stress ? (
         <StressReadout name={name} stress={stress} />

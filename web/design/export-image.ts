@@ -2,6 +2,8 @@
 import type { DiagramPoint, DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
 import { formatPath, measureBounds } from '../../src/infra/render/drawing/geometry.ts';
 import { NOTE_STYLE } from '../../src/infra/render/drawing/layout.ts';
+import { formatOutline, SHAPE_STYLES } from '../../src/infra/render/shapes.ts';
+import type { BoxShape } from '../../src/lib/drawing.ts';
 import { downloadFile } from '../lib/download.ts';
 import type { MeasuredNote } from './NoteNode.tsx';
 import { getPageFontFamily } from './text-wrap.ts';
@@ -42,8 +44,18 @@ export const drawRect = ({ x, y, width, height }: DiagramRect, style: object) =>
 export const drawText = (text: string, x: number, y: number, style?: object) =>
   createElement('text', { x, y, fill: COLORS.text, ...style }, text);
 
-export const drawPath = (d: string, style: object) =>
+const drawPath = (d: string, style: object) =>
   createElement('path', { d, fill: 'none', stroke: COLORS.line, 'stroke-width': 1.5, ...style });
+
+export function drawShape(shape: BoxShape, { x, y, width, height }: DiagramRect): Element {
+  const { dash, ...colors } = SHAPE_STYLES[shape];
+  return drawPath(formatOutline(shape, width, height), {
+    ...colors,
+    transform: `translate(${x},${y})`,
+    'fill-opacity': 0.85,
+    'stroke-dasharray': dash?.join(' ') ?? 'none',
+  });
+}
 
 /** The value of `marker-start` or `marker-end` that gives that end a head. */
 export const ARROWHEAD = 'url(#arrowhead)';

@@ -1,14 +1,16 @@
 import { Graph, layout } from '@dagrejs/dagre';
 import type { GraphArrow, GraphBox } from '@quorum/judge/notation';
 import type { BoxStress } from '@quorum/judge/stress-report';
-import { type DiagramPoint, placeDiagram } from '../../src/infra/render/architecture/place/index.ts';
+import {
+  type DiagramPoint,
+  MAX_PLACED,
+  placeDiagram,
+} from '../../src/infra/render/architecture/place/index.ts';
 import { LABEL_HEIGHT, measureLabelWidth } from '../../src/infra/render/drawing/geometry.ts';
 
 export const NODE_SIZE = { width: 184, height: 72 } as const;
 const MAX_LABEL_LENGTH = 26;
-/** Routing takes over 100 ms beyond these sizes, so larger designs get a simpler layout. */
-const MAX_ROUTED = { components: 20, calls: 30 };
-/** This bounds the time that the simpler layout takes. Further calls are drawn, but do not affect positions. */
+/** This bounds the time that the simpler layout of a large design takes. Further calls are drawn, but do not affect positions. */
 const MAX_RANKED_CALLS = 100;
 
 /** What the canvas draws of a design. */
@@ -76,7 +78,7 @@ export function layOutGraph({ nodeCount, edges }: DesignGraph, width: number): D
   const edgeLabels = edges.map(({ label }) => label);
   const boxes = Array.from({ length: nodeCount }, () => NODE_SIZE);
   if (nodeCount === 0) return { nodePositions: [], edgeLabels, routes: [] };
-  if (nodeCount > MAX_ROUTED.components || edges.length > MAX_ROUTED.calls) {
+  if (nodeCount > MAX_PLACED.components || edges.length > MAX_PLACED.calls) {
     const graph = new Graph().setGraph({ ranksep: 70, nodesep: 30 });
     for (const [i, box] of boxes.entries()) graph.setNode(String(i), { ...box });
     for (const { sourceIndex, targetIndex } of edges.slice(0, MAX_RANKED_CALLS))

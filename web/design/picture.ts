@@ -1,7 +1,8 @@
 /** Draws the judge's diagram for `export-image.ts`. */
 import { measureLabel } from '../../src/infra/render/drawing/geometry.ts';
+import { SHAPES_BY_KIND } from '../../src/infra/render/shapes.ts';
 import { measureRoutes, type Positions, toBox } from './arrangement.ts';
-import { COLORS, drawArrow, drawNote, drawRect, drawText, type Picture } from './export-image.ts';
+import { COLORS, drawArrow, drawNote, drawRect, drawShape, drawText, type Picture } from './export-image.ts';
 import { type CallEdgeRoute, type DesignOutline, NODE_SIZE } from './layout.ts';
 import type { MeasuredNote } from './NoteNode.tsx';
 import { wrapText } from './text-wrap.ts';
@@ -16,19 +17,19 @@ export interface DiagramScene {
 }
 
 function wrapToLineCount(text: string, font: string, count: number): string[] {
-  const lines = wrapText(text, font, NODE_SIZE.width - 28);
+  const lines = wrapText(text, font, NODE_SIZE.width - 32);
   return lines
     .slice(0, count)
     .map((line, i) => (i === count - 1 && lines.length > count ? `${line.trimEnd()}…` : line));
 }
 
 function drawComponents({ design, positions }: DiagramScene): Element[] {
-  return design.components.flatMap(({ name, definition }) => {
+  return design.components.flatMap(({ name, kind, definition }) => {
     const box = toBox(positions.get(name) ?? { x: 0, y: 0 });
     const details = definition ? wrapToLineCount(definition, '13px', 2) : [];
-    const [left, top] = [box.x + 10, box.y + 41 - details.length * 8.5];
+    const [left, top] = [box.x + 16, box.y + 44 - details.length * 8.5];
     return [
-      drawRect(box, { rx: 10, fill: COLORS.paper, stroke: COLORS.line, 'stroke-width': 1.5 }),
+      drawShape(SHAPES_BY_KIND[kind], box),
       ...wrapToLineCount(name, 'bold 14px', 1).map((line) =>
         drawText(line, left, top, { 'font-size': 14, 'font-weight': 'bold' }),
       ),

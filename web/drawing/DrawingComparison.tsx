@@ -1,15 +1,22 @@
 import './comparison.css';
+import { useMemo } from 'react';
 import { Link } from 'wouter';
 import type { ProblemAnswer } from '../../src/features/interview/api.ts';
 import { listDesignFigures } from '../../src/features/interview/browser.ts';
+import { fitDrawing } from '../../src/infra/render/drawing/fit.ts';
+import { measureBounds } from '../../src/infra/render/drawing/geometry.ts';
+import { FIGURE_WIDTH } from '../../src/infra/render/figure.ts';
 import { type Drawing, isDrawingEmpty } from '../../src/lib/drawing.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
+import { wrapText } from '../design/text-wrap.ts';
 import { interviewApi } from '../interviews/api.ts';
+import { useElementSize } from '../lib/element-size.ts';
 import { AnswerFigure, useModelAnswer } from '../problems/AnswerFigure.tsx';
 import { DrawingBoard } from './DrawingBoard.tsx';
+import { createElements } from './elements.tsx';
 
 interface DrawingComparisonProps {
   readonly drawing: Drawing;
@@ -21,6 +28,39 @@ interface DrawingComparisonProps {
   readonly answer?: ProblemAnswer;
 }
 
+/** The two diagrams are side by side if both can have this scale, at which their text is 11 px tall. */
+const MIN_SCALE = 0.8;
+/** What a drawing's frame takes for its border, margins and controls, in pixels. */
+const FRAME = { width: 34, height: 68 };
+
+/** Gives a diagram a share of its row that is in proportion to its width, so that both have the same scale. */
+const shareRow = (width: number, margin = 0) => ({ flex: `${width} 1 ${width * MIN_SCALE + margin}px` });
+
+function ComparedDrawing({
+  title,
+  original,
+  rowWidth,
+}: Readonly<{ title: string; original: Drawing; rowWidth: number }>) {
+  const [frame, { width: frameWidth }] = useElementSize<HTMLDivElement>();
+  const figureScale = Math.min(1, rowWidth / FIGURE_WIDTH);
+  const maxWidth = (rowWidth - FRAME.width) / Math.min(MIN_SCALE, figureScale);
+  const { drawing, isRearranged, width, height } = useMemo(() => {
+    const fitted = fitDrawing(original, wrapText, maxWidth);
+    return { ...fitted, ...measureBounds(createElements(fitted.drawing).areas) };
+  }, [original, maxWidth]);
+  const scale = Math.min(figureScale, (frameWidth - FRAME.width) / width);
+  return (
+    <div ref={frame} className="side" style={shareRow(width, FRAME.width)}>
+      <p>
+        <strong>{title}</strong> {isRearranged && <span className="hint">(rearranged to fit)</span>}
+      </p>
+      <div className="frame" style={{ height: height * scale + FRAME.height }}>
+        <DrawingBoard label={title} drawing={drawing} />
+      </div>
+    </div>
+  );
+}
+
 /** Shows a drawing beside the model answer's diagram. Someone who drew on paper gets the diagram beside its steps. */
 export function DrawingComparison({ drawing, problemId, author, answer }: DrawingComparisonProps) {
   const catalog = interviewApi.useQuery('mock/problems', answer ? null : {});
@@ -28,6 +68,7 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
   const judged = list.data?.problems.find(({ id }) => id === problemId);
   const hasAnswer = catalog.data?.problems.some(({ id }) => id === problemId) ?? false;
   const query = useModelAnswer(problemId, hasAnswer);
+  const [row, { width }] = useElementSize<HTMLDivElement>();
   const title = author ? `${author}’s drawing` : 'Your drawing';
   const hasDrawing = !isDrawingEmpty(drawing);
 
@@ -57,17 +98,10 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
   }
 
   return (
-    <div className="drawing-comparison">
-      {hasDrawing && (
-        <div className="side own">
-          <strong>{title}</strong>
-          <div className="frame">
-            <DrawingBoard label={title} drawing={drawing} />
-          </div>
-        </div>
-      )}
+    <div ref={row} className="drawing-comparison">
+      {hasDrawing && width > 0 && <ComparedDrawing title={title} original={drawing} rowWidth={width} />}
       {(answer || hasAnswer) && (
-        <div className="side">
+        <div className="side" style={shareRow(FIGURE_WIDTH)}>
           <strong>The model answer</strong>
           {renderDiagram()}
         </div>

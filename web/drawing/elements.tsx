@@ -11,9 +11,10 @@ import {
 } from '@xyflow/react';
 import type { DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
 import { formatPath } from '../../src/infra/render/drawing/geometry.ts';
-import { formatOutline, layOutDrawing } from '../../src/infra/render/drawing/layout.ts';
+import { layOutDrawing } from '../../src/infra/render/drawing/layout.ts';
 import type { BoxShape, Drawing } from '../../src/lib/drawing.ts';
 import { measureRoutes } from '../design/arrangement.ts';
+import { Outline } from '../design/Outline.tsx';
 import { wrapText } from '../design/text-wrap.ts';
 
 type ItemNodeType = Node<{ text: string; shape?: BoxShape }, 'item'>;
@@ -26,18 +27,6 @@ const ARROWHEAD = {
   height: 30,
   markerUnits: 'userSpaceOnUse',
 };
-
-export function Outline({
-  shape,
-  width,
-  height,
-}: Readonly<{ shape: BoxShape; width: number; height: number }>) {
-  return (
-    <svg className="shape" data-shape={shape} viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-      <path d={formatOutline(shape, width, height)} />
-    </svg>
-  );
-}
 
 function ItemNode({ data: { text, shape }, width = 0, height = 0, isConnectable }: NodeProps<ItemNodeType>) {
   return (

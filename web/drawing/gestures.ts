@@ -2,11 +2,11 @@
 import type { EdgeChange, NodeChange } from '@xyflow/react';
 import { union, without } from 'es-toolkit';
 import type { DiagramPoint } from '../../src/infra/render/architecture/place/diagram.ts';
-import { BOX_SHAPES } from '../../src/lib/drawing.ts';
+import { BOX_SHAPES, moveItems } from '../../src/lib/drawing.ts';
 import { useStableHandlers } from '../design/flow.ts';
 import { addItem, connectItems, editText, roundPoint } from './commands.ts';
 import type { Board } from './useBoard.ts';
-import { findItem, moveItems } from './useDrawingEditor.ts';
+import { findItem } from './useDrawingEditor.ts';
 
 export const PALETTE = [...BOX_SHAPES, 'note'] as const;
 export const SHAPE_DRAG_TYPE = 'application/x-quorum-shape';

@@ -1,7 +1,7 @@
 /** Draws the whiteboard for `export-image.ts`, with everything where its author put it. */
 import type { DiagramRect } from '../../src/infra/render/architecture/place/diagram.ts';
 import { getCenter } from '../../src/infra/render/drawing/geometry.ts';
-import { formatOutline, LINE_HEIGHT, layOutDrawing } from '../../src/infra/render/drawing/layout.ts';
+import { LINE_HEIGHT, layOutDrawing } from '../../src/infra/render/drawing/layout.ts';
 import type { BoxShape, Drawing } from '../../src/lib/drawing.ts';
 import { measureRoutes } from '../design/arrangement.ts';
 import {
@@ -9,21 +9,12 @@ import {
   COLORS,
   drawArrow,
   drawNote,
-  drawPath,
   drawRect,
+  drawShape,
   drawText,
   type Picture,
 } from '../design/export-image.ts';
 import { wrapText } from '../design/text-wrap.ts';
-
-/** These are Okabe-Ito colors, close to the board's own. */
-const SHAPE_COLORS: Readonly<Record<BoxShape, string>> = {
-  client: COLORS.line,
-  service: '#0072b2',
-  store: '#009e73',
-  cache: '#d55e00',
-  queue: '#cc79a7',
-};
 
 function drawCenteredLines(lines: readonly string[], rect: DiagramRect, lineHeight: number, style?: object) {
   const { x, y } = getCenter(rect);
@@ -37,17 +28,11 @@ function drawCenteredLines(lines: readonly string[], rect: DiagramRect, lineHeig
 }
 
 function drawBox(box: DiagramRect & { shape: BoxShape; lines: readonly string[] }): Element[] {
-  const { x, y, width, height, shape, lines } = box;
-  const color = SHAPE_COLORS[shape];
+  const { y, shape, lines } = box;
   // A store's name sits below its lid.
   const nameRect = shape === 'store' ? { ...box, y: y + 5 } : box;
   return [
-    drawPath(formatOutline(shape, width, height), {
-      transform: `translate(${x},${y})`,
-      stroke: color,
-      fill: color,
-      'fill-opacity': 0.08,
-    }),
+    drawShape(shape, box),
     ...drawCenteredLines(lines, nameRect, LINE_HEIGHT.name, { 'font-size': 14, 'font-weight': 600 }),
   ];
 }

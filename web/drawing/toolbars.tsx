@@ -20,6 +20,7 @@ import { lazy } from 'react';
 import { BOX_SHAPES, type BoxShape, isDrawingEmpty } from '../../src/lib/drawing.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { ExportButton } from '../design/ExportButton.tsx';
+import { Outline } from '../design/Outline.tsx';
 import { ImportTrigger } from '../import/ImportButton.tsx';
 import { useMediaQuery } from '../lib/media-query.ts';
 import {
@@ -34,7 +35,6 @@ import {
   startConnecting,
   stepThroughHistory,
 } from './commands.ts';
-import { Outline } from './elements.tsx';
 import { PALETTE, SHAPE_DRAG_TYPE } from './gestures.ts';
 import { drawBoardPicture } from './picture.ts';
 import type { Board } from './useBoard.ts';

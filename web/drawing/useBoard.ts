@@ -1,10 +1,10 @@
 import { useReactFlow } from '@xyflow/react';
 import { useMemo, useState } from 'react';
 import type { DiagramPoint } from '../../src/infra/render/architecture/place/diagram.ts';
-import type { Drawing } from '../../src/lib/drawing.ts';
+import { type Drawing, moveItems } from '../../src/lib/drawing.ts';
 import { useStableItems } from '../design/flow.ts';
 import { createElements } from './elements.tsx';
-import { findItem, moveItems, useDrawingEditor } from './useDrawingEditor.ts';
+import { findItem, useDrawingEditor } from './useDrawingEditor.ts';
 import { useDrawingView } from './useDrawingView.ts';
 
 export type Board = ReturnType<typeof useBoard>;

@@ -1,7 +1,6 @@
 import { isEqual } from 'es-toolkit';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { chooseShapeByName } from '../../src/drawings/boxes.ts';
-import type { DiagramPoint } from '../../src/infra/render/architecture/place/diagram.ts';
 import { DRAWING_LIMITS, type Drawing } from '../../src/lib/drawing.ts';
 import { showToast } from '../components/Toasts.tsx';
 
@@ -31,15 +30,6 @@ const setText = ({ boxes, arrows, notes }: Drawing, id: string, text: string): D
   ),
   arrows: updateItem(arrows, id, { label: text }),
   notes: updateItem(notes, id, { text }),
-});
-
-export const moveItems = (
-  { boxes, arrows, notes }: Drawing,
-  moved: ReadonlyMap<string, DiagramPoint>,
-): Drawing => ({
-  boxes: boxes.map((box) => ({ ...box, ...moved.get(box.id) })),
-  arrows,
-  notes: notes.map((note) => ({ ...note, ...moved.get(note.id) })),
 });
 
 /** A box or a note takes its arrows with it. */

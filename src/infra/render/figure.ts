@@ -43,7 +43,7 @@ export const FIGURE_COLORS = {
 } as const;
 
 /** A figure is drawn in the light colors, which are the keys. The hues are those of Okabe & Ito (2008). */
-export const DARK_FIGURE_COLORS: Readonly<Record<string, string>> = {
+export const DARK_FIGURE_COLORS = {
   // Background, text, muted text, rules and a neutral fill.
   '#ffffff': '#14181f',
   '#16202c': '#e6edf4',
@@ -63,6 +63,8 @@ export const DARK_FIGURE_COLORS: Readonly<Record<string, string>> = {
   '#f8e9f2': '#36202e',
 };
 
+export type FigureColor = keyof typeof DARK_FIGURE_COLORS;
+
 /** Twice the width at which chat shows an image, so that it is sharp on dense screens. */
 const RENDERED_WIDTH = 1100;
 
@@ -75,5 +77,8 @@ export function prepareFigureSvg(svg: string, theme: ColorTheme = 'dark'): strin
   );
   return theme === 'light'
     ? sized
-    : sized.replace(/(?<==")#[0-9a-f]{6}(?=")/g, (color) => DARK_FIGURE_COLORS[color] ?? color);
+    : sized.replace(
+        /(?<==")#[0-9a-f]{6}(?=")/g,
+        (color) => DARK_FIGURE_COLORS[color as FigureColor] ?? color,
+      );
 }

@@ -34,4 +34,6 @@ export const figureRenderJob: WorkerJobDescriptor<Themed<FigureSource>, Rendered
 };
 
 /** Renders what a learner drew on the whiteboard. `describeDrawing` gives its alt text. */
-export const drawingRenderJob = defineRenderJob<{ readonly drawing: Drawing }>('drawing');
+export const drawingRenderJob = defineRenderJob<{ readonly drawing: Drawing; readonly maxWidth?: number }>(
+  'drawing',
+);

@@ -1,13 +1,17 @@
+import { mapValues } from 'es-toolkit';
+import { DARK_FIGURE_COLORS } from './figure.ts';
+
 export type ColorTheme = 'dark' | 'light';
 
 /**
  * A color, named by its purpose. The saturated ones come from Okabe & Ito (2008) and are distinguishable with
  * any kind of color vision. A few are lightened or darkened so that text and thin lines stay legible. Each
- * is also paired with a symbol, shape or label.
+ * is also paired with a symbol, shape or label. The colors of figures are named by their light values.
  */
 export type ColorRole = keyof typeof DARK;
 
 const DARK = {
+  ...DARK_FIGURE_COLORS,
   background: '#14181f',
   text: '#f3f5f8',
   muted: '#9ba7b6',
@@ -46,6 +50,7 @@ const DARK = {
 };
 
 const LIGHT: Record<ColorRole, string> = {
+  ...mapValues(DARK_FIGURE_COLORS, (_, light) => light),
   background: '#ffffff',
   text: '#14181f',
   muted: '#566273',

@@ -6,8 +6,8 @@ import { renderFigureSvg } from './recorded-chart.ts';
 import { convertSvgToPng, renderTimelineView } from './render.ts';
 
 export const renderJobHandlers: readonly JobHandler[] = [
-  defineJobHandler(drawingRenderJob, async ({ drawing, theme }) =>
-    convertSvgToPng(await renderDrawingSvg(drawing, theme)),
+  defineJobHandler(drawingRenderJob, async ({ drawing, theme, maxWidth }) =>
+    convertSvgToPng(await renderDrawingSvg(drawing, theme, maxWidth)),
   ),
   defineJobHandler(timelineViewRenderJob, (view) => renderTimelineView(view, view.theme)),
   defineJobHandler(figureRenderJob, async (source) =>

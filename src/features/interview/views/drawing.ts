@@ -29,12 +29,15 @@ import { createButtonFactory } from './design.ts';
 
 /** Discord's limit. */
 const MAX_ALT_LENGTH = 1024;
+/** In the whiteboard's pixels. Chat would show a wider drawing with much smaller text than the model answer's. */
+const MAX_COMPARED_WIDTH = 720;
 
 /** Builds a drawing's picture below a title, or nothing if it is empty. */
 export async function buildDrawingBlocks(
   title: string,
   drawing: Drawing,
   { workers, channelRef }: InterviewContext,
+  maxWidth?: number,
 ): Promise<MessageBlock[]> {
   if (isDrawingEmpty(drawing)) return [];
   const caption = text(`**${title}**`);
@@ -43,7 +46,7 @@ export async function buildDrawingBlocks(
     PLATFORM_TRAITS[channelRef.platform].isReadByModel ? undefined : MAX_ALT_LENGTH,
   );
   try {
-    const { bytes, mime } = await workers.run(drawingRenderJob, { drawing });
+    const { bytes, mime } = await workers.run(drawingRenderJob, { drawing, maxWidth });
     return [caption, { kind: 'image', name: 'drawing.png', bytes, mime, alt }];
   } catch (error) {
     // A busy pool or a drawing that takes too long must not keep a debrief from opening.
@@ -89,7 +92,7 @@ export async function buildDrawingComparison(
 ): Promise<MessageBlock[]> {
   await revealModelAnswer(problem, context);
   const blocks = [
-    ...(await buildDrawingBlocks('Your drawing', drawing, context)),
+    ...(await buildDrawingBlocks('Your drawing', drawing, context, MAX_COMPARED_WIDTH)),
     text('**The model answer**'),
   ];
   const pages = Object.values(problem.modelAnswer).flat();

@@ -1,29 +1,19 @@
 import { type DiagramBuilder, roundPx } from '../../../infra/render/diagram-layout.ts';
-import type { ColorRole } from '../../../infra/render/palette.ts';
 import { measureTextWidth, truncateToWidth } from '../../../infra/render/text-metrics.ts';
+import { formatOutline, SHAPE_STYLES } from '../shapes.ts';
 import { DESIGN_DIAGRAM_FONT_SIZE } from './font-size.ts';
-import { buildComponentIconPath, COMPONENT_ICON_SIZE } from './glyphs.ts';
 import type { DiagramRect } from './place/index.ts';
 import type { ComponentBoxView, ComponentRole } from './view.ts';
 
 /** The padding and line height in pixels. */
-const BOX = { pad: 14, line: 28 };
+const BOX = { pad: 22, line: 28 };
 
-interface BoxStyle {
-  readonly stroke: ColorRole;
-  readonly strokeWidth: number;
-  readonly fill: ColorRole;
-  readonly fillOpacity: number;
-  readonly dash?: readonly number[];
-}
-
-const ROLE_STYLES: Readonly<Record<ComponentRole, BoxStyle>> = {
-  bottleneck: { stroke: 'bad', strokeWidth: 5, fill: 'bad', fillOpacity: 0.25 },
-  affected: { stroke: 'warning', strokeWidth: 3, fill: 'warning', fillOpacity: 0.1 },
-};
-const HEALTHY_STYLE: BoxStyle = { stroke: 'quiet', strokeWidth: 2, fill: 'grid', fillOpacity: 0.6 };
-/** The style of a component that lost instances but is not the bottleneck. */
-const DOWN_STYLE: BoxStyle = { ...HEALTHY_STYLE, stroke: 'fault', dash: [7, 5] };
+/** A failure changes the colors of a component, but not its shape. */
+const STATUS_STYLES = {
+  bottleneck: { stroke: 'bad', strokeWidth: 5, fill: '#fdeee5' },
+  affected: { stroke: 'warning', strokeWidth: 5 },
+  down: { stroke: 'fault' },
+} as const;
 /** Icons keep the status readable without relying on color. */
 const STATUS_ICONS = { bottleneck: ['×', 'bad'], affected: ['!', 'warning'] } as const;
 
@@ -47,8 +37,8 @@ export function measureComponentBox(
     measureTextWidth(line, DESIGN_DIAGRAM_FONT_SIZE, i === 0 ? 600 : 400),
   );
   return {
-    width: Math.ceil(3 * BOX.pad + COMPONENT_ICON_SIZE + Math.max(...widths)),
-    height: 18 + BOX.line * lines.length,
+    width: Math.ceil(2 * BOX.pad + Math.max(...widths)),
+    height: 26 + BOX.line * lines.length,
   };
 }
 
@@ -58,23 +48,23 @@ export function layoutComponentBox(
   { x, y, width, height }: DiagramRect,
   maxNameWidth: number,
 ): void {
-  const area = { x: roundPx(x), y: roundPx(y), width, height, radius: 10 };
-  const plainStyle = box.outageLabel === undefined ? HEALTHY_STYLE : DOWN_STYLE;
-  const style = box.role ? ROLE_STYLES[box.role] : plainStyle;
-  draft.boxes.push({ ...area, fill: 'background' }, { ...area, ...style });
+  const status = box.role ?? (box.outageLabel === undefined ? undefined : 'down');
   draft.marks.push({
-    path: buildComponentIconPath(box.kind, x + BOX.pad, y + 12),
-    stroke: 'muted',
-    strokeWidth: 2,
+    x: roundPx(x),
+    y: roundPx(y),
+    path: formatOutline(box.shape, width, height),
+    strokeWidth: 2.5,
+    ...SHAPE_STYLES[box.shape],
+    ...(status && STATUS_STYLES[status]),
   });
   const metricPaint = box.role ? 'text' : 'muted';
   getTextLines(box, maxNameWidth).forEach((line, i, lines) => {
     const isOutage = box.outageLabel !== undefined && i === lines.length - 1;
     const style =
       i === 0 ? ({ weight: 600 } as const) : ({ paint: isOutage ? 'lost' : metricPaint } as const);
-    const start = x + 2 * BOX.pad + COMPONENT_ICON_SIZE;
-    draft.addText(line, start, y + 24 + i * BOX.line, {
+    draft.addText(line, x + width / 2, y + 29 + i * BOX.line, {
       size: DESIGN_DIAGRAM_FONT_SIZE,
+      align: 'center',
       ...style,
     });
   });

@@ -1,5 +1,5 @@
 /** What an architecture diagram shows. `layout.ts` draws it, at the positions that `place/` computes. */
-import type { ComponentIcon } from './glyphs.ts';
+import type { BoxShape } from '../../../lib/drawing.ts';
 
 /** The boxes and arrows of the architecture. */
 export interface ArchitectureView {
@@ -13,7 +13,7 @@ export type ComponentRole = 'bottleneck' | 'affected';
 /** One component. */
 export interface ComponentBoxView {
   readonly name: string;
-  readonly kind: ComponentIcon;
+  readonly shape: BoxShape;
   /** The most relevant metric, such as `97 % busy`. */
   readonly keyMetric: string;
   /** Further lines below the metric. */

@@ -47,16 +47,6 @@ export function layOutNote(note: WhiteboardNote, wrapText: TextWrapper) {
   return { ...note, lines, width: NOTE_WIDTH, height: Math.max(2, lines.length) * lineHeight + 2 * padding };
 }
 
-/** Returns the SVG path of a shape. */
-export const formatOutline = (shape: BoxShape, w: number, h: number): string =>
-  ({
-    client: `M28,0H${w - 28}a28,${h / 2} 0 0 1 0,${h}H28a28,${h / 2} 0 0 1 0,${-h}Z`,
-    service: `M6,0H${w - 6}q6,0 6,6V${h - 6}q0,6 -6,6H6q-6,0 -6,-6V6q0,-6 6,-6Z`,
-    store: `M0,7a${w / 2},7 0 0 1 ${w},0V${h - 7}a${w / 2},7 0 0 1 ${-w},0ZM${w},7a${w / 2},7 0 0 1 ${-w},0`,
-    cache: `M14,0H${w - 14}L${w},${h / 2}L${w - 14},${h}H14L0,${h / 2}Z`,
-    queue: `M0,0H${w}V${h}H0ZM6,0V${h}M12,0V${h}M${w - 6},0V${h}M${w - 12},0V${h}`,
-  })[shape];
-
 export const LINE_HEIGHT = { name: 18, label: 16 };
 /** Where its arrow passes a label, as shares of the label's size: through it, below, above, and on either side. */
 const LABEL_ANCHORS = [
@@ -92,7 +82,7 @@ function findOutlinePoint(item: Item, inside: DiagramPoint, outside: DiagramPoin
     const rise = Math.abs(y - center.y) / (item.height / 2);
     if (rise > 1) continue;
     const inset =
-      item.shape === 'client' ? 28 * (1 - Math.sqrt(1 - rise ** 2)) : item.shape === 'cache' ? 14 * rise : 0;
+      item.shape === 'client' ? 28 * (1 - Math.sqrt(1 - rise ** 2)) : item.shape === 'cache' ? 12 * rise : 0;
     if (Math.abs(x - center.x) <= item.width / 2 - inset) share += step;
   }
   return interpolate(inside, outside, share);

@@ -6,22 +6,17 @@ import { truncateAtWord } from '@quorum/util';
 import { BOX_SIZE, type BoxShape, type Drawing } from '../../../lib/drawing.ts';
 import type { DiagramPoint, DiagramRect } from '../architecture/place/diagram.ts';
 import { DiagramBuilder } from '../diagram-layout.ts';
+import { FIGURE_WIDTH } from '../figure.ts';
 import { renderLayoutSvg } from '../layout-svg.ts';
-import { type ColorRole, type ColorTheme, THEME_PALETTES } from '../palette.ts';
+import { type ColorTheme, THEME_PALETTES } from '../palette.ts';
+import { formatOutline, SHAPE_STYLES } from '../shapes.ts';
 import { measureTextWidth, sanitizeLabel } from '../text-metrics.ts';
-import { formatPath, getCenter, measureBounds, measureLabel } from './geometry.ts';
-import { breakIntoLines, formatOutline, layOutDrawing, NOTE_STYLE, type TextWrapper } from './layout.ts';
+import { fitDrawing } from './fit.ts';
+import { formatPath, getCenter, measureBounds } from './geometry.ts';
+import { breakIntoLines, layOutDrawing, NOTE_STYLE, type TextWrapper } from './layout.ts';
 
-const SHAPE_COLORS: Readonly<Record<BoxShape, ColorRole>> = {
-  client: 'muted',
-  service: 'strong',
-  store: 'good',
-  cache: 'bad',
-  queue: 'accent',
-};
 /** In pixels. */
 const MARGIN = 16;
-const MIN_GAP = 44;
 const LABEL_FONT_SIZE = 15;
 const NAME_FONT_SIZES = [18, 16];
 /** The longest side, in pixels, bounds the memory that a picture takes. The number of characters bounds the time. */
@@ -35,11 +30,23 @@ const wrapText: TextWrapper = (text, font, width) => {
   );
 };
 
-/** Returns an SVG of at most 2,000 pixels on each side, wherever the drawing's items are. */
-export async function renderDrawingSvg(drawing: Drawing, theme: ColorTheme = 'dark'): Promise<string> {
-  const { items, arrows } = layOutDrawing(shrinkGaps(cleanTexts(drawing)), wrapText);
+/**
+ * Returns an SVG of at most 2,000 pixels on each side, wherever the drawing's items are.
+ *
+ * @param maxWidth In the whiteboard's pixels. `fitDrawing` rearranges a wider drawing.
+ */
+export async function renderDrawingSvg(
+  drawing: Drawing,
+  theme: ColorTheme = 'dark',
+  maxWidth?: number,
+): Promise<string> {
+  const { items, arrows } = layOutDrawing(
+    fitDrawing(cleanTexts(drawing), wrapText, maxWidth).drawing,
+    wrapText,
+  );
   const bounds = measureBounds([
-    { x: 0, y: 0, ...BOX_SIZE },
+    // Chat would enlarge a narrower picture more than it does a figure.
+    { x: 0, y: 0, width: FIGURE_WIDTH, height: BOX_SIZE.height },
     ...items,
     ...arrows.flatMap(({ corners, labelRect }) => [
       labelRect,
@@ -74,15 +81,14 @@ function drawItem(
   draft: DiagramBuilder,
   { x, y, width, height, shape, lines }: DiagramRect & { shape?: BoxShape; lines: readonly string[] },
 ): void {
-  const color = shape ? SHAPE_COLORS[shape] : 'warning';
-  const outline = { x, y, path: formatOutline(shape ?? 'service', width, height) };
   // An arrow that finds no way around a box shows through it, so that it doesn't seem to start there.
   draft.marks.push({
-    ...outline,
-    fill: color,
-    fillOpacity: 0.15,
-    stroke: color,
-    strokeWidth: shape ? 2 : 0.5,
+    x,
+    y,
+    path: formatOutline(shape ?? 'service', width, height),
+    ...(shape
+      ? { ...SHAPE_STYLES[shape], fillOpacity: 0.85, strokeWidth: 2 }
+      : { fill: 'warning', fillOpacity: 0.15, stroke: 'warning', strokeWidth: 0.5 }),
   });
   if (!shape) {
     const { padding, lineHeight, fontSize } = NOTE_STYLE;
@@ -143,39 +149,4 @@ function cleanTexts({ boxes, arrows, notes }: Drawing): Drawing {
     arrows: arrows.map((arrow) => ({ ...arrow, label: clean(arrow.label) })),
     notes: notes.map((note) => ({ ...note, text: clean(note.text) })),
   };
-}
-
-/** Narrows each empty row and column to what the labels across it need. Items keep their order and alignment. */
-function shrinkGaps(drawing: Drawing): Drawing {
-  const { items } = layOutDrawing({ ...drawing, arrows: [] }, wrapText);
-  const labels = drawing.arrows.map(({ from, to, label }) => {
-    const lines = wrapText(label, '13px', BOX_SIZE.width);
-    return {
-      from,
-      to,
-      width: Math.max(...lines.map((line) => measureLabel(line, { x: 0, y: 0 }).width)),
-      height: lines.length * LABEL_FONT_SIZE,
-    };
-  });
-  const shrink = (axis: 'x' | 'y', side: 'width' | 'height') => {
-    const positions = new Map<string, number>();
-    let previous: { before: number; after: number } | undefined;
-    let edge = 0;
-    for (const item of items.toSorted((a, b) => a[axis] - b[axis])) {
-      const crossing = labels.filter(({ from, to }) => positions.has(from) !== positions.has(to));
-      const gap = MIN_GAP + Math.max(0, ...crossing.map((label) => label[side]));
-      const after = previous ? Math.min(previous.after + (item[axis] - previous.before), edge + gap) : 0;
-      positions.set(item.id, after);
-      previous = { before: item[axis], after };
-      edge = Math.max(edge, after + item[side]);
-    }
-    return positions;
-  };
-  const [xs, ys] = [shrink('x', 'width'), shrink('y', 'height')];
-  const move = <Item extends { id: string }>(item: Item) => ({
-    ...item,
-    x: xs.get(item.id) ?? 0,
-    y: ys.get(item.id) ?? 0,
-  });
-  return { ...drawing, boxes: drawing.boxes.map(move), notes: drawing.notes.map(move) };
 }

@@ -3,33 +3,15 @@ import type { ArchitectureGraph, GraphBox } from '@quorum/judge/notation';
 import { describeBox, describeStressBill, type StressResult } from '@quorum/judge/stress-report';
 import { layoutDesignHeader } from '../architecture/header.ts';
 import { layoutArchitecture } from '../architecture/layout.ts';
+import { MAX_PLACED } from '../architecture/place/index.ts';
 import type { ComponentBoxView } from '../architecture/view.ts';
 import { DiagramBuilder, type DiagramLayout } from '../diagram-layout.ts';
+import { SHAPES_BY_KIND } from '../shapes.ts';
 import { DIAGRAM_WIDTH_PX } from '../timeline/frame.ts';
-
-const ICONS: Readonly<Record<GraphBox['kind'], ComponentBoxView['kind']>> = {
-  client: 'client',
-  service: 'service',
-  postgres: 'database',
-  dynamodb: 'dynamodb',
-  redis: 'cache',
-  cassandra: 'cassandra',
-  s3: 's3',
-  opensearch: 'search',
-  cdn: 'cdn',
-  local: 'cache',
-  queue: 'queue',
-  stream: 'stream',
-  workflow: 'workflow',
-  'third party': 'external',
-};
-
-/** Placing more takes too long, and the result could not be read in chat. */
-const MAX_SIZE = { components: 20, calls: 30 };
 
 /** Returns no box for a third party that the design never calls. */
 function toBoxViews({ name, kind }: GraphBox, result: StressResult): ComponentBoxView[] {
-  const common = { name, kind: ICONS[kind] };
+  const common = { name, shape: SHAPES_BY_KIND[kind] };
   if (kind === 'client') return [{ ...common, keyMetric: `${result.traffic}x the peak` }];
   const component = result.components.find((one) => one.name === name);
   if (!component) return [];
@@ -48,7 +30,7 @@ function toBoxViews({ name, kind }: GraphBox, result: StressResult): ComponentBo
 /** Returns undefined if the design is too large to draw. */
 export function layoutStress(graph: ArchitectureGraph, result: StressResult): DiagramLayout | undefined {
   const boxes = graph.components.flatMap((box) => toBoxViews(box, result));
-  if (boxes.length > MAX_SIZE.components || graph.calls.length > MAX_SIZE.calls) return undefined;
+  if (boxes.length > MAX_PLACED.components || graph.calls.length > MAX_PLACED.calls) return undefined;
   const findIndex = (name: string) => boxes.findIndex((box) => box.name === name);
   const arrows = graph.calls.map(({ from, to, label, async = false }) => ({
     fromBoxIndex: findIndex(from),

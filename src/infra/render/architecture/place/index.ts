@@ -20,6 +20,9 @@ import { arrangeBoxesInRows } from './rows.ts';
 
 export type { DiagramGraph, DiagramPoint, DiagramRect };
 
+/** Placing more than this takes over 100 ms. */
+export const MAX_PLACED = { components: 20, calls: 30 };
+
 /** The position of every element of a diagram, in pixels. */
 export interface DiagramPlacement {
   readonly width: number;
