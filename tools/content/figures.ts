@@ -3,12 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type AuthoredFigure, readFigureSource } from '../../src/content/figures.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
-import {
-  DARK_FIGURE_COLORS,
-  FIGURE_WIDTH,
-  MIN_FIGURE_FONT_SIZE,
-  prepareFigureSvg,
-} from '../../src/infra/render/figure.ts';
+import { FIGURE_WIDTH, MIN_FIGURE_FONT_SIZE, prepareFigureSvg } from '../../src/infra/render/figure.ts';
+import { DARK_FIGURE_COLORS } from '../../src/infra/render/palette.ts';
 import { renderFigureSvg } from '../../src/infra/render/recorded-chart.ts';
 import { convertSvgToPixels } from '../../src/infra/render/render.ts';
 

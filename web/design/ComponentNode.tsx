@@ -48,9 +48,7 @@ function StressReadout({ name, stress }: { readonly name: string; readonly stres
     <>
       <span className="metric">{load}</span>
       {(backlog ?? loss) && <span className="metric">{backlog ?? loss}</span>}
-      {utilization !== null && (
-        <span className="meter" style={{ width: `${Math.min(1, utilization) * 100}%` }} />
-      )}
+      {utilization !== null && <span className="meter" style={{ scale: `${Math.min(1, utilization)} 1` }} />}
       {isBottleneck && (
         <span className={`badge ${chooseTone(stress) || 'info'}`}>
           <Flame />

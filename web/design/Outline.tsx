@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import { DARK_FIGURE_COLORS, type FigureColor } from '../../src/infra/render/figure.ts';
+import { DARK_FIGURE_COLORS, type FigureColor } from '../../src/infra/render/palette.ts';
 import { formatOutline, SHAPE_STYLES } from '../../src/infra/render/shapes.ts';
 import type { BoxShape } from '../../src/lib/drawing.ts';
 

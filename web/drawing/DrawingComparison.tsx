@@ -32,6 +32,8 @@ interface DrawingComparisonProps {
 const MIN_SCALE = 0.8;
 /** What a drawing's frame takes for its border, margins and controls, in pixels. */
 const FRAME = { width: 34, height: 68 };
+/** In pixels. A narrower drawing still gets this much, which its controls need. */
+const MIN_WIDTH = 260;
 
 /** Gives a diagram a share of its row that is in proportion to its width, so that both have the same scale. */
 const shareRow = (width: number, margin = 0) => ({ flex: `${width} 1 ${width * MIN_SCALE + margin}px` });
@@ -50,7 +52,7 @@ function ComparedDrawing({
   }, [original, maxWidth]);
   const scale = Math.min(figureScale, (frameWidth - FRAME.width) / width);
   return (
-    <div ref={frame} className="side" style={shareRow(width, FRAME.width)}>
+    <div ref={frame} className="side" style={shareRow(Math.max(width, MIN_WIDTH), FRAME.width)}>
       <p>
         <strong>{title}</strong> {isRearranged && <span className="hint">(rearranged to fit)</span>}
       </p>

@@ -1,5 +1,5 @@
-/** The sources, size and colors of figures, and their conversion to a theme. */
-import type { ColorTheme } from './palette.ts';
+/** The sources and size of figures, and their conversion to a theme. */
+import { type ColorTheme, DARK_FIGURE_COLORS, type FigureColor } from './palette.ts';
 
 /** The measurements of a recorded simulation. `docs/contributing/figures.md` describes the fields. */
 export interface RecordedChart {
@@ -41,29 +41,6 @@ export const FIGURE_COLORS = {
   green: '#007a59',
   red: '#b84a00',
 } as const;
-
-/** A figure is drawn in the light colors, which are the keys. The hues are those of Okabe & Ito (2008). */
-export const DARK_FIGURE_COLORS = {
-  // Background, text, muted text, rules and a neutral fill.
-  '#ffffff': '#14181f',
-  '#16202c': '#e6edf4',
-  '#55616f': '#9aa9b8',
-  '#b8c2ce': '#4a5a6b',
-  '#eef1f5': '#222c38',
-  // A stroke and a fill for each of blue, green, amber, red and purple.
-  '#0072b2': '#6cbdf0',
-  '#e3f0f9': '#17324a',
-  '#007a59': '#4fd1a9',
-  '#e2f5ee': '#12302a',
-  '#946200': '#f0d671',
-  '#fff6dc': '#2d2912',
-  '#b84a00': '#ff9a66',
-  '#fdeee5': '#38200f',
-  '#a04a7e': '#e5a3c8',
-  '#f8e9f2': '#36202e',
-};
-
-export type FigureColor = keyof typeof DARK_FIGURE_COLORS;
 
 /** Twice the width at which chat shows an image, so that it is sharp on dense screens. */
 const RENDERED_WIDTH = 1100;

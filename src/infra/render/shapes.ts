@@ -4,7 +4,7 @@
  */
 import type { GraphBox } from '@quorum/judge/notation';
 import type { BoxShape } from '../../lib/drawing.ts';
-import type { FigureColor } from './figure.ts';
+import type { FigureColor } from './palette.ts';
 
 export const SHAPES_BY_KIND: Readonly<Record<GraphBox['kind'], BoxShape>> = {
   client: 'client',

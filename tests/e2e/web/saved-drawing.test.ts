@@ -3,10 +3,12 @@
 
 /** Follows a drawing through the pages that keep, show and use it. */
 import { readFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { FIGURE_WIDTH } from '../../../src/infra/render/figure.ts';
+import { BOX_SIZE } from '../../../src/lib/drawing.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
-import { auditView, startWorkspace, type Workspace } from '../../support/web/workspace.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -19,6 +21,13 @@ const click = (page: Page, name: string) => page.getByRole('button', { name, exa
 const getNode = (page: Page, name: string) =>
   page.locator('.drawing-board .react-flow__node:visible', { hasText: name });
 const getEditor = (page: Page) => page.getByRole('textbox', { name: 'Design text' });
+const readShape = (box: Locator) =>
+  box
+    .locator('.shape')
+    .evaluate((shape) => [
+      shape.dataset.shape,
+      shape.ownerDocument.defaultView.getComputedStyle(shape).stroke,
+    ]);
 
 async function addBox(page: Page, shape: string, name: string): Promise<void> {
   await click(page, `Add a ${shape}`);
@@ -26,7 +35,7 @@ async function addBox(page: Page, shape: string, name: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** Drops a Mermaid file on the board, or pastes its text, and waits for its box. */
+/** Drops a Mermaid file on the board, or pastes its text, and waits for its last box. */
 async function transferDrawing(page: Page, type: 'drop' | 'paste', name: string): Promise<void> {
   await page.locator('.board-pane').waitFor();
   await page.evaluate(`{
@@ -36,7 +45,7 @@ async function transferDrawing(page: Page, type: 'drop' | 'paste', name: string)
     const event = Object.assign(new Event('${type}', { bubbles: true }), { dataTransfer: data, clipboardData: data });
     document.querySelector('.board-pane').dispatchEvent(event);
   }`);
-  await getNode(page, name).waitFor();
+  await getNode(page, name.split(' ').at(-1)!).waitFor();
 }
 
 it('keeps a sketch through a reload, a restart and a conflict with a second device, and takes it to the judge', async () => {
@@ -81,12 +90,47 @@ it('keeps a sketch through a reload, a restart and a conflict with a second devi
   for (const { y, height } of [own, theirs]) expect(y + height).toBeLessThan(laptop.viewportSize()!.height);
   await getNode(laptop, 'Archive').waitFor();
   expect(await auditView(laptop, 'sketch-comparison')).toEqual([]);
+  const drawnCache = await readShape(getNode(laptop, 'Hot links'));
+  expect(drawnCache).toEqual(['cache', 'rgb(160, 74, 126)']);
   await laptop.getByRole('link', { name: 'Test it with the judge' }).click();
   await click(laptop, 'Add components');
   await expect.poll(() => getEditor(laptop).innerText()).toMatch(/hot.links: redis/);
   expect(await getEditor(laptop).innerText()).toContain('earlier: s3');
+  expect(await readShape(laptop.locator('.component', { hasText: /hot.links/ }))).toEqual(drawnCache);
   await laptop.context().close();
 }, 180_000);
+
+it('shows a narrow or wide sketch and its model answer with text of the same size', async () => {
+  const page = await workspace.openPage('Gus', '/');
+  const measureScale = async (selector: string, width: number) =>
+    (await page.locator(`.drawing-comparison ${selector}`).first().boundingBox())!.width / width;
+  for (const [problem, boxes] of [
+    ['news-feed', 'Redis'],
+    ['error-alerts', 'Collector --> Kafka --> Flink --> Postgres --> Notifier --> Twilio'],
+  ] as const) {
+    await page.setViewportSize(VIEWPORTS.desktop);
+    await page.goto(`/problems/${problem}/sketch`);
+    await transferDrawing(page, 'paste', boxes);
+    await page.getByRole('link', { name: 'Read the model answer' }).click();
+    await page.locator('.drawing-comparison img').first().waitFor();
+    for (const viewport of Object.values(VIEWPORTS)) {
+      await page.setViewportSize(viewport);
+      // Both have text of 14 px at a scale of 1.
+      await expect
+        .poll(async () => {
+          const scales = [
+            await measureScale('.box', BOX_SIZE.width),
+            await measureScale('img', FIGURE_WIDTH),
+          ];
+          return Math.min(...scales) / Math.max(...scales);
+        })
+        .toBeGreaterThan(0.85);
+      expect(14 * (await measureScale('img', FIGURE_WIDTH))).toBeGreaterThan(10);
+    }
+  }
+  await page.getByText('rearranged to fit').waitFor();
+  await page.context().close();
+}, 120_000);
 
 it('follows the plan from a sketch through its answer to Solved, with no repeat and the answer still open', async () => {
   const page = await workspace.openPage('Eve', '/');

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { layOutDrawing } from '../../../../src/infra/render/drawing/layout.ts';
 import { renderDrawingSvg } from '../../../../src/infra/render/drawing/picture.ts';
+import { prepareFigureSvg } from '../../../../src/infra/render/figure.ts';
 import { THEME_PALETTES } from '../../../../src/infra/render/palette.ts';
 import { convertSvgToPng, readSvgSize } from '../../../../src/infra/render/render.ts';
+import { SHAPE_STYLES } from '../../../../src/infra/render/shapes.ts';
 import type { Drawing, DrawingArrow } from '../../../../src/lib/drawing.ts';
 
 const createDiagonal = (count: number, step: number, heads?: DrawingArrow['heads']): Drawing => ({
@@ -26,7 +28,7 @@ it('joins neighbors with straight, parallel arrows that reach their outlines', (
   const layout = layOutDrawing({ boxes, arrows, notes: [] }, (text) => [text]);
   expect(
     layout.arrows.map(({ corners }) => corners.map(({ x, y }) => [x, y].map(Math.round)).join(' ')),
-  ).toEqual(['125,14 166,14 207,14', '207,42 166,42 125,42']);
+  ).toEqual(['126,14 166,14 206,14', '206,42 166,42 126,42']);
 });
 
 describe('the picture of a drawing', () => {
@@ -49,6 +51,20 @@ describe('the picture of a drawing', () => {
     expect(await renderDrawingSvg(createDiagonal(2, 1e300))).toBe(
       await renderDrawingSvg(createDiagonal(2, 400)),
     );
+  });
+
+  it.each(['light', 'dark'] as const)('has the colors of a figure in the %s theme', async (theme) => {
+    const { stroke, fill } = SHAPE_STYLES.store;
+    const figure = prepareFigureSvg(`<svg fill="${fill}" stroke="${stroke}"`, theme);
+    const svg = await renderDrawingSvg(createDiagonal(2, 200), theme);
+    for (const color of figure.match(/#\w{6}/g)!) expect(svg).toContain(color);
+  });
+
+  it('is rearranged only if it is wider than the limit', async () => {
+    const measureWidth = async (count: number, maxWidth?: number) =>
+      readSvgSize(await renderDrawingSvg(createDiagonal(count, 200), 'dark', maxWidth), 'width');
+    expect(await measureWidth(3, 720)).toBe(await measureWidth(3));
+    expect(await measureWidth(6, 500)).toBeLessThan(0.6 * (await measureWidth(6)));
   });
 
   it('has a bounded size', async () => {
