@@ -34,6 +34,7 @@ export function Page({ title, description, actions, className = '', children }: 
   );
 }
 
+/** `index.html` starts with the same element, and has its style. */
 export function Loading() {
   return (
     <p className="loading" role="status">

@@ -18,6 +18,7 @@ export function ExampleOffer({ example }: Pick<WebBootstrapResponse, 'example'>)
   if ((example ?? session?.example) !== 'offered') return null;
   return (
     <section className="card example-offer" aria-label="Example group">
+      {!session && <h2>Explore an example group</h2>}
       <p>See the bot at work in a made-up study group. There’s nothing to set up.</p>
       <button
         type="button"

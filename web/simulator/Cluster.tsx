@@ -43,10 +43,11 @@ interface ClusterProps {
   readonly timeUs: number;
   /** The virtual µs that pass per millisecond, which is 0 during a pause. */
   readonly timePerRealMs: number;
-  readonly canInject: boolean;
+  readonly canInject?: boolean;
   /** True to make the nodes one tab stop, and the links and messages only a picture. */
-  readonly offersOnlyNodes: boolean;
-  onSelect(selection: InspectorSelection): void;
+  readonly offersOnlyNodes?: boolean;
+  /** Without it, the whole cluster is only a picture. */
+  onSelect?(selection: InspectorSelection): void;
 }
 
 const connect = (start: Point, end: Point) => ({ x1: start.x, y1: start.y, x2: end.x, y2: end.y });
@@ -73,7 +74,7 @@ export function Cluster(props: ClusterProps) {
   ].filter(Boolean);
   return (
     <section className="pane cluster" aria-label="Cluster">
-      <header>
+      <header hidden={!onSelect}>
         <h2>Cluster</h2>
         {network.partitionGroups.length > 0 && (
           <p className="partition">
@@ -95,7 +96,7 @@ export function Cluster(props: ClusterProps) {
               type="button"
               aria-haspopup="dialog"
               onClick={({ currentTarget }) =>
-                onSelect({ kind: 'requests', anchor: currentTarget.getBoundingClientRect() })
+                onSelect?.({ kind: 'requests', anchor: currentTarget.getBoundingClientRect() })
               }
             >
               <Send /> Send a request
@@ -159,7 +160,7 @@ function moveAmongNodes(event: KeyboardEvent<SVGElement>): void {
 
 interface SelectableProps {
   /** Without it, the shape is only a picture. */
-  readonly onSelect: ClusterProps['onSelect'] | undefined;
+  readonly onSelect: ClusterProps['onSelect'];
 }
 
 interface ShapeButtonProps extends SelectableProps {
@@ -210,7 +211,7 @@ interface ShapeProps extends SelectableProps {
   readonly layout: ClusterLayout;
 }
 
-type MessagesProps = Omit<ClusterProps, 'onSelect'> & ShapeProps;
+type MessagesProps = ClusterProps & ShapeProps;
 
 const Links = memo(function Links({
   model,

@@ -31,10 +31,7 @@ import { Timeline } from './Timeline.tsx';
 import { TranscriptTable } from './TranscriptTable.tsx';
 import { Transport } from './Transport.tsx';
 import { findLatest } from './time.ts';
-import { type Playhead, usePlayhead } from './usePlayhead.ts';
-
-/** A cluster's messages need time to be followed, but a picture that unfolds shouldn't keep its reader waiting. */
-const MAX_MS_BETWEEN_STOPS = { watching: 5000, unfolding: 1200 };
+import { MAX_MS_BETWEEN_STOPS, type Playhead, usePlayhead } from './usePlayhead.ts';
 
 /** What a story needs from its player. */
 export interface PlayerParts {
@@ -56,8 +53,6 @@ export interface RunPlayerProps {
   /** Where the playhead starts, in µs. The default is the first violation, or else the start of the run. */
   readonly initialTimeUs?: number;
   readonly shouldAutoplay?: boolean;
-  /** False to play through the moments to the end. */
-  readonly shouldPauseAtMoments?: boolean;
   /** True for a short form that shows one view at a time, as in a lesson. */
   readonly isCompact?: boolean;
   /** Appears below the headline, and says what to look for. Without it, the narration opens with the run's summary. */
@@ -92,7 +87,6 @@ export function RunPlayer({
   faultExplanation,
   initialTimeUs,
   shouldAutoplay = false,
-  shouldPauseAtMoments = true,
   isCompact,
   introduction,
   hasGlobalShortcuts,
@@ -114,7 +108,7 @@ export function RunPlayer({
     stops,
     initialTime: initialTimeUs ?? findFirstViolation(playback)?.at ?? 0,
     shouldAutoplay,
-    shouldPauseAtStops: shouldPauseAtMoments,
+    shouldPauseAtStops: true,
     hasSlowMotion: leadsWithCluster,
     maxMsBetweenStops: MAX_MS_BETWEEN_STOPS[isStory ? 'unfolding' : 'watching'],
   });

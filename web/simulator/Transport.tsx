@@ -7,26 +7,32 @@ import type { Playhead } from './usePlayhead.ts';
 
 const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 4, 8];
 
-/** The playback buttons and the scrubber. */
-export function Transport({ model, playhead }: { readonly model: RunModel; readonly playhead: Playhead }) {
-  const { time, isPlaying, step, jumpToKeyMoment } = playhead;
-  const [PlayIcon, playLabel] = isPlaying
+interface TransportProps {
+  readonly model: RunModel;
+  readonly playhead: Playhead;
+}
+
+export function PlayButton({ model, playhead, className }: TransportProps & { readonly className?: string }) {
+  const [Icon, label] = playhead.isPlaying
     ? [Pause, 'Pause']
-    : time < model.duration
+    : playhead.time < model.duration
       ? [Play, playhead.isAtStop ? 'Resume' : 'Play']
       : [RotateCcw, 'Replay'];
+  return (
+    <button type="button" className={className} title={`${label} (Space)`} onClick={playhead.togglePlaying}>
+      <Icon />
+      {label}
+    </button>
+  );
+}
+
+/** The playback buttons and the scrubber. */
+export function Transport({ model, playhead }: TransportProps) {
+  const { time, step, jumpToKeyMoment } = playhead;
   const clock = formatTime(time, model.duration);
   return (
     <div className="transport">
-      <button
-        type="button"
-        className="primary"
-        title={`${playLabel} (Space)`}
-        onClick={playhead.togglePlaying}
-      >
-        <PlayIcon />
-        {playLabel}
-      </button>
+      <PlayButton className="primary" model={model} playhead={playhead} />
       <div className="steps">
         <IconButton
           icon={SkipBack}

@@ -8,6 +8,8 @@ import { findLatest, findNeighbor } from './time.ts';
 const MAX_FRAME_MS = 100;
 /** The two round trips that lead up to a stop play slowly enough to read each message. */
 const SLOW_MOTION = { flights: 4, msPerFlight: 1100 };
+/** A cluster's messages need time to be followed, but a picture that unfolds shouldn't keep its reader waiting. */
+export const MAX_MS_BETWEEN_STOPS = { watching: 5000, unfolding: 1200 };
 
 export type Playhead = ReturnType<typeof usePlayhead>;
 

@@ -273,14 +273,6 @@ describe('a story that unfolds', () => {
   );
 });
 
-it('plays the welcome page’s sample to its end', { timeout: 120_000 }, async () => {
-  const visitor = await openVisitorPage('no-preference');
-  await visitor.goto('/');
-  await visitor.getByRole('button', { name: 'Replay' }).waitFor({ timeout: 100_000 });
-  await visitor.getByRole('button', { name: /^n1: leader/ }).waitFor();
-  await visitor.close();
-});
-
 describe('a story’s controls', () => {
   const headline = 'Shipping fails, so the saga undoes the order';
 

@@ -361,17 +361,13 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await seedAnswers(await findLearner(first), [0]);
     const second = await workspace.browser.newPage({ viewport: VIEWPORTS.desktop, reducedMotion: 'reduce' });
     await second.goto(workspace.server.url);
-    const openRun = second.getByRole('link', { name: 'Open in the simulator' });
-    await openRun.waitFor();
-    expect(await auditView(second, 'welcome')).toEqual([]);
     await second.getByRole('link', { name: 'Add to Discord or Slack' }).click();
     await second.getByText('Message Content Intent').waitFor();
     await second.getByRole('link', { name: 'Slack', exact: true }).click();
     await second.reload();
     await second.getByText('/invite @quorum').waitFor();
     expect(await auditView(second, 'add-bot')).toEqual([]);
-    await second.goBack();
-    await openRun.click();
+    await second.goto(`${workspace.server.url}/simulate/raft`);
     await second.getByRole('heading', { level: 1, name: /Raft/ }).waitFor();
     await second.getByRole('link', { name: 'Join' }).click();
     await second.getByLabel('What should we call you?').fill('Lou');

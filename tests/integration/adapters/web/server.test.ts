@@ -170,7 +170,7 @@ describe('web server access control', () => {
       );
     const shown = await fetch(page.url);
     expect(shown.headers.get('content-security-policy')).toMatch(
-      /script-src 'self';.*frame-ancestors 'none'/,
+      /script-src 'self' 'sha256-[^' ]+';.*frame-ancestors 'none'/,
     );
     expect(shown.headers.get('x-content-type-options')).toBe('nosniff');
     await page.close();
