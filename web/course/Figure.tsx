@@ -81,7 +81,7 @@ export function Figure({ lessonId, figureId }: { readonly lessonId: string; read
       {data && error && <ErrorMessage error={error} onRetry={() => mutate()} />}
       {liveRun ? (
         <Suspense fallback={<Loading />}>
-          <EmbeddedSimulation key={liveIndex} config={liveRun} />
+          <EmbeddedSimulation key={JSON.stringify(liveRun)} config={liveRun} />
         </Suspense>
       ) : (
         data && (

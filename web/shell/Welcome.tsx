@@ -14,7 +14,10 @@ export function Welcome({ children }: { readonly children: ReactNode }) {
     <div className="page welcome">
       <header>
         <h1>Prepare for Amazon’s Senior SDE interview</h1>
-        <p>Learn system design with a daily question, simulations, mock interviews and a leaderboard.</p>
+        <p>
+          Study system design alone, or with your group in Discord or Slack. Quorum has a daily question,
+          simulations, mock interviews and a leaderboard.
+        </p>
       </header>
       <div className="stack">{children}</div>
       <section className="sample" aria-label="A sample simulation">

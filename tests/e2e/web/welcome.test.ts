@@ -51,7 +51,7 @@ describe('the welcome page', () => {
       ]);
       for (const name of ['Try an example group', 'Join']) {
         const { y, height } = (await getButton(page, name).boundingBox())!;
-        // A phone's browser keeps part of the screen for its own bars.
+        // A browser keeps part of the screen for its own bars.
         expect(y + height, name).toBeLessThan(660);
       }
       await page.getByLabel('I already have an account').check();
@@ -96,7 +96,8 @@ describe('the welcome page', () => {
  */
 const createFrameWatcher = (theme: string) => `requestAnimationFrame(function check() {
   requestAnimationFrame(check);
-  if (!document.getElementById('app')) return;
+  // The parser can pause anywhere, and the style sheet's link is the last element.
+  if (!document.querySelector('link[rel=stylesheet]')) return;
   const report = (problem) => sessionStorage.setItem(problem + ' at ' + location.pathname, '');
   if (!(document.querySelector('main') ?? document.body).innerText.trim()) report('blank');
   const scheme = getComputedStyle(document.documentElement).colorScheme;
