@@ -83,7 +83,7 @@ function Simulator({ id }: { readonly id: string }) {
   useDocumentTitle(entry?.title ?? 'Simulator');
 
   const prediction = useHistoryState<QuizItemRef | null>();
-  const stage = url.show === 'takeaway' ? 'takeaway' : (prediction ?? 'moments');
+  const stage = url.show === 'takeaway' ? 'takeaway' : (url.show === 'prediction' && prediction) || 'moments';
   const hasContrast = url.request?.contrastIndex !== undefined;
   const story =
     url.show === 'controls' || (hasContrast && stage !== 'takeaway') ? undefined : explanation?.story;
@@ -95,7 +95,7 @@ function Simulator({ id }: { readonly id: string }) {
     const time = playhead.current?.time;
     if (time === undefined || isRunning || error || !location.pathname.endsWith(path)) return;
     if (time === addressedUs) return;
-    navigate(`${path}?${editQuery(search, { t: time / 1000 })}`, { replace: true, state: prediction });
+    navigate(`${path}?${editQuery(search, { t: time / 1000 })}`, { replace: true, state: history.state });
   };
   const savePositionOnTimer = useEffectEvent(savePosition);
   const restorePosition = useEffectEvent(() => {
@@ -121,13 +121,14 @@ function Simulator({ id }: { readonly id: string }) {
     playhead.current?.pause();
     savePosition();
     const t = (playhead.current?.time ?? 0) / 1000 || undefined;
-    navigate(`${path}?${editQuery(search, { t, ...values })}`, options);
+    navigate(`${path}?${editQuery(search, { t, ...values })}`, { ...options, state: history.state });
   };
-  const showStage = (next: StoryStage) =>
-    changeView(
-      { show: next === 'takeaway' ? next : undefined },
-      { state: typeof next === 'object' ? next : null },
-    );
+  const showStage = (next: StoryStage) => {
+    if (typeof next === 'string') return changeView({ show: next === 'takeaway' ? next : undefined });
+    // The entry that is being left keeps the question too, because the Back button returns to it.
+    history.replaceState(next, '');
+    changeView({ show: 'prediction' });
+  };
   const openControls = (purpose: 'break' | 'inspect') => {
     // A run that only models load has no node to crash, so its parameters are the way to break it.
     if (purpose === 'break' && !playback?.nodes.some(({ faults }) => faults.includes('crash')))
@@ -270,6 +271,7 @@ function Simulator({ id }: { readonly id: string }) {
                   explanation={explanation}
                   story={story}
                   stage={stage}
+                  prediction={prediction}
                   contrasts={contrasts}
                   onStageChange={showStage}
                 />

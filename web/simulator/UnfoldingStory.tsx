@@ -22,6 +22,8 @@ interface UnfoldingStoryProps extends PlayerParts {
   readonly explanation: Explanation;
   readonly story: ToldStory;
   readonly stage: StoryStage;
+  /** The question that has been asked, so that a learner who goes back and on again finds it, with their answer. */
+  readonly prediction: QuizItemRef | null;
   /** The buttons that follow the takeaway. */
   readonly contrasts: ReactNode;
   onStageChange(stage: StoryStage): void;
@@ -50,13 +52,12 @@ export function UnfoldingStory(props: UnfoldingStoryProps) {
     shownStage.current = stage;
   }, [stage]);
 
-  // A learner who goes back and then on again finds the same question, with their answer.
-  const prediction = useRef<QuizItemRef>(undefined);
   const finishing = usePendingAction<void>(async () => {
+    let item = props.prediction ?? undefined;
     if (isMember && isPresetRun)
-      prediction.current ??= (await simulateApi.call('simulate/predict', { scenarioId, preset })).item;
+      item ??= (await simulateApi.call('simulate/predict', { scenarioId, preset })).item;
     // The learner may have gone elsewhere in the meantime.
-    if (nextButton.current) onStageChange(prediction.current ?? 'takeaway');
+    if (nextButton.current) onStageChange(item ?? 'takeaway');
   });
   const showTakeaway = () => onStageChange('takeaway');
 

@@ -15,7 +15,7 @@ export interface ParsedRunUrl {
   readonly request?: RunSettings;
   /** The playhead's position, in µs. */
   readonly atUs?: number;
-  /** A story opens on its moments, unless this is `takeaway` or `controls`. */
+  /** A story opens on its moments, unless this is `prediction`, `takeaway` or `controls`. */
   readonly show?: string | undefined;
   readonly error?: Error;
 }

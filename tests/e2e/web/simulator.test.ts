@@ -205,6 +205,19 @@ describe('a story that unfolds', () => {
     await page.goBack();
     await page.reload();
     await page.locator('.verdict').waitFor();
+    // Either way back leads on to the answered question, and not to its twin.
+    for (const goBack of [
+      () => page.goBack(),
+      () =>
+        getButton('Takeaway')
+          .click()
+          .then(() => getButton('Back').click()),
+    ]) {
+      await goBack();
+      await page.reload();
+      await getButton('Next').click();
+      await page.locator('.verdict').waitFor();
+    }
   });
 
   it('records nothing for a skipped prediction, and continues to something else', async () => {
