@@ -19,10 +19,22 @@ export function LinkDialog({ takenName, onClose }: LinkDialogProps) {
   const [owner, setOwner] = useState<LinkPreview>();
   const [ownCode, setOwnCode] = useState<string>();
   const [error, setError] = useState<unknown>();
+  const [isAnswerLeft, setAnswerLeft] = useState(false);
   const createCode = () =>
     accountApi.call('settings/create-link-code', {}).then(({ code }) => setOwnCode(code), setError);
   const link = ({ code }: LinkPreview) =>
-    accountApi.call('settings/link', { code }).then(() => location.reload(), setError);
+    accountApi
+      .call('settings/link', { code })
+      .then((result) => (result.isAnswerLeft ? setAnswerLeft(true) : location.reload()), setError);
+  if (isAnswerLeft)
+    return (
+      <Dialog title="Your accounts are linked" onClose={() => location.reload()}>
+        <p>
+          An answer of yours couldn’t be changed in a daily question’s thread. Quorum will keep trying for a
+          day. If the old one is still there, ask a moderator to delete it.
+        </p>
+      </Dialog>
+    );
   return (
     <Dialog title="Link accounts" className="share" onClose={onClose}>
       {owner ? (

@@ -13,8 +13,11 @@ export type AccountApi = {
   /** Returns a code that links another account to the requester's. It works once, for ten minutes. */
   'settings/create-link-code': { input: Record<string, never>; output: { code: string } };
   'settings/preview-link': { input: { code: string }; output: LinkPreview };
-  /** Permanently merges the requester's account with the one that created the code. */
-  'settings/link': { input: { code: string }; output: Record<string, never> };
+  /**
+   * Permanently merges the requester's account with the one that created the code. `isAnswerLeft` is true if that
+   * withdrew an answer that is still in its thread.
+   */
+  'settings/link': { input: { code: string }; output: { isAnswerLeft: boolean } };
   /** Returns the versions of one of the requester's drafts, newest first. */
   'settings/draft': { input: { name: string }; output: { versions: readonly DraftVersion[] } };
   /** Saves a version, and returns those that conflict with it. */

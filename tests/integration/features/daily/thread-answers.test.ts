@@ -186,6 +186,19 @@ it('keeps one message when two accounts that both wrote are linked, and still de
   expect(readAnswers()).toEqual([]);
 });
 
+it('warns the browser that links two accounts if a withdrawn answer can’t be deleted', async () => {
+  const browser = group.join('Ana', {}, { platform: 'page' });
+  const other = group.join('Cho', {}, { platform: 'page' });
+  await linkAccounts(ana, browser);
+  await hide(other);
+  await writeBoth();
+  await close();
+  vi.spyOn(group.chat, 'delete').mockRejectedValueOnce(new Error('Thread is archived'));
+  const code = await browser.callEndpoint<{ code: string }>('settings/create-link-code', {});
+  const preview = await other.callEndpoint<{ code: string }>('settings/preview-link', code);
+  expect(await other.callEndpoint('settings/link', { code: preview.code })).toEqual({ isAnswerLeft: true });
+});
+
 it('never shares a removed answer again, even if it is deleted and rewritten, or its account is linked', async () => {
   await writeBoth();
   await write(olga, 'Shed load.', 'me');

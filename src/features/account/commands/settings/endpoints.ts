@@ -64,8 +64,8 @@ export const accountEndpoints = defineEndpoints<AccountApi, AccountServices>({
     input: linkCodeInput,
     policy: allowAll,
     async run({ code }, context) {
-      await mergeAccounts(code, context);
-      return {};
+      const { warning } = await mergeAccounts(code, context);
+      return { isAnswerLeft: warning !== undefined };
     },
   },
   'settings/draft': {

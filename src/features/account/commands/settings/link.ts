@@ -96,10 +96,18 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
   );
 }
 
-/** Merges the requester's account with that of the code's owner, and returns the id of the merged learner. */
-export async function mergeAccounts(code: string, context: AccountContext): Promise<number> {
+/**
+ * Merges the requester's account with that of the code's owner.
+ *
+ * @returns The id of the merged learner, and a warning in Markdown if a withdrawn answer is still in its thread.
+ */
+export async function mergeAccounts(code: string, context: AccountContext) {
   assertFullAccountAccess(context);
   const { store, learner, learning, now } = context;
+  const ownerId = await store.accountLinks.findCodeOwner(learner.id, code, now());
+  if (typeof ownerId === 'string') throw new UserError(REJECTION_MESSAGES[ownerId]);
+  // Linking withdraws an answer if the other account is hidden, or wrote one for the same post.
+  const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id, ownerId]);
   const result = await store.accountLinks.redeemCode(
     learner.id,
     code,
@@ -108,18 +116,12 @@ export async function mergeAccounts(code: string, context: AccountContext): Prom
     getLocalDate,
   );
   if (typeof result === 'string') throw new UserError(REJECTION_MESSAGES[result]);
-  return result;
+  return { mergedId: result, warning: await refreshThreadAnswers(answerMessageIds, context) };
 }
 
 export async function redeemAccountLinkCode(code: string, context: AccountContext): Promise<Reply> {
   const { store, learner, now } = context;
-  assertFullAccountAccess(context);
-  const ownerId = await store.accountLinks.findCodeOwner(learner.id, code, now());
-  if (typeof ownerId === 'string') throw new UserError(REJECTION_MESSAGES[ownerId]);
-  // Linking withdraws an answer if the other account is hidden, or wrote one for the same post.
-  const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id, ownerId]);
-  const mergedId = await mergeAccounts(code, context);
-  const warning = await refreshThreadAnswers(answerMessageIds, context);
+  const { mergedId, warning } = await mergeAccounts(code, context);
   const mergedLearner = (await store.learners.get(mergedId)) ?? learner;
   const answerCount = (await store.answers.listByLearner(mergedId)).filter(
     (r) => r.undoneAt === undefined,
