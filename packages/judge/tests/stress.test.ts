@@ -192,7 +192,7 @@ describe('the next question', () => {
     ['partly judged', undefined, 1, { coverage: 'partly judged' }],
     ['judged', 'first', 0, { coverage: 'not judged', followUp: 1 }],
     ['judged', 'first', 1, undefined],
-    ['partly judged', 'first', 1, { coverage: 'partly judged' }],
+    ['partly judged', 'first', 1, undefined],
     ['partly judged', 'first', 2, undefined],
   ] as const)('handles a central one that is %s in %s, in part %i', (coverage, followUp, part, expected) => {
     const original: Specification = {

@@ -22,8 +22,8 @@ function findCentralQuestion(specification: Specification): NextQuestion | undef
   const followUp = followUps.findIndex(({ name }) => name === central.followUp) + 1;
   const current = specification.followUpNumber ?? 0;
   if (followUp > current) return { text, coverage: 'not judged', followUp };
-  // Asking what an earlier follow-up was about would send the learner back to it.
-  return coverage === 'judged' || (followUp > 0 && followUp < current) ? undefined : { text, coverage };
+  // Asking what this follow-up or an earlier one is about would send the learner back to it.
+  return coverage === 'judged' || followUp > 0 ? undefined : { text, coverage };
 }
 
 function askAboutGrowth({ headroom, monthlyCost }: Verdict): NextQuestion | undefined {
@@ -45,7 +45,8 @@ function priceDesign(specification: Specification, text: string): number {
 
 /**
  * Adds `nextQuestion` and `lowestListedCost` to an accepted verdict, and returns any other as it is. The question is the
- * problem's central one, unless that was judged in full. Otherwise it is about more traffic, or about the bill.
+ * problem's central one, unless that was judged in full or its follow-up has been reached.
+ * Otherwise it is about more traffic, or about the bill.
  *
  * @param listedDesigns The problem's right designs, if it lists any. They are only priced, which takes milliseconds.
  * @throws InvalidInputError if one of them has mistakes or fails the Paths test.
