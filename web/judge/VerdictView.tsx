@@ -62,6 +62,8 @@ export interface VerdictViewProps {
   readonly text?: string;
   /** What the user can do next. */
   readonly nextSteps?: ReactNode;
+  /** What else they can do after an acceptance, which is a press away. */
+  readonly otherSteps?: ReactNode;
   /** The button that follows the last step's advice about sizes. */
   readonly applySizes?: ReactNode;
   /** The button that disputes the verdict. */
@@ -88,6 +90,7 @@ interface VerdictPanelProps extends VerdictViewProps, EditorBinding {
 
 export function VerdictView({
   dispute,
+  otherSteps,
   origin,
   onExpand,
   onStress,
@@ -124,19 +127,19 @@ export function VerdictView({
           </p>
         </div>
       )}
-      {isAccepted && (
-        <div className="toolbar">
-          {nextSteps}
-          {traffic && (
-            <button
-              type="button"
-              className={nextSteps ? undefined : 'primary'}
-              onClick={() => onStress(traffic)}
-            >
-              <Gauge /> Stress test at {traffic}x
-            </button>
-          )}
-        </div>
+      {isAccepted && nextSteps && <div className="toolbar">{nextSteps}</div>}
+      {isAccepted && (otherSteps || traffic) && (
+        <details className="other-steps" open={!nextSteps}>
+          <summary>More to try</summary>
+          <div className="toolbar">
+            {traffic && (
+              <button type="button" onClick={() => onStress(traffic)}>
+                <Gauge /> Stress test at {traffic}x
+              </button>
+            )}
+            {otherSteps}
+          </div>
+        </details>
       )}
       {listShownWarnings(verdict).map(({ kind, headline, requirement, trace }) => (
         <details key={kind} className="warning-steps">

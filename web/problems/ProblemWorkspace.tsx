@@ -124,7 +124,7 @@ export function ProblemWorkspace({
   );
   const isCurrent = ({ problemVersion }: DesignSubmission) => problemVersion === own?.version;
   const solution = findSolution(submissions.filter(isCurrent));
-  // The title outlasts the learner's edits, so the task stays in view while they work on it.
+  // The title outlasts the learner's edits, so the task stays while they work on it.
   const isColleagues = flawedDesign?.split('\n', 1)[0] === text.split('\n', 1)[0];
   const renderTask = (onOpen?: () => void) =>
     isColleagues && (
@@ -190,12 +190,13 @@ export function ProblemWorkspace({
     ) : shown.verdict.verdict === 'accepted' ? (
       !own && (
         <>
-          <NextSteps
-            judged={judged}
-            question={shown.verdict.nextQuestion}
-            nextTutorial={nextTutorial}
-            onShowAnswer={() => selectTab('answer')}
-          />
+          {nextTutorial ? (
+            <Link className="button next-task-link primary" href={`/problems/${nextTutorial.id}`}>
+              <span>Next tutorial: {nextTutorial.title}</span> <ArrowRight />
+            </Link>
+          ) : (
+            <ContinueLink />
+          )}
           {hasGroup && shown.id === latestResult?.submission.id && latestResult.reward && (
             <span className="hint">{latestResult.reward}</span>
           )}
@@ -210,6 +211,13 @@ export function ProblemWorkspace({
         {shown.verdict.errors.length > 0 && tutorialOffer}
         {!own && judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />}
       </>
+    ),
+    otherSteps: !own && !isNoLongerPassing(shown) && (
+      <OtherSteps
+        judged={judged}
+        question={shown.verdict.nextQuestion}
+        onShowAnswer={() => selectTab('answer')}
+      />
     ),
     dispute: !own && <DisputeButton submission={shown} onDisputed={() => update()} />,
   };
@@ -249,8 +257,8 @@ export function ProblemWorkspace({
           }
         >
           <DraftNotices draft={draft} />
-          {/* On a phone, a verdict needs the room, and the problem's tab still has the task. */}
-          {(isWide || !latest) && renderTask()}
+          {/* After a submission, the design and its verdict need the room, and the problem's tab has the task. */}
+          {!latest && renderTask()}
         </JudgeWorkspace>
       </div>
       {opened && (
@@ -300,7 +308,7 @@ export function ProblemWorkspace({
           notice={
             notice || (
               <>
-                {!isWide && renderTask(() => selectTab('design'))}
+                {isWide ? latest && renderTask() : renderTask(() => selectTab('design'))}
                 {tutorialOffer}
               </>
             )
@@ -363,12 +371,13 @@ export function ProblemWorkspace({
   );
 }
 
-interface NextStepsProps extends Pick<ProblemWorkspaceProps, 'judged' | 'nextTutorial'> {
+interface OtherStepsProps {
+  readonly judged: JudgedProblemDetails;
   readonly question?: NextQuestion;
   onShowAnswer(): void;
 }
 
-function NextSteps({ judged, question, nextTutorial, onShowAnswer }: NextStepsProps) {
+function OtherSteps({ judged, question, onShowAnswer }: OtherStepsProps) {
   const nextFollowUp = judged.followUps[question?.followUp ? question.followUp - 1 : judged.followUp];
   const followUpLink = nextFollowUp && {
     label: judged.followUp > 0 ? 'Try the next follow-up' : 'Try the follow-up',
@@ -381,22 +390,14 @@ function NextSteps({ judged, question, nextTutorial, onShowAnswer }: NextStepsPr
         label: 'See an answer',
         path: `/problems/${judged.problem}/answer#${toHeadingId(question.text)}`,
       };
-  const links = uniq(compact([questionLink, followUpLink]));
   return (
     <>
-      {nextTutorial ? (
-        <Link className="button next-task-link primary" href={`/problems/${nextTutorial.id}`}>
-          <span>Next tutorial: {nextTutorial.title}</span> <ArrowRight />
-        </Link>
-      ) : (
-        <ContinueLink more={links[0]} />
-      )}
-      {links.slice(nextTutorial ? 0 : 1).map(({ label, path }) => (
+      {uniq(compact([questionLink, followUpLink])).map(({ label, path }) => (
         <Link key={path} className="button" href={path}>
           {label}
         </Link>
       ))}
-      <button type="button" className="ghost" onClick={onShowAnswer}>
+      <button type="button" onClick={onShowAnswer}>
         See accepted designs
       </button>
     </>

@@ -96,10 +96,27 @@ it('opens on a colleague’s design, and asks before starting from scratch only 
 
   await writeText(page, `# A colleague’s design\n${RIGHT_DESIGN}`);
   await click(page, 'Submit');
+  await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
+  await page.getByRole('tab', { name: 'Problem' }).click();
   await page.getByText('You have solved this problem.').waitFor();
   await click(page, 'Start from scratch');
   await click(page, 'Replace my design');
   await pollText(page).toMatch(/^# Declare your stores/);
+  await page.context().close();
+});
+
+it('says to copy a draft that neither the account nor the browser can store', async () => {
+  const page = await openProblem('Ravi');
+  await page.evaluate(
+    `Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); }; 0`,
+  );
+  await page.context().setOffline(true);
+  await writeText(page, DESIGN);
+  const notice = page.getByRole('alert').getByText('This browser can’t store your draft');
+  await notice.waitFor();
+  await page.context().setOffline(false);
+  await waitForSave(page);
+  expect(await notice.count()).toBe(0);
   await page.context().close();
 });
 

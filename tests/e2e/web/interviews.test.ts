@@ -171,10 +171,11 @@ it('solves a problem from its starter through two rejections, and keeps the text
     /Cost: \$.*Headroom: .*Next question: .*Not tested: /s,
   );
   await expect
-    .poll(() => getPanel(page, 'Verdict').locator('.primary').allInnerTexts())
+    .poll(() => getPanel(page, 'Verdict').locator('div.toolbar :is(a, button):visible').allInnerTexts())
     .toEqual(['Continue']);
   expect(await auditView(page, 'problem-accepted')).toEqual([]);
 
+  await page.getByText('More to try').click();
   await getButton(page, 'See accepted designs').click();
   await page.getByRole('button', { name: /^Queue the purchase/ }).click();
   await getDiagramNode(page, 'purchases').waitFor();
@@ -188,6 +189,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await getButton(page, 'Back to my draft').click();
 
   // The follow-up starts from the accepted design.
+  await page.getByText('More to try').click();
   await page.getByRole('link', { name: 'Try the follow-up' }).click();
   await waitForText(page, 'What has changed');
   expect(await page.getByText('Clocks differ').count()).toBe(0);
