@@ -1,6 +1,7 @@
 /** Loads any kind of round, and a member's seat in it. A design, a behavioral round and an Amazon round's two parts look alike here. */
 
 import { isRequestFromChannel } from '../../../bot/access.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
 import type { DebriefRef, FocusSource } from '../debrief-api.ts';
@@ -188,11 +189,13 @@ export const createRoundNotFoundError = () =>
 /** Loads the round that a button names, or else the one that was chosen in a select. */
 export async function loadRound(
   { args, selectedValues }: RoundInteraction,
-  { store }: InterviewContext,
+  context: InterviewContext,
 ): Promise<BehavioralRound> {
   const id = args.roundId ?? Number(selectedValues[0]);
-  const round = Number.isSafeInteger(id) ? await store.behavioralRounds.get(id) : undefined;
+  const round = Number.isSafeInteger(id) ? await context.store.behavioralRounds.get(id) : undefined;
   if (!round) throw createRoundNotFoundError();
+  // A practice round can hold its saved story word for word.
+  if (round.state.savedStoryId !== undefined) assertSenderCan('use-saved-stories', context);
   return round;
 }
 

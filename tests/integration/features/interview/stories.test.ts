@@ -152,6 +152,11 @@ it('merges, exports and erases stories, and keeps them from an assistant', async
   await expect(
     assistant.press({ ...ana.findControl('Edit'), message: assistant.messages[0]! }),
   ).rejects.toThrow('private');
+  await play(ana, 'Practice this story', 'Tell it as written');
+  expect(await assistant.run('/mock status')).not.toMatch(/firewall|Brazil/);
+  await play(ana, '/mock end');
+  await assistant.run('/mock history');
+  await expect(assistant.choose('Open a behavioral round', /./)).rejects.toThrow('private');
 
   const id = await ana.getLearnerId();
   expect((await group.store.learners.exportData(id)).savedStories).toMatchObject([STORY, STORY]);

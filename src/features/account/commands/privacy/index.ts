@@ -207,7 +207,7 @@ async function askToConfirmErasure(context: AccountContext): Promise<Reply> {
 }
 
 const BROWSER_DRAFTS_NOTICE =
-  'Your browser still has your drafts. To remove them, select your name at the top of the web app, and then **Delete drafts in this browser**.';
+  'Your browser still has your drafts. To remove them, clear the web app’s site data in the browser’s settings.';
 
 async function erasePersonalData(context: AccountContext & InterviewServices): Promise<Reply> {
   assertFullAccountAccess(context);
