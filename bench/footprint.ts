@@ -10,10 +10,13 @@ import { BenchmarkBotProcess } from './bot-process.ts';
 import { Guest } from './guest.ts';
 
 const SETTLING_MS = 30_000;
-export const QUIET_MS = WARM_THREAD_IDLE_TIMEOUT_MS + IDLE_TIMEOUT_MS;
+const QUIET_MS = WARM_THREAD_IDLE_TIMEOUT_MS + IDLE_TIMEOUT_MS;
 export const MEMORY_LIMIT_MB = 512;
 /** A grading thread reaches its peak long before the last of Raft's runs. */
 const GRADING_MS = 20_000;
+
+/** The limit for a figure that may be no worse than the baseline's, apart from noise. */
+export const SAME_RATIO = 1.1;
 
 const TEXT_COMMANDS = [
   '/quiz',

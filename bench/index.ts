@@ -53,6 +53,9 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
 /** These take 20 minutes or more, so they run only when they are named. */
 const SLOW_BENCHMARKS = /^(?:memory|load)/;
 
+/** This is version 5.0. Earlier checkouts lack some of what the comparisons use. */
+const BASELINE_COMMIT = 'c71354574';
+
 const program = new Command('npm run bench --')
   .description('Runs benchmarks and prints a table and JSON. The exit status is 1 if a target is missed.')
   .argument('[parts...]', `any of ${Object.keys(benchmarks).join(', ')}`)
@@ -77,7 +80,7 @@ const program = new Command('npm run bench --')
 program
   .command('compare')
   .description("Compares the simulator's output and speed with an earlier commit.")
-  .argument('[baseline]', 'a commit, or the folder of a built checkout', '93c149558')
+  .argument('[baseline]', 'a commit, or the folder of a built checkout', BASELINE_COMMIT)
   .option('--presets', 'compare only the output of presets and mutants')
   .action(async (baseline, { presets }) => {
     const { compareWithBaseline } = await import('./compare.ts');
@@ -92,7 +95,7 @@ program
   .description(
     'Compares the waits for replies on Discord and Slack with an earlier commit, at 200 ms per call.',
   )
-  .argument('[baseline]', 'a commit, or the folder of a built checkout', '52b8efd11')
+  .argument('[baseline]', 'a commit, or the folder of a built checkout', BASELINE_COMMIT)
   .option('--members <count>', 'how many answer the daily question', '12')
   .addOption(new Option('--only <part>', 'runs one part').choices(['Discord', 'Slack', 'Slack lesson']))
   .action(async (baseline, { members, only }) => {
@@ -190,18 +193,6 @@ program
   .action(async (folder) => {
     const { compareSimulateTime } = await import('./simulate.ts');
     reportAndExit(await compareSimulateTime(folder), program.opts().json);
-  });
-
-program
-  .command('quiet-group')
-  .description(
-    'Compares the CPU time of simulations that are requested a minute apart with that of another checkout.',
-  )
-  .argument('<folder>', 'the other checkout, already built')
-  .option('--idle', 'also compare the memory once the threads have exited, which takes 16 more minutes')
-  .action(async (folder, { idle }) => {
-    const { compareQuietGroup } = await import('./quiet-group.ts');
-    reportAndExit(await compareQuietGroup(folder, idle), program.opts().json);
   });
 
 program

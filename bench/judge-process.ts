@@ -1,5 +1,4 @@
 /** Judges the listed designs of the checkout in the working directory, one for each path that the parent process sends. */
-import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
 export interface JudgedDesign {
@@ -15,8 +14,7 @@ const { getFollowUp }: typeof import('@quorum/judge/problem') = await load(
   'packages/judge/src/problem/specification.ts',
 );
 const { loadAllJudgedProblems }: typeof import('../tests/support/judge/judge.ts') = await load(
-  // The checkout may be of version 4.0 or earlier, whose helpers have no folders.
-  existsSync('tests/support/judge.ts') ? 'tests/support/judge.ts' : 'tests/support/judge/judge.ts',
+  'tests/support/judge/judge.ts',
 );
 const problems = await loadAllJudgedProblems();
 

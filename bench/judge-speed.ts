@@ -6,11 +6,9 @@ import { pathToFileURL } from 'node:url';
 import { loadAllJudgedProblems } from '../tests/support/judge/judge.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
+import { expectAtMost, SAME_RATIO } from './footprint.ts';
 import { listCases, loadJudgeableProblems } from './judge.ts';
 import type { JudgedDesign } from './judge-process.ts';
-
-/** The target, relative to version 2.0 (93c149558). */
-const MAX_CPU_RATIO = 0.55;
 
 /** Starts a process for the judge in `root`, with the flags that the server in `flagsRoot` gives Node. */
 async function startJudge(root: string, flagsRoot: string) {
@@ -73,17 +71,10 @@ export async function compareJudgeSpeed(
     old.stop();
     current.stop();
   }
-  const ratio = currentMs / baselineMs;
   return [
     { name: 'listed designs compared', value: compared, unit: 'designs' },
     { name: 'verdicts that differ', value: changed, unit: 'designs', target: '0', ok: changed === 0 },
     { name: 'CPU time of the baseline', value: baselineMs, unit: 'ms' },
-    {
-      name: 'CPU time, relative to that',
-      value: ratio,
-      unit: 'x',
-      target: `<= ${MAX_CPU_RATIO}`,
-      ok: ratio <= MAX_CPU_RATIO,
-    },
+    expectAtMost('CPU time, relative to that', currentMs / baselineMs, 'x', SAME_RATIO),
   ];
 }

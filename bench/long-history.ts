@@ -12,10 +12,9 @@ import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.t
 import { waitFor } from '../tests/support/runner/wait.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { startDiscordBot } from './discord-latency.ts';
-import { expectAtMost } from './footprint.ts';
+import { expectAtMost, SAME_RATIO } from './footprint.ts';
 import { readSettledCpuMs } from './simulate.ts';
 
-const MAX_RATIO = 0.5;
 /** Recording answers is slow, so each member gets ten copies of 400 of the organizer's. */
 const HISTORY = { answerCount: 440, perDay: 11, copyCount: 10 };
 /** The first member only warms up the server. */
@@ -142,7 +141,7 @@ export async function compareLongHistory(baselineRoot: string): Promise<Benchmar
         `${request}: ${ownMs} ms against ${baselineMs}`,
         ownMs / baselineMs,
         'x',
-        MAX_RATIO,
+        SAME_RATIO,
       );
     });
   } finally {

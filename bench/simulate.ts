@@ -4,15 +4,13 @@ import { loadScenarios } from '../src/infra/content-loader.ts';
 import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
-import { expectAtMost } from './footprint.ts';
+import { expectAtMost, SAME_RATIO } from './footprint.ts';
 import { Guest } from './guest.ts';
 import { readProcess } from './processes.ts';
 
 const STARTS = 5;
 /** V8 collects the garbage of a start some ten seconds later, which must not count against the first command. */
 const SETTLING_MS = 15_000;
-/** It may be no slower than the baseline, apart from noise. */
-const MAX_RATIO = 1.1;
 
 /** Returns the CPU time of all the server's threads once it stops rising, so that work after a reply counts too. */
 export async function readSettledCpuMs({ pid }: BenchmarkBotProcess): Promise<number> {
@@ -68,7 +66,7 @@ export async function compareSimulateTime(baselineRoot: string): Promise<Benchma
     return [
       { name: `${name}, baseline`, value: baselineMs, unit: 'ms' },
       { name, value: ownMs, unit: 'ms' },
-      expectAtMost(`${name}, relative to the baseline`, ownMs / baselineMs, 'x', MAX_RATIO),
+      expectAtMost(`${name}, relative to the baseline`, ownMs / baselineMs, 'x', SAME_RATIO),
     ];
   };
   return [

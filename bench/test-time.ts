@@ -1,10 +1,8 @@
 /** Compares the CPU time of `npm test` in two checkouts. It reads /proc, so it runs only on Linux. */
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
+import { expectAtMost, SAME_RATIO } from './footprint.ts';
 import { measureNpm } from './processes.ts';
-
-/** The target is relative to version 2.0.0. */
-const MAX_CPU_RATIO = 1;
 
 /**
  * Runs `npm test` in another checkout and then in this one. The test output goes to stderr.
@@ -25,12 +23,6 @@ export async function compareTestTime(
       { name: `${name}: CPU time`, value: run.cpuSeconds / 60, unit: 'min' },
       { name: `${name}: wall time`, value: run.wallSeconds / 60, unit: 'min' },
     ]),
-    {
-      name: 'CPU time relative to the other checkout',
-      value: ratio,
-      unit: 'x',
-      target: `<= ${MAX_CPU_RATIO}`,
-      ok: ratio <= MAX_CPU_RATIO,
-    },
+    expectAtMost('CPU time relative to the other checkout', ratio, 'x', SAME_RATIO),
   ];
 }

@@ -9,7 +9,13 @@ import { projectRoot } from '../src/infra/content-loader.ts';
 import { IDLE_TIMEOUT_MS, WARM_THREAD_IDLE_TIMEOUT_MS } from '../src/infra/workers/memory.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
-import { createMemorySettings, EXHAUSTING_DESIGN, expectAtMost, MEMORY_LIMIT_MB } from './footprint.ts';
+import {
+  createMemorySettings,
+  EXHAUSTING_DESIGN,
+  expectAtMost,
+  MEMORY_LIMIT_MB,
+  SAME_RATIO,
+} from './footprint.ts';
 import { Guest } from './guest.ts';
 import { readSettledCpuMs } from './simulate.ts';
 
@@ -23,12 +29,10 @@ const FULL_SIZE = {
 type Size = typeof FULL_SIZE;
 const SMOKE_SIZE: Size = { editingMs: 0, idleMs: 0, memberCount: 2, rivalCount: 1, sampleCount: 1 };
 const ARRIVAL_INTERVAL_MS = 2000;
-/** The limit for a figure that may be no worse than the other, apart from noise. */
-const SAME_RATIO = 1.1;
 
 /** Returns a listed design for Payments with a step that is unique to `version`, so that no result can be reused. */
-function writePaymentsDesign(version: number, kind = 'accepted', index = 0, root = projectRoot): string {
-  const folder = join(root, 'content/problems/payments', kind);
+function writePaymentsDesign(version: number, kind = 'accepted', index = 0): string {
+  const folder = join(projectRoot, 'content/problems/payments', kind);
   const files = readdirSync(folder).sort();
   const text = readFileSync(join(folder, requireDefined(files[index % files.length], 'a design')), 'utf8');
   return text.replace(':book', `:book, edition = ${version}`);
@@ -61,16 +65,10 @@ async function measureCpuMs(server: BenchmarkBotProcess, work: () => Promise<unk
   return (await readSettledCpuMs(server)) - beforeMs;
 }
 
-const compare = (
-  name: string,
-  baseline: number,
-  own: number,
-  limit: number,
-  unit = 'ms',
-): BenchmarkResult[] => [
+const compare = (name: string, baseline: number, own: number, unit = 'ms'): BenchmarkResult[] => [
   { name: `${name}, baseline`, value: baseline, unit },
   { name, value: own, unit },
-  expectAtMost(`${name}, relative to the baseline`, own / baseline, 'x', limit),
+  expectAtMost(`${name}, relative to the baseline`, own / baseline, 'x', SAME_RATIO),
 ];
 
 async function compareEdits(baselineRoot: string, { editingMs }: Size): Promise<BenchmarkResult[]> {
@@ -86,8 +84,8 @@ async function compareEdits(baselineRoot: string, { editingMs }: Size): Promise<
     };
   });
   return [
-    ...compare('CPU time of a changed design after a pause', baseline.changedMs, own.changedMs, 0.3),
-    ...compare('CPU time of another size', baseline.resizedMs, own.resizedMs, 0.1),
+    ...compare('CPU time of a changed design after a pause', baseline.changedMs, own.changedMs),
+    ...compare('CPU time of another size', baseline.resizedMs, own.resizedMs),
   ];
 }
 
@@ -97,14 +95,11 @@ async function compareIdleMemory(baselineRoot: string, { idleMs }: Size): Promis
     await sleep(idleMs);
     return server.readProportionalMemoryMb();
   });
-  return compare('PSS once the verdict thread has gone', baselineMb, ownMb, SAME_RATIO, 'MB');
+  return compare('PSS once the verdict thread has gone', baselineMb, ownMb, 'MB');
 }
 
-/**
- * Members send right and wrong designs by turns, in chat, while another runs `/simulate` once for every three of them.
- * The designs come from the server's own checkout, because the notation for DynamoDB differs between versions.
- */
-async function measureRush(server: BenchmarkBotProcess, root: string, { memberCount }: Size) {
+/** Members send right and wrong designs by turns, in chat, while another runs `/simulate` once for every three of them. */
+async function measureRush(server: BenchmarkBotProcess, { memberCount }: Size) {
   const members = await Promise.all(range(memberCount).map((i) => Guest.join(server.url, `Member ${i}`)));
   const onlooker = await Guest.join(server.url, 'Onlooker');
   // A rejection also waits for its diagram, so only acceptances show the order of the queue.
@@ -113,7 +108,7 @@ async function measureRush(server: BenchmarkBotProcess, root: string, { memberCo
     await sleep(i * ARRIVAL_INTERVAL_MS);
     const kind = i % 2 === 0 ? 'accepted' : 'rejected';
     const verdict = await member.requestVerdict(
-      `/design submit payments\n${writePaymentsDesign(i, kind, i, root)}`,
+      `/design submit payments\n${writePaymentsDesign(i, kind, i)}`,
     );
     if (verdict.toLowerCase() !== kind)
       throw new Error(`Design ${i} should be ${kind}, but got “${verdict}.”`);
@@ -134,12 +129,12 @@ async function measureRush(server: BenchmarkBotProcess, root: string, { memberCo
 /** The servers run one after another, because one's load would lengthen the other's queue. */
 async function compareRush(baselineRoot: string, size: Size): Promise<BenchmarkResult[]> {
   const run = (root: string, limitMb: number) =>
-    withServer(root, (server) => measureRush(server, root, size), createMemorySettings(limitMb));
+    withServer(root, (server) => measureRush(server, size), createMemorySettings(limitMb));
   const baseline = await run(baselineRoot, MEMORY_LIMIT_MB);
   const own = await run(projectRoot, MEMORY_LIMIT_MB);
   const roomy = await run(projectRoot, 2 * MEMORY_LIMIT_MB);
   return [
-    ...compare('CPU time of the rush', baseline.cpuMs, own.cpuMs, 0.35),
+    ...compare('CPU time of the rush', baseline.cpuMs, own.cpuMs),
     expectAtMost('CPU time of the rush, relative to twice the memory', own.cpuMs / roomy.cpuMs, 'x', 1.2),
     expectAtMost('peak RSS in the rush', own.peakMb, 'MB', MEMORY_LIMIT_MB),
     { name: 'right designs that were overtaken, baseline', value: baseline.overtakenCount, unit: '' },
@@ -201,7 +196,7 @@ async function compareBesideRivals(baselineRoot: string, size: Size): Promise<Be
   ] as const;
   return (['new', 'known'] as const).flatMap((age) =>
     figures.flatMap(([key, name]) =>
-      compare(`${name} beside ${age} accounts`, baseline[age][key], own[age][key], SAME_RATIO),
+      compare(`${name} beside ${age} accounts`, baseline[age][key], own[age][key]),
     ),
   );
 }

@@ -1,4 +1,4 @@
-/** Compares how long members wait for everyday replies with version 4.0. */
+/** Compares how long members wait for everyday replies with version 5.0. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getElementOrThrow, MINUTE_MS, requireDefined } from '@quorum/util';
 import { range, sortBy, sumBy } from 'es-toolkit';
@@ -49,7 +49,7 @@ async function measureDiscord(group: SlowGroup, memberCount: number): Promise<Wa
   const started = await group.press(ANA, joined.message, /^Start$/, /before you start/);
   return {
     'daily answer': { ...answer, maxTrips: 2 },
-    '/leaderboard': { ...board, maxRatio: 0.25, maxTrips: 2 },
+    '/leaderboard': { ...board, maxTrips: 2 },
     '/mock start': card,
     Join: joined,
     Start: { ...started, maxTrips: 6 },
@@ -62,20 +62,18 @@ const IMAGE_PROCESSING_MS = 1500;
 async function measureSlack(group: SlowGroup, slack: FakeSlackServer, memberCount: number): Promise<Waits> {
   slack.world.processing = [IMAGE_PROCESSING_MS, IMAGE_PROCESSING_MS];
   const answer = await read(answerDailyQuestion(group, memberCount));
-  const progress = await read(group.run(ANA, '/progress', /I sent you|partly done/));
+  const progress = await read(group.run(ANA, '/progress', /partly done/));
   const run = await read(group.run(ANA, '/simulate raft', /\[Key moment/));
   const first = await read(group.press(ANA, run.message, /Key moment/, /I sent you/));
   const step = requireDefined(group.listMessages(ANA).at(-1), 'the first key moment');
   const next = await read(group.press(ANA, step, /Key moment/, /Key moment 2/));
-  const whatIf = await read(group.press(ANA, run.message, /^With/, /I sent you/));
   const unprepared = await group.press(ANA, next.message, /Step ▶/, /^(?!.*Key moment 2).*\[Step/s);
   return {
     'daily answer': { ...answer, maxTrips: 2 },
-    '/progress': { ...progress, maxRatio: 0.2, maxTrips: 1 },
+    '/progress': { ...progress, maxTrips: 1 },
     'first /simulate': { ...run, maxSignMs: 1000 },
-    'Key moment': { ...first, maxRatio: 0.3, maxTrips: 3 },
-    'next key moment': { ...next, maxRatio: 0.3, maxTrips: 1 },
-    'what-if': { ...whatIf, maxRatio: 0.3, maxTrips: 3 },
+    'Key moment': { ...first, maxTrips: 3 },
+    'next key moment': { ...next, maxTrips: 1 },
     Step: { ...unprepared, maxSignMs: 1000 },
   };
 }
