@@ -10,7 +10,7 @@ import { READING_MS, type SlowGroup, type Wait, withSlackGroup } from './group.t
 
 const MEMBER_COUNT = 20;
 
-/** Goes through every key moment of a scenario's story, and then its what-if. */
+/** Goes through every key moment of a scenario's story. */
 async function stepThroughStory(group: SlowGroup, name: string, scenario: string): Promise<Wait[]> {
   let { message } = await group.write(name, `simulate ${scenario}`, /\[Key moment/);
   const waits: Wait[] = [];
@@ -25,9 +25,7 @@ async function stepThroughStory(group: SlowGroup, name: string, scenario: string
     waits.push(wait);
     message = wait.message;
   }
-  await sleep(READING_MS);
-  // The what-if is the first button after the two that step.
-  return [...waits, await group.press(name, message, /^(?!.*Step)/, /Trade-off/)];
+  return waits;
 }
 
 const measureGroup = (label: string, scenarios: readonly string[]) =>
