@@ -21,6 +21,8 @@ import { PuzzleGame } from '@quorum/judge/puzzle';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { readPuzzle } from '../src/content/puzzles.ts';
 import { DESIGN_VARIANTS } from '../src/features/exam/design/variants.ts';
+import upgraded from '../tests/fixtures/upgrade/from-2.0.json' with { type: 'json' };
+import { loadUsedDatabase } from '../tests/support/database/used-database.ts';
 import { solveVariant } from '../tests/support/exam/design-exam.ts';
 import { WebUser } from '../tests/support/web/web-user.ts';
 import { Candidate } from './candidate.ts';
@@ -363,6 +365,20 @@ async function tryFullDisk(): Promise<void> {
   console.log('ok: nothing was lost to the full disk');
 }
 
+/** Starts the package on a database that version 5.0 left, in which one member has solved a problem. */
+async function tryUpgradeFromBaseline(): Promise<void> {
+  const fixture = join(folder, 'baseline.db');
+  await loadUsedDatabase(`file:${fixture}`);
+  run('mkdir', '-p', 'baseline/data');
+  run('cp', fixture, 'baseline/data/quorum.db');
+  await withServer([`QUORUM_HOME=${home}/baseline`, quorum], async () => {
+    const member = new WebUser(SERVER_URL, upgraded.sessions.learner);
+    const design = { problem: 'payments', followUp: 0, text: 'db: postgres' };
+    assert.partialDeepStrictEqual(await member.call('design/submit', design), { status: 'solved' });
+  });
+  console.log('ok: upgraded a 5.0 database, whose session and solved problem survived');
+}
+
 const listFilesWithTimes = (root: string) =>
   execFileSync('find', [root, '-printf', '%p %T@\n'], { encoding: 'utf8', maxBuffer: 1e8 });
 
@@ -400,7 +416,7 @@ async function tryPackage(): Promise<void> {
       await call('command', { line });
     assert.match(await call('design_submit', { problem: 'payments', design: DESIGN }), /Accepted/);
   });
-  console.log('ok: connected an MCP client, opened a puzzle and its view, and solved a problem');
+  console.log('ok: connected an MCP client, opened a puzzle, and solved a problem');
   run(quorum, 'doctor');
   const backup = requireDefined(/ to (.+)/.exec(run(quorum, 'backup'))?.[1], 'the folder of the backup');
   assert(listFilesWithTimes(packageFolder) === installedFiles, 'Something was written inside the package.');
@@ -419,6 +435,7 @@ async function tryPackage(): Promise<void> {
   run(readOnlyHome, quorum, 'simulate', 'raft', '--format', 'png', '--out', 'raft.png');
 
   await tryFullDisk();
+  await tryUpgradeFromBaseline();
 
   const newerTarball = createNewerTarball(tarball);
   installOnHost(newerTarball);
