@@ -4,7 +4,7 @@ import type { NotationError } from '../notation/syntax.ts';
 import type { CauseKind } from './bugs.ts';
 
 /** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
-export const JUDGE_VERSION = 10;
+export const JUDGE_VERSION = 11;
 
 /**
  * The tests, in the order in which they run. Races comes before Capacity because repairing a race changes the flows,
