@@ -34,8 +34,13 @@ const BANK_SEEDS = [1, 2, 3, 4];
 /** A test of the score's precision, and not of pass or fail, stops at this standard error, in logits. */
 const TARGET_STANDARD_ERROR = 0.45;
 
-const isClassifiedCorrectly = (entry: SimulatedAttempt) =>
-  getFinalEstimate(entry).mean >= EXAM_RULES.passMark === entry.ability >= EXAM_RULES.passMark;
+/** Returns the percentage of pass or fail decisions that are right after the answer at this index, or after the last. */
+const getAccuracy = (attempts: readonly SimulatedAttempt[], index = -1) =>
+  getPercentMatching(
+    attempts,
+    ({ estimates, ability }) =>
+      getElementOrThrow(estimates, index).mean >= EXAM_RULES.passMark === ability >= EXAM_RULES.passMark,
+  );
 
 const getMeanLength = (attempts: readonly SimulatedAttempt[]) =>
   mean(attempts.map(({ items }) => items.length));
@@ -120,18 +125,15 @@ export async function benchmarkAdaptiveExam(): Promise<BenchmarkResult[]> {
       ),
       '%',
     ),
-    createResult('pass/fail accuracy', getPercentMatching(attempts, isClassifiedCorrectly), '%'),
+    createResult('pass/fail accuracy', getAccuracy(attempts), '%'),
     createResult(
       'pass/fail accuracy within half a logit of the pass mark',
-      getPercentMatching(
-        attempts.filter((entry) => !isFarFromPassMark(entry)),
-        isClassifiedCorrectly,
-      ),
+      getAccuracy(attempts.filter((entry) => !isFarFromPassMark(entry))),
       '%',
     ),
     createResult(
       'pass/fail accuracy farther from the pass mark',
-      getPercentMatching(attempts.filter(isFarFromPassMark), isClassifiedCorrectly),
+      getAccuracy(attempts.filter(isFarFromPassMark)),
       '%',
     ),
     ...[1, -1].map((side) =>
@@ -180,8 +182,6 @@ function compareWithPrecisionRule(
         length >= 45 || (length >= EXAM_RULES.minAnswers && standardError <= TARGET_STANDARD_ERROR),
     }),
   );
-  const getAccuracy = (cohort: readonly SimulatedAttempt[]) =>
-    getPercentMatching(cohort, isClassifiedCorrectly);
   const clearCases = attempts.filter(({ ability }) => Math.abs(ability - EXAM_RULES.passMark) >= 1);
   return [
     createResult('test length a logit or more from the pass mark', getMeanLength(clearCases), 'mean', 25),
@@ -206,6 +206,7 @@ function compareWithPrecisionRule(
   ];
 }
 
+/** These have no targets, because the exam aims at a right decision with balanced content rather than a precise score. */
 function compareWithFixedTests(
   pool: readonly ExamItem[],
   adaptive: readonly SimulatedAttempt[],
@@ -219,20 +220,24 @@ function compareWithFixedTests(
       (index) => computeRootMeanSquare(getReportedStandardErrors(attempts, index)),
       computeRootMeanSquare(getReportedStandardErrors(adaptive)),
     );
-  const createComparisonRows = (name: string, length: number, max?: number) => [
+  const createComparisonRows = (name: string, length: number) => [
     createResult(`fixed test, ${name}`, length, 'items'),
-    createResult(`adaptive ÷ fixed, ${name}`, (100 * getMeanLength(adaptive)) / length, '%', max),
+    createResult(`adaptive ÷ fixed, ${name}`, (100 * getMeanLength(adaptive)) / length, '%'),
   ];
   return [
+    createResult(
+      'pass/fail accuracy of a fixed test of the same length',
+      getAccuracy(fixed, Math.round(getMeanLength(adaptive)) - 1),
+      '%',
+    ),
     ...createComparisonRows(
       'equal actual error',
       findLengthReachingGoal(
         (index) => computeRootMeanSquare(getAbilityEstimateErrors(fixed, index)),
         computeRootMeanSquare(getAbilityEstimateErrors(adaptive)),
       ),
-      70,
     ),
-    ...createComparisonRows('equal reported standard error', findLengthAtSameError(fixed), 70),
+    ...createComparisonRows('equal reported standard error', findLengthAtSameError(fixed)),
     ...createComparisonRows(
       '95% reach the target standard error',
       findLengthReachingGoal(
