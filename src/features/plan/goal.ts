@@ -44,6 +44,9 @@ export function findActiveGoal(learner: Learner, now: number): ActiveGoal | unde
   };
 }
 
+export const isInLastWeek = (day: string, interviewDate: string): boolean =>
+  countDaysBetween(day, interviewDate) <= 7;
+
 /**
  * Starts or changes the plan, or ends it if the date is `null`. A plan that is under way keeps its start date, so
  * the work done so far still counts.
@@ -55,11 +58,11 @@ export async function saveStudyGoal(
   now: number,
 ): Promise<void> {
   const today = getLearnerStudyDate(learner, now);
-  const startedOn = findActiveGoal(learner, now)?.startedOn ?? today;
+  const active = findActiveGoal(learner, now);
   const reset = {
     dayPlan: null,
-    // Another date has another last week.
-    ...(interviewDate !== learner.interviewDate && { repeats: null }),
+    // A new plan, or a date more than a week away, has another last week.
+    ...(!(active && interviewDate && isInLastWeek(today, interviewDate)) && { repeats: null }),
     planRestDays: learner.preferences?.planRestDays?.filter((day) => day <= today) ?? null,
   };
   await store.transaction(async () => {
@@ -78,7 +81,7 @@ export async function saveStudyGoal(
               level: getTargetLevel(learner),
               ...learner.preferences?.goal,
               ...changes,
-              startedOn,
+              startedOn: active?.startedOn ?? today,
               changedOn: today,
             },
             ...reset,

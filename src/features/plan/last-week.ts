@@ -5,13 +5,12 @@ import { countDaysBetween } from '../../lib/time/index.ts';
 import { loadProblemResults, type ProblemResult } from '../interview/index.ts';
 import { recordPractice } from '../practice/index.ts';
 import { progressActions } from './actions.ts';
-import { type ActiveGoal, findActiveGoal } from './goal.ts';
+import { type ActiveGoal, findActiveGoal, isInLastWeek } from './goal.ts';
 import type { StudyHistory, StudyRequest } from './history.ts';
 import { getProblemTitle, trackProblem } from './problem-tasks.ts';
 import type { PlanContext } from './services.ts';
 import type { StudyTask } from './task.ts';
 
-const WEEK_DAYS = 7;
 const MAX_REPEATS = 2;
 
 /** A problem is weak if at least a third of its assessed points are still missed. */
@@ -27,7 +26,7 @@ export const isWeak = ({ missed, assessedCount }: ProblemResult): boolean =>
 export async function chooseRepeats(history: StudyHistory, { store }: StudyRequest): Promise<StudyHistory> {
   const { learner, today, now } = history;
   const goal = findActiveGoal(learner, now);
-  const isLastWeek = (day: string) => goal && countDaysBetween(day, goal.interviewDate) <= WEEK_DAYS;
+  const isLastWeek = (day: string) => goal && isInLastWeek(day, goal.interviewDate);
   if (!goal || learner.preferences?.repeats || !isLastWeek(today) || isLastWeek(goal.startedOn))
     return history;
   const problemIds = (await loadProblemResults(history, store))

@@ -195,6 +195,8 @@ describe('a plan', () => {
       true,
     ]);
 
+    await savePlan('2027-01-13');
+    expect(await listRepeats()).toEqual(['ride-hailing']);
     await savePlan('2027-02-12');
     expect(await listRepeats()).toEqual([]);
   });
