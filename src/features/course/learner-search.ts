@@ -1,5 +1,6 @@
 /** Searches for a learner, without giving away an answer that counts toward a ranking or a certificate. */
 import { DAY_MS } from '@quorum/util';
+import { loadExposure } from '../season/index.ts';
 import type { Answer } from './answers.ts';
 import { getLessonSearch } from './course.ts';
 import type { LessonSearchResult } from './search.ts';
@@ -13,7 +14,12 @@ export async function searchForLearner(
   context: CourseContext,
 ): Promise<LessonSearchResult> {
   const search = await getLessonSearch(context);
-  return search.ask(question, { model: context.embeddings, isEligible: await loadAnswerPolicy(context) });
+  const maySee = await loadAnswerPolicy(context);
+  const { reservedQuestionIds } = await loadExposure({ learner: context.learner }, context, context.now());
+  return search.ask(question, {
+    model: context.embeddings,
+    isEligible: (answer) => maySee(answer) && !reservedQuestionIds.has(answer.question?.id ?? ''),
+  });
 }
 
 /**
