@@ -73,11 +73,11 @@ function sortWithPriority<T extends { readonly id: string }>(
 
 export const getOverviewLessonId = (topic: string): string => `${topic}-overview`;
 
-/** A lesson without a scenario, such as an overview, has all the exercises of its topic. */
+/** An overview has all the exercises of its topic, and any other lesson has those of its scenario. */
 export const isExerciseForLesson = (
   exercise: { readonly lesson: string; readonly topic: string },
-  { scenario, topic }: Lesson,
-): boolean => (scenario ? exercise.lesson === scenario.id : exercise.topic === topic.id);
+  { id, scenario }: Lesson,
+): boolean => exercise.lesson === scenario?.id || id === getOverviewLessonId(exercise.topic);
 
 export function loadCurriculum(sims: ScenarioRegistry, bank: QuestionBank): Curriculum {
   const orderedScenarios = sortWithPriority(

@@ -18,6 +18,7 @@ import {
   xor,
 } from 'es-toolkit';
 import type { Subject, SubjectResolution, SubjectResolver } from '../../bot/subjects.ts';
+import { isExerciseForLesson } from '../../content/lessons/curriculum.ts';
 import { getWordStem, type QuestionTopic } from '../../content/questions/index.ts';
 import { readSynonyms } from '../../content/scenario-resolver.ts';
 import { listExerciseMetadata } from '../../grader/library.ts';
@@ -247,7 +248,7 @@ const getIndex = memoizePerContent((content) => {
       title,
       topic: lesson.topic,
       lesson,
-      exercises: exercises.filter((exercise) => course.get(exercise.lesson) === lesson),
+      exercises: exercises.filter((exercise) => isExerciseForLesson(exercise, lesson)),
     };
   }
   const topicSubjects = course.topics.map(toTopicSubject);
@@ -291,8 +292,8 @@ function listLessonNames(lesson: Lesson, subject: Subject, content: CourseConten
       'title',
       { subject },
     ),
-    // A title such as "Projection (CQRS)" holds two names.
-    ...subject.exercises.flatMap((exercise) =>
+    // A title such as "Projection (CQRS)" holds two names. An overview's exercises name their own lessons.
+    ...(scenario ? subject.exercises : []).flatMap((exercise) =>
       toNames([exercise.id, ...exercise.title.split(/[()]/)], 'term', { subject, exercise }),
     ),
     ...getGlossary(content)

@@ -137,6 +137,15 @@ describe('/exercise', () => {
     expect(ana.buttons.find(({ label }) => label === 'Submit')?.action).toContain(`:${id}`);
   });
 
+  it('agrees with the Exercise button of a lesson without a scenario', async () => {
+    await expect(ana.run('/exercise cdn')).rejects.toThrow('no coding exercise');
+    await ana.run('/learn cdn');
+    await expect(ana.press('Exercise')).rejects.toThrow();
+    expect(await ana.run('/exercise consensus-overview')).toContain('`leader-election`');
+    await ana.run('/learn consensus-overview');
+    expect(ana.findControl('Exercise').action).toBe('exercise:open:leader-election');
+  });
+
   it('lists only the exercises of a subject that has several', async () => {
     const list = await ana.run('/exercise event sourcing');
     expect(listExerciseIds().filter((id) => list.includes(`\`${id}\``))).toEqual([
