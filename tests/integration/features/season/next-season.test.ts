@@ -1,8 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { loadAnswerPolicy } from '../../../../src/features/course/index.ts';
-import { searchForLearner } from '../../../../src/features/course/learner-search.ts';
-import type { CourseContext } from '../../../../src/features/course/services.ts';
 import { loadExposure } from '../../../../src/features/season/index.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import {
@@ -45,15 +43,11 @@ async function playWeek(isRight = true): Promise<string[]> {
 it('keeps its questions out of a member’s search until it has used them', { tags: 'slow' }, async () => {
   await group.advance({ days: 1 });
   await answerPost(ana, true);
-  const question = bank.get(originals.find((id, day) => day > 0 && !bank.get(id)!.outcomes)!)!;
-  const search = async () => {
-    const context = { ...group.services, learner: await ana.loadLearner() } as CourseContext;
-    const { answers } = await searchForLearner(question.prompt, context);
-    return answers.map((answer) => answer.question?.id);
-  };
-  expect(await search()).not.toContain(question.id);
+  const { prompt } = bank.get(originals.slice(1).find((one) => !bank.get(one)!.outcomes)!)!;
+  const search = async () => JSON.stringify(await ana.callEndpoint('learn/search', { question: prompt }));
+  expect(await search()).not.toContain(prompt);
   await group.advance({ days: 8 });
-  expect(await search()).toContain(question.id);
+  expect(await search()).toContain(prompt);
 });
 
 describe('a restarted season', () => {
