@@ -1,6 +1,6 @@
 import { Command, Option } from '@commander-js/extra-typings';
-import { requireDefined } from '@quorum/util';
-import { EXIT_FAILURE, parseChoice, runCliProgram } from '../src/cli/command-line.ts';
+import { parseChoice, requireDefined } from '@quorum/util';
+import { EXIT_FAILURE, runCliProgram } from '../src/cli/command-line.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { withCheckout } from '../tools/checkout.ts';
 import { installMaintenanceTools } from '../tools/maintenance/install.mjs';

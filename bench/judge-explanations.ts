@@ -1,4 +1,5 @@
 /** Measures how well a rejection points at a one-line mistake: whether its steps show the line, and whether it blames another. */
+
 import { hash } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -6,9 +7,9 @@ import { judgeDesign } from '@quorum/judge';
 import { listMutants } from '@quorum/judge/mutants';
 import { createBrief, formatFlowDesign, parseFlowDesign } from '@quorum/judge/notation';
 import { listKeySteps } from '@quorum/judge/report';
+import { parseChoice } from '@quorum/util';
 import { sortBy, uniq } from 'es-toolkit';
 import * as z from 'zod';
-import { parseChoice } from '../src/cli/command-line.ts';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
 import { readTextFile } from '../src/lib/text-file.ts';
 import { loadAllJudgedProblems } from '../tests/support/judge/judge.ts';

@@ -1,10 +1,11 @@
 /** Judges the mutants of each problem's right designs, and prints those that survive so that its author can read them. */
+
 import { judgeDesign } from '@quorum/judge';
 import { listConstantReplies, listMutants } from '@quorum/judge/mutants';
 import { createBrief } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
+import { parseChoice } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
-import { parseChoice } from '../src/cli/command-line.ts';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { loadJudgeableProblems } from './judge.ts';

@@ -1,6 +1,8 @@
 /** Prints how the judge's contracts compare with real servers. `tests/support/servers/compare.ts` does the comparing. */
+
 import { randomInt } from 'node:crypto';
-import { parseChoice, parseInteger, UsageError } from '../src/cli/command-line.ts';
+import { parseChoice } from '@quorum/util';
+import { parseInteger, UsageError } from '../src/cli/command-line.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { CASSANDRA_UNDER_TEST } from '../tests/support/servers/cassandra.ts';
 import { compareWithServer, type ServerUnderTest } from '../tests/support/servers/compare.ts';

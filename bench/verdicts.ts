@@ -2,9 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { requireDefined } from '@quorum/util';
+import { parseChoice, requireDefined } from '@quorum/util';
 import { mean, range } from 'es-toolkit/math';
-import { parseChoice } from '../src/cli/command-line.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { IDLE_TIMEOUT_MS, WARM_THREAD_IDLE_TIMEOUT_MS } from '../src/infra/workers/memory.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';

@@ -233,14 +233,7 @@ export function createDiscordApi(
         const body = { recipient_id: userId };
         return ((await rest.post(Routes.userChannels(), { body })) as APIDMChannel).id;
       } catch (error) {
-        if (
-          hasDiscordErrorCode(
-            error,
-            DISCORD_ERROR_CODES.cannotMessagePerson,
-            DISCORD_ERROR_CODES.noSharedServer,
-          )
-        )
-          return undefined;
+        if (isUnreachableUserError(error)) return undefined;
         throw error;
       }
     },
@@ -295,6 +288,10 @@ async function isSlow(call: Promise<unknown>): Promise<boolean> {
 
 export const hasDiscordErrorCode = (error: unknown, ...codes: readonly number[]): boolean =>
   error instanceof DiscordAPIError && codes.includes(Number(error.code));
+
+/** Whether the user can't receive the bot's direct messages. */
+export const isUnreachableUserError = (error: unknown): boolean =>
+  hasDiscordErrorCode(error, DISCORD_ERROR_CODES.cannotMessagePerson, DISCORD_ERROR_CODES.noSharedServer);
 
 /**
  * Extracts the fields of an error that are safe to log. Interaction URLs contain a token that can act as the

@@ -7,7 +7,12 @@ import {
   type PostedMessage,
 } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
-import { type DiscordApi, hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
+import {
+  type DiscordApi,
+  hasDiscordErrorCode,
+  isUnreachableUserError,
+  toRedactedErrorLogFields,
+} from './api.ts';
 import type { DiscordApplication } from './application.ts';
 import { getDisplayName } from './decode.ts';
 import { encodeDiscordReply, extractDedupeKey, readCustomIds } from './encode.ts';
@@ -155,14 +160,7 @@ export function createDiscordMessenger(
           : undefined;
       return existing ?? (await post(channelRef, reply, key));
     } catch (error) {
-      if (
-        hasDiscordErrorCode(
-          error,
-          DISCORD_ERROR_CODES.cannotMessagePerson,
-          DISCORD_ERROR_CODES.noSharedServer,
-        )
-      )
-        return undefined;
+      if (isUnreachableUserError(error)) return undefined;
       throw error;
     }
   }

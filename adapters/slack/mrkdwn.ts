@@ -76,11 +76,11 @@ export function toMrkdwnChunks(source: string, limit: number = SLACK_LIMITS.sect
   return chunks.filter((piece) => piece.trim() !== '');
 }
 
-/** Splits source code into fenced chunks of at most `limit` characters. */
-export function toCodeFenceChunks(source: string, limit: number = SLACK_LIMITS.section): string[] {
+/** Splits source code into fenced chunks that each fit a section. */
+export function toCodeFenceChunks(source: string): string[] {
   // Three backticks would close the fence, so separate them with invisible zero-width spaces.
   const safe = escapeMrkdwn(source.replace(/\n$/, '')).replaceAll('```', '`\u200b`\u200b`');
-  return splitMrkdwn(safe, limit - 8).map((part) => `\`\`\`\n${part}\n\`\`\``);
+  return splitMrkdwn(safe, SLACK_LIMITS.section - 8).map((part) => `\`\`\`\n${part}\n\`\`\``);
 }
 
 /**

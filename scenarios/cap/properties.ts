@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, PropertyMonitor, StateChange, TraceEvent } from '@quorum/sim';
+import type { CorrectnessProperty, StateChange, TraceEvent } from '@quorum/sim';
 import { createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
 import type { ApReplicaState, VectorClockedVersion } from './ap-replica.ts';
 import type { CpReplicaState } from './cp-replica.ts';
@@ -217,26 +217,19 @@ const noAcknowledgedWriteLost: CorrectnessProperty<CapParams, CapStates> = {
   },
 };
 
-const createSometimesProperty = (
-  description: string,
-  monitor: () => PropertyMonitor<CapStates>,
-): CorrectnessProperty<CapParams, CapStates> => ({
+const minorityRefuses: CorrectnessProperty<CapParams, CapStates> = {
   kind: 'sometimes',
-  description,
-  monitor,
-});
-
-const minorityRefuses = createSometimesProperty(
-  'A replica that cannot reach a majority rejects requests.',
-  () => ({
+  description: 'A replica that cannot reach a majority rejects requests.',
+  monitor: () => ({
     changed: ({ role, node, after }) =>
       role === 'quorum' && after?.isRefusingRequests ? `${node} rejects requests` : undefined,
   }),
-);
+};
 
-const siblingsOccur = createSometimesProperty(
-  'A replica stores concurrent versions of a key as siblings.',
-  () => ({
+const siblingsOccur: CorrectnessProperty<CapParams, CapStates> = {
+  kind: 'sometimes',
+  description: 'A replica stores concurrent versions of a key as siblings.',
+  monitor: () => ({
     changed: ({ role, node, after }) =>
       role === 'eventual' &&
       after &&
@@ -244,7 +237,7 @@ const siblingsOccur = createSometimesProperty(
         ? `${node} has siblings`
         : undefined,
   }),
-);
+};
 
 export const capProperties = {
   linearizable,

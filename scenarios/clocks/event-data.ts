@@ -5,10 +5,6 @@ import type { ClockTimestamp } from './timestamps.ts';
 type ClocksEventData =
   /** A process timestamps an event or sends its timestamp. `label` is the formatted timestamp. */
   | { readonly eventType: 'timestamp'; readonly stamp: ClockTimestamp; readonly label: string }
-  /** A replica acknowledges a write but keeps this other version instead. */
-  | { readonly eventType: 'keep other version'; readonly value: number; readonly stamp: ClockTimestamp }
-  /** A replica acknowledges a write that was given this timestamp. */
-  | { readonly eventType: 'written'; readonly stamp: ClockTimestamp }
   /** The lock service grants a lease. Grants are numbered from 1. */
   | { readonly eventType: 'grant'; readonly grant: number; readonly to: string }
   /** A node works under the lease with this grant number. */

@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, PropertyMonitor } from '@quorum/sim';
+import type { CorrectnessProperty } from '@quorum/sim';
 import {
   accurateDurationsProperty,
   isLeaseWorkload,
@@ -26,42 +26,34 @@ import {
   strongClockConditionProperty,
 } from './timestamp-properties.ts';
 
-const createSometimesProperty = (
-  description: string,
-  judged: (params: ClocksParams) => boolean,
-  monitor: (params: ClocksParams) => PropertyMonitor<ClocksStates>,
-): CorrectnessProperty<ClocksParams, ClocksStates> => ({
+const counterBreaksTie: CorrectnessProperty<ClocksParams, ClocksStates> = {
   kind: 'sometimes',
-  description,
-  isChecked: judged,
-  monitor,
-});
-
-const counterBreaksTie = createSometimesProperty(
-  'A hybrid timestamp needs its counter to order events with the same time component.',
-  isHybridClockWorkload,
-  () => ({
+  description: 'A hybrid timestamp needs its counter to order events with the same time component.',
+  isChecked: isHybridClockWorkload,
+  monitor: () => ({
     changed: ({ role, node, after }) =>
       role === 'process' && after && (after.stamp[1] ?? 0) > 0 ? `${node} increments its counter` : undefined,
   }),
-);
+};
 
-const clockIsStepped = createSometimesProperty(
-  'NTP steps a clock instead of slewing it.',
-  isLeaseWorkload,
-  () => ({
+const clockIsStepped: CorrectnessProperty<ClocksParams, ClocksStates> = {
+  kind: 'sometimes',
+  description: 'NTP steps a clock instead of slewing it.',
+  isChecked: isLeaseWorkload,
+  monitor: () => ({
     changed: ({ role, node, after }) =>
       role === 'holder' && after && after.correction.initialOffsetUs !== 0
         ? `${node} steps its clock`
         : undefined,
   }),
-);
+};
 
-const laterWriteLoses = createSometimesProperty(
-  'An acknowledged write is discarded in favor of an older one.',
-  (params) => isLwwRegisterWorkload(params) && !hasCommitWait(params),
-  (params) => createLostWriteMonitor(params, (text) => text),
-);
+const laterWriteLoses: CorrectnessProperty<ClocksParams, ClocksStates> = {
+  kind: 'sometimes',
+  description: 'An acknowledged write is discarded in favor of an older one.',
+  isChecked: (params) => isLwwRegisterWorkload(params) && !hasCommitWait(params),
+  monitor: (params) => createLostWriteMonitor(params, (text) => text),
+};
 
 export const clocksProperties = {
   'clock condition': clockConditionProperty,

@@ -1,17 +1,11 @@
 import type { QuestionGenerator, SimulationRun, TraceEventOfKind } from '@quorum/sim';
 import { pickRandom } from '@quorum/sim';
 import { getElementOrThrow, getOrThrow, requireDefined } from '@quorum/util';
-import { findEvents, matchEvent } from './event-data.ts';
+import { matchEvent } from './event-data.ts';
 import { type CausalEvent, HappensBeforeOracle, WallClockReconstructor } from './oracle.ts';
 import type { ClocksParams } from './params.ts';
 import { RECEIVE_EVENT_LABEL } from './process.ts';
-import { WINNING_WRITE_LABEL } from './register.ts';
-import {
-  CLOCK_ALGORITHMS,
-  type ClockTimestamp,
-  formatClockTimestamp,
-  isTimestampBefore,
-} from './timestamps.ts';
+import { CLOCK_ALGORITHMS, type ClockTimestamp, formatClockTimestamp } from './timestamps.ts';
 
 interface ReceiveEvent extends CausalEvent {
   /** The receiver's timestamp just before the message arrived. */
@@ -220,67 +214,8 @@ const hybridReceiveQuestion: QuestionGenerator<ClocksParams> = {
   },
 };
 
-const survivingWriteQuestion: QuestionGenerator<ClocksParams> = {
-  id: 'clocks-skew-survivor',
-  topic: 'clocks',
-  level: 3,
-  preset: 'skew',
-  generate(run) {
-    const { events } = run;
-    const [lostWrite] = findEvents(run, 'keep other version');
-    if (!lostWrite) return undefined;
-    const { value, stamp } = lostWrite;
-    const reply = events.find(
-      (e) => e.at >= lostWrite.at && e.kind === 'send' && e.type === 'Written' && e.from === lostWrite.node,
-    );
-    if (reply?.kind !== 'send') return undefined;
-    const call = events.findLast(
-      (e) => e.kind === 'invoke' && e.process === reply.to && e.at <= lostWrite.at,
-    );
-    if (call?.kind !== 'invoke') return undefined;
-    const writtenValue = Number(call.value);
-    const now = requireDefined(matchEvent(reply, 'written'), 'the timestamp of a write').stamp[0];
-    if (
-      !isTimestampBefore([now], stamp, 'wall') ||
-      !events.some((e) => e.kind === 'state' && e.state === WINNING_WRITE_LABEL)
-    )
-      return undefined;
-    return {
-      until: lostWrite.at - 1,
-      prompt: `A store uses last write wins, and each replica timestamps writes with its own wall clock. One replica has x=${value} with timestamp ${stamp}. Its clock reads ${now} when a client writes x=${writtenValue}, and it acknowledges the write. What does a read from that replica return right afterward?`,
-      choices: normalizeChoices([
-        {
-          text: `x=${value}, the earlier write`,
-          isCorrect: true,
-          explanation: `${stamp} is higher than ${now}, so last write wins keeps x=${value} and discards the acknowledged write.`,
-        },
-        {
-          text: `x=${writtenValue}, the later write`,
-          isCorrect: false,
-          explanation:
-            'It is the later write in real time, but this replica’s clock is behind, so it gets the lower timestamp.',
-        },
-        {
-          text: `A conflict error for x=${writtenValue}`,
-          isCorrect: false,
-          explanation: 'Last write wins never reports a conflict and silently picks one value.',
-        },
-        {
-          text: `x=${value} and x=${writtenValue}, as siblings`,
-          isCorrect: false,
-          explanation:
-            'Keeping both would require version vectors, because a single timestamp cannot detect a conflict.',
-        },
-      ]),
-      explanation:
-        'With wall-clock timestamps, last write wins favors the fastest clock. Acknowledged writes can be lost even when the network is healthy. You can avoid this with version numbers, conditional writes, or hybrid timestamps that clients pass along.',
-    };
-  },
-};
-
 export const clocksQuestionGenerators: readonly QuestionGenerator<ClocksParams>[] = [
   lamportReceiveQuestion,
   concurrentEventQuestion,
   hybridReceiveQuestion,
-  survivingWriteQuestion,
 ];

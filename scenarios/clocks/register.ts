@@ -11,7 +11,6 @@ import {
   setTimer,
 } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
-import { toEventData } from './event-data.ts';
 import type { ClocksParams } from './params.ts';
 import { getLocalClockInputs } from './process.ts';
 import {
@@ -177,7 +176,6 @@ export function createLwwReplicaProtocol(
       client,
       { type: 'Written', op: version.op, stamp: version.stamp },
       formatStampLabel(version.stamp, ctx),
-      toEventData({ eventType: 'written', stamp: version.stamp }),
     );
     if (isWinner)
       return [next, persist(next), ...showStatus(next, ctx), reply, ...broadcastVersion(next, ctx)];
@@ -188,11 +186,7 @@ export function createLwwReplicaProtocol(
     return [
       next,
       persist(next),
-      setStateLabel(
-        LOST_WRITE_LABEL,
-        formatVersion(current, ctx),
-        toEventData({ eventType: 'keep other version', value: current.value, stamp: current.stamp }),
-      ),
+      setStateLabel(LOST_WRITE_LABEL, formatVersion(current, ctx)),
       lossNote,
       reply,
     ];

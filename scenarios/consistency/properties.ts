@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor } from '@quorum/sim';
+import type { CorrectnessProperty, LiveSimulationState } from '@quorum/sim';
 import { type ConsistencyModel, createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
 import type { LazyReplicaState } from './lazy-replica.ts';
 import type { MajorityReplicaState } from './majority-replica.ts';
@@ -80,25 +80,21 @@ export const listReplicaContents = (world: LiveSimulationState<ConsistencyStates
     .listStates('majority', 'ordered', 'mailed')
     .map(({ id, state }) => ({ id, contents: formatReplicaContents(state) }));
 
-const createSometimesProperty = (
-  description: string,
-  monitor: () => PropertyMonitor<ConsistencyStates>,
-): CorrectnessProperty<ConsistencyParams, ConsistencyStates> => ({
+const replicasDiverge: CorrectnessProperty<ConsistencyParams, ConsistencyStates> = {
   kind: 'sometimes',
-  description,
-  monitor,
-});
+  description: 'Two replicas have different data at the same time.',
+  monitor: () => ({
+    changed: (_change, world) => {
+      const replicas = listReplicaContents(world);
+      return replicas.some((c) => c.contents !== replicas[0]?.contents) ? 'the replicas differ' : undefined;
+    },
+  }),
+};
 
-const replicasDiverge = createSometimesProperty('Two replicas have different data at the same time.', () => ({
-  changed: (_change, world) => {
-    const replicas = listReplicaContents(world);
-    return replicas.some((c) => c.contents !== replicas[0]?.contents) ? 'the replicas differ' : undefined;
-  },
-}));
-
-const sessionWaits = createSometimesProperty(
-  'A request waits until its replica has caught up with the session.',
-  () => ({
+const sessionWaits: CorrectnessProperty<ConsistencyParams, ConsistencyStates> = {
+  kind: 'sometimes',
+  description: 'A request waits until its replica has caught up with the session.',
+  monitor: () => ({
     changed: ({ role, node, after }) =>
       after &&
       ((role === 'ordered' && after.blockedGets.length > 0) ||
@@ -106,7 +102,7 @@ const sessionWaits = createSometimesProperty(
         ? `${node} blocks a client’s request`
         : undefined,
   }),
-);
+};
 
 /**
  * The models are listed from weakest to strongest, because the weakest violated model is the most

@@ -237,17 +237,6 @@ const converged: CorrectnessProperty<CrdtParams, CrdtStates> = {
   },
 };
 
-const createSometimesProperty = (
-  description: string,
-  judged: (params: CrdtParams) => boolean,
-  monitor: (params: CrdtParams) => PropertyMonitor<CrdtStates>,
-): CorrectnessProperty<CrdtParams, CrdtStates> => ({
-  kind: 'sometimes',
-  description,
-  isChecked: judged,
-  monitor,
-});
-
 /** Creates a monitor that collects all updates and checks them once, at the end of the run. */
 const createEndOfRunMonitor = (
   findViolation: (registry: CrdtUpdateRegistry) => string | undefined,
@@ -262,25 +251,27 @@ const createEndOfRunMonitor = (
   };
 };
 
-const addWins = createSometimesProperty(
-  'An add survives a concurrent remove.',
-  (params) => params.type === 'or-set',
-  () =>
+const addWins: CorrectnessProperty<CrdtParams, CrdtStates> = {
+  kind: 'sometimes',
+  description: 'An add survives a concurrent remove.',
+  isChecked: (params) => params.type === 'or-set',
+  monitor: () =>
     createEndOfRunMonitor(
       (registry) => findAddsSurvivingConcurrentRemoves(registry)[0] && 'an add survived a concurrent remove',
     ),
-);
+};
 
-const tombstoneCollected = createSometimesProperty(
-  'A tombstone is garbage-collected after every replica has received it.',
-  (params) => params.type === 'or-set' && params.collect,
-  () => ({
+const tombstoneCollected: CorrectnessProperty<CrdtParams, CrdtStates> = {
+  kind: 'sometimes',
+  description: 'A tombstone is garbage-collected after every replica has received it.',
+  isChecked: (params) => params.type === 'or-set' && params.collect,
+  monitor: () => ({
     changed: ({ role, node, before, after }) =>
       role === 'replica' && before && after && countTombstones(after) < countTombstones(before)
         ? `${node} garbage-collects tombstones`
         : undefined,
   }),
-);
+};
 
 const countTombstones = (state: CrdtReplicaState) =>
   'gone' in state.data ? Object.keys(state.data.gone).length : 0;

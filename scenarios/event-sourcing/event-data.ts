@@ -10,8 +10,8 @@ type EventSourcingEventData =
   | { readonly eventType: 'find own command' }
   /** A handler folded a whole stream without a snapshot. */
   | { readonly eventType: 'replay whole stream' }
-  /** A projection restarted and resumes after its checkpoint, which is a log position. */
-  | { readonly eventType: 'resume'; readonly checkpoint: number }
+  /** A projection restarted and resumes after its checkpoint. */
+  | { readonly eventType: 'resume' }
   /** A projection ignored a duplicate event. */
   | { readonly eventType: 'skip' }
   /** A projection dropped its view and replays from the first event. */

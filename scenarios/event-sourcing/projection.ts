@@ -193,7 +193,6 @@ export function createProjectionProtocol(
           : [
               logEvent(`resumes from its checkpoint at position ${disk.checkpoint}`, {
                 eventType: 'resume',
-                checkpoint: disk.checkpoint,
               }),
             ]),
         subscribeToEventStore(disk.checkpoint),

@@ -12,7 +12,6 @@ import {
   MAILER_NODE,
   SNAPSHOT_CACHE_NODE,
 } from './protocol.ts';
-import { eventSourcingQuestionGenerators } from './question-generators.ts';
 import { eventSourcingRoles } from './roles.ts';
 import { stories } from './stories.ts';
 import { vocabulary } from './vocabulary.ts';
@@ -154,5 +153,4 @@ export default defineScenario({
   ],
   describeNode,
   presentation: eventSourcingPresentation,
-  questionGenerators: eventSourcingQuestionGenerators,
 });

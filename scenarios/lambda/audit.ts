@@ -34,9 +34,6 @@ export class LambdaInvocationAuditor {
   get inFlight(): number {
     return this.#inFlight[0]! + this.#inFlight[1]!;
   }
-  getInFlight(fn: number): number {
-    return this.#inFlight[fn]!;
-  }
 
   recordArrival(): void {
     this.arrived++;

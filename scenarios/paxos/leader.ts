@@ -337,11 +337,7 @@ function onAccepted(
   const next = recordDecision(counted, decision, rules, effects);
   if (getNextSlotToApply(next.replica) < slot)
     effects.push(
-      logEvent(`sees that slot ${slot} is chosen before slot ${getNextSlotToApply(next.replica)}`, {
-        eventType: 'choose out of order',
-        slot,
-        nextSlot: getNextSlotToApply(next.replica),
-      }),
+      addTraceNote(`sees that slot ${slot} is chosen before slot ${getNextSlotToApply(next.replica)}`),
     );
   return [next, ...effects];
 }

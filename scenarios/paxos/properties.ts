@@ -25,17 +25,6 @@ const disjointQuorums: Exemption<PaxosParams> = {
     'If a phase 1 quorum can miss a phase 2 quorum, a proposer can overlook a value that was already chosen.',
 };
 
-const defineInvariant = (
-  description: string,
-  fold: (params: PaxosParams) => PureMonitorReducer<unknown, PaxosStates>,
-  exemptions?: readonly Exemption<PaxosParams>[],
-): CorrectnessProperty<PaxosParams, PaxosStates> => ({
-  kind: 'always',
-  description,
-  fold,
-  exemptions,
-});
-
 /** Builds a fold that runs `check` on each slot affected by a state change. */
 const checkChangedSlots =
   (
@@ -63,9 +52,11 @@ const formatSlotSuffix = (slot: number, params: PaxosParams) => (params.multi ? 
 const formatBallot = (ballot: PaxosBallotRecord) =>
   `${ballot.commandId} (ballot ${ballot.ballot}, accepted by ${ballot.acceptedBy.join(' and ')})`;
 
-const agreement = defineInvariant(
-  'Only one value is ever chosen. A value is chosen when a phase 2 quorum accepts it in the same ballot (Lamport 2001, §2.1).',
-  checkChangedSlots((slot, history, _before, params) => {
+const agreement: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'always',
+  description:
+    'Only one value is ever chosen. A value is chosen when a phase 2 quorum accepts it in the same ballot (Lamport 2001, §2.1).',
+  fold: checkChangedSlots((slot, history, _before, params) => {
     const [first, ...later] = (history.votes[slot] ?? []).filter(
       (b) => b.acceptedBy.length >= getPhase2QuorumSize(params),
     );
@@ -76,12 +67,14 @@ const agreement = defineInvariant(
       `two values are chosen${formatSlotSuffix(slot, params)}: ${formatBallot(first)} and ${formatBallot(other)}`
     );
   }),
-  [disjointQuorums],
-);
+  exemptions: [disjointQuorums],
+};
 
-const staysChosen = defineInvariant(
-  'Once a value is chosen, every proposal with a higher ballot has the same value (Lamport 2001, §2.2, P2b).',
-  checkChangedSlots((slot, history, _before, params) => {
+const staysChosen: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'always',
+  description:
+    'Once a value is chosen, every proposal with a higher ballot has the same value (Lamport 2001, §2.2, P2b).',
+  fold: checkChangedSlots((slot, history, _before, params) => {
     const first = findChosenBallot(history, slot, getPhase2QuorumSize(params));
     const other =
       first &&
@@ -93,12 +86,13 @@ const staysChosen = defineInvariant(
       `${formatBallot(first)} was chosen${formatSlotSuffix(slot, params)}, but ballot ${other.ballot} proposes ${other.commandId}`
     );
   }),
-  [disjointQuorums],
-);
+  exemptions: [disjointQuorums],
+};
 
-const oneValuePerBallot = defineInvariant(
-  'Each ballot belongs to one proposer and has one value (Lamport 2001, §2.4).',
-  checkChangedSlots((slot, history, _before, params) => {
+const oneValuePerBallot: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'always',
+  description: 'Each ballot belongs to one proposer and has one value (Lamport 2001, §2.4).',
+  fold: checkChangedSlots((slot, history, _before, params) => {
     const ballots = history.votes[slot] ?? [];
     const duplicate = ballots.find((b, i) => b.ballot === ballots[i + 1]?.ballot);
     const other = duplicate && ballots.find((b) => b.ballot === duplicate.ballot && b !== duplicate);
@@ -107,11 +101,13 @@ const oneValuePerBallot = defineInvariant(
       `ballot ${other.ballot} proposes both ${duplicate.commandId} and ${other.commandId}${formatSlotSuffix(slot, params)}`
     );
   }),
-);
+};
 
-const durablePromises = defineInvariant(
-  'Once an acceptor has sent a promise or an acceptance, it never loses it, even after a restart (Lamport 2001, §2.5).',
-  () => ({
+const durablePromises: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'always',
+  description:
+    'Once an acceptor has sent a promise or an acceptance, it never loses it, even after a restart (Lamport 2001, §2.5).',
+  fold: () => ({
     start: EMPTY_PAXOS_VOTE_HISTORY,
     changed(history: PaxosVoteHistory, change) {
       const { role, node, before, after } = change;
@@ -129,15 +125,17 @@ const durablePromises = defineInvariant(
       return updatePaxosVoteHistory(history, change);
     },
   }),
-);
+};
 
 interface ProposedCommandIds {
   readonly ids: readonly string[];
 }
 
-const validity = defineInvariant(
-  'Acceptors only accept values that were proposed, or no-ops in Multi-Paxos (Lamport 2001, §2.1).',
-  () => ({
+const validity: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'always',
+  description:
+    'Acceptors only accept values that were proposed, or no-ops in Multi-Paxos (Lamport 2001, §2.1).',
+  fold: () => ({
     start: { ids: [PAXOS_NO_OP_COMMAND.id] } as ProposedCommandIds,
     changed(proposed: ProposedCommandIds, { role, node, before, after }) {
       const add = (id: string) => (proposed.ids.includes(id) ? proposed : { ids: [...proposed.ids, id] });
@@ -151,11 +149,12 @@ const validity = defineInvariant(
       return unproposed ? `${node} accepts ${unproposed.command.id}, which was never proposed` : proposed;
     },
   }),
-);
+};
 
-const learnedMeansChosen = defineInvariant(
-  'A node treats a value as chosen only if a phase 2 quorum has accepted it in the same ballot.',
-  (params) => ({
+const learnedMeansChosen: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'always',
+  description: 'A node treats a value as chosen only if a phase 2 quorum has accepted it in the same ballot.',
+  fold: (params) => ({
     start: EMPTY_PAXOS_VOTE_HISTORY,
     changed(previous: PaxosVoteHistory, change) {
       const { role, node, before, after } = change;
@@ -181,36 +180,36 @@ const learnedMeansChosen = defineInvariant(
       return history;
     },
   }),
-);
+};
 
 /** The command id in each slot, according to the first replica that applied it. */
 type Applied = readonly string[];
 
 const appliedInOrder: CorrectnessProperty<PaxosParams, PaxosStates> = {
-  ...defineInvariant(
+  kind: 'always',
+  description:
     'Slots may be chosen in any order, but every replica applies the same commands in slot order (Lamport 2001, §3).',
-    () => ({
-      start: [] as Applied,
-      changed(appliedIds: Applied, { role, node, before, after }) {
-        if (role !== 'learner' && role !== 'leader') return appliedIds;
-        const [applied, previouslyApplied] = [
-          after?.replica.appliedDecisions,
-          before?.replica.appliedDecisions,
-        ];
-        if (!applied || applied === previouslyApplied) return appliedIds;
-        let next = appliedIds;
-        for (let i = previouslyApplied?.length ?? 0; i < applied.length; i++) {
-          const { slot, command } = getElementOrThrow(applied, i);
-          if (slot !== i + 1) return `${node} applies slot ${slot} before slot ${i + 1}`;
-          if (next[i] === undefined) next = [...next, command.id];
-          else if (next[i] !== command.id)
-            return `${node} applies ${command.id} in slot ${slot}, but another replica applied ${next[i]} in that slot`;
-        }
-        return next;
-      },
-    }),
-    [disjointQuorums],
-  ),
+  fold: () => ({
+    start: [] as Applied,
+    changed(appliedIds: Applied, { role, node, before, after }) {
+      if (role !== 'learner' && role !== 'leader') return appliedIds;
+      const [applied, previouslyApplied] = [
+        after?.replica.appliedDecisions,
+        before?.replica.appliedDecisions,
+      ];
+      if (!applied || applied === previouslyApplied) return appliedIds;
+      let next = appliedIds;
+      for (let i = previouslyApplied?.length ?? 0; i < applied.length; i++) {
+        const { slot, command } = getElementOrThrow(applied, i);
+        if (slot !== i + 1) return `${node} applies slot ${slot} before slot ${i + 1}`;
+        if (next[i] === undefined) next = [...next, command.id];
+        else if (next[i] !== command.id)
+          return `${node} applies ${command.id} in slot ${slot}, but another replica applied ${next[i]} in that slot`;
+      }
+      return next;
+    },
+  }),
+  exemptions: [disjointQuorums],
   isChecked: (params) => params.multi,
 };
 
@@ -223,61 +222,68 @@ const linearizable: CorrectnessProperty<PaxosParams, PaxosStates> = {
   monitor: () => createHistoryConsistencyMonitor('map', 'linearizable'),
 };
 
-const defineReachability = (
-  description: string,
-  fold: (params: PaxosParams) => PureMonitorReducer<unknown, PaxosStates>,
-): CorrectnessProperty<PaxosParams, PaxosStates> => ({
+const valueAdopted: CorrectnessProperty<PaxosParams, PaxosStates> = {
   kind: 'sometimes',
-  description,
-  fold,
-});
+  description: 'A proposer has to adopt another proposer’s value.',
+  fold: () => ({
+    start: 0,
+    changed: (unchanged: number, { role, node, before, after }) =>
+      role === 'proposer' &&
+      after?.command &&
+      after.command.id !== after.ownCommand.id &&
+      before?.command !== after.command
+        ? `${node} proposes ${after.command.id} instead of ${after.ownCommand.id}`
+        : unchanged,
+  }),
+};
 
-const valueAdopted = defineReachability('A proposer has to adopt another proposer’s value.', () => ({
-  start: 0,
-  changed: (unchanged: number, { role, node, before, after }) =>
-    role === 'proposer' &&
-    after?.command &&
-    after.command.id !== after.ownCommand.id &&
-    before?.command !== after.command
-      ? `${node} proposes ${after.command.id} instead of ${after.ownCommand.id}`
-      : unchanged,
-}));
+const ballotRefused: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'sometimes',
+  description: 'A ballot is preempted by a higher one.',
+  fold: () => ({
+    start: 0,
+    changed: (unchanged: number, { role, node, before, after }) =>
+      role === 'proposer' && after && before && after.abandonedBallotCount > before.abandonedBallotCount
+        ? `${node} abandons ballot ${before.ballot}`
+        : unchanged,
+  }),
+};
 
-const ballotRefused = defineReachability('A ballot is preempted by a higher one.', () => ({
-  start: 0,
-  changed: (unchanged: number, { role, node, before, after }) =>
-    role === 'proposer' && after && before && after.abandonedBallotCount > before.abandonedBallotCount
-      ? `${node} abandons ballot ${before.ballot}`
-      : unchanged,
-}));
+const chosenOutOfOrder: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'sometimes',
+  description: 'A slot is chosen before an earlier slot.',
+  fold: (params) => ({
+    start: EMPTY_PAXOS_VOTE_HISTORY,
+    changed(before: PaxosVoteHistory, change) {
+      const history = updatePaxosVoteHistory(before, change);
+      for (const slot of listSlotsWithChangedVotes(before, history))
+        if (
+          slot > 1 &&
+          findChosenBallot(history, slot, getPhase2QuorumSize(params)) &&
+          !findChosenBallot(before, slot, getPhase2QuorumSize(params))
+        )
+          for (let earlier = slot - 1; earlier > 0; earlier--)
+            if (!findChosenBallot(history, earlier, getPhase2QuorumSize(params)))
+              return `slot ${slot} is chosen before slot ${earlier}`;
+      return history;
+    },
+  }),
+};
 
-const chosenOutOfOrder = defineReachability('A slot is chosen before an earlier slot.', (params) => ({
-  start: EMPTY_PAXOS_VOTE_HISTORY,
-  changed(before: PaxosVoteHistory, change) {
-    const history = updatePaxosVoteHistory(before, change);
-    for (const slot of listSlotsWithChangedVotes(before, history))
-      if (
-        slot > 1 &&
-        findChosenBallot(history, slot, getPhase2QuorumSize(params)) &&
-        !findChosenBallot(before, slot, getPhase2QuorumSize(params))
-      )
-        for (let earlier = slot - 1; earlier > 0; earlier--)
-          if (!findChosenBallot(history, earlier, getPhase2QuorumSize(params)))
-            return `slot ${slot} is chosen before slot ${earlier}`;
-    return history;
-  },
-}));
-
-const gapFilled = defineReachability('A new leader fills a gap in the log with a no-op.', () => ({
-  start: 0,
-  changed: (unchanged: number, { role, node, before, after }) =>
-    role === 'leader' &&
-    after?.role === 'leading' &&
-    before?.role !== 'leading' &&
-    Object.values(after.inFlight).some((p) => p.command.id === PAXOS_NO_OP_COMMAND.id)
-      ? `${node} fills a gap`
-      : unchanged,
-}));
+const gapFilled: CorrectnessProperty<PaxosParams, PaxosStates> = {
+  kind: 'sometimes',
+  description: 'A new leader fills a gap in the log with a no-op.',
+  fold: () => ({
+    start: 0,
+    changed: (unchanged: number, { role, node, before, after }) =>
+      role === 'leader' &&
+      after?.role === 'leading' &&
+      before?.role !== 'leading' &&
+      Object.values(after.inFlight).some((p) => p.command.id === PAXOS_NO_OP_COMMAND.id)
+        ? `${node} fills a gap`
+        : unchanged,
+  }),
+};
 
 export const properties: Readonly<Record<string, CorrectnessProperty<PaxosParams, PaxosStates>>> = {
   agreement: { ...agreement, testedBy: ['slots_chosen'] },

@@ -79,7 +79,6 @@ export function createPaxosProposer(
           ctx,
           rules,
           `is preempted by ballot ${message.promised} ${subject}`,
-          message.promised,
         );
       },
       Accepted(state, message, from, ctx) {
@@ -105,13 +104,7 @@ export function createPaxosProposer(
       begin: (state, ctx) => startPhase1(state, ctx, rules),
       roundTimeout(state, ctx) {
         if (state.phase !== 'prepare' && state.phase !== 'accept') return [state];
-        return abandonBallot(
-          state,
-          ctx,
-          rules,
-          `times out waiting for a quorum in ballot ${state.ballot}`,
-          null,
-        );
+        return abandonBallot(state, ctx, rules, `times out waiting for a quorum in ballot ${state.ballot}`);
       },
     },
   };
@@ -188,14 +181,7 @@ function abandonBallot(
   ctx: PaxosContext,
   rules: PaxosRules,
   reason: string,
-  promised: number | null,
 ): PaxosTransition<PaxosProposerState, PaxosProposerTimer> {
-  const eventData = {
-    eventType: 'abandon ballot',
-    ballot: state.ballot,
-    phase: state.phase,
-    promised,
-  } as const;
   const next: PaxosProposerState = {
     ...state,
     phase: 'waiting',
@@ -203,7 +189,7 @@ function abandonBallot(
   };
   if (ctx.params.backoff === 'none') {
     const [retried, ...effects] = startPhase1(next, ctx, rules);
-    return [retried, logEvent(reason, eventData), ...effects];
+    return [retried, addTraceNote(reason), ...effects];
   }
   const backoffUs = rules.chooseBackoffUs(
     ctx.sampleUs(ctx.params.wait) * 2 ** Math.min(state.abandonedBallotCount, 5),
@@ -211,7 +197,7 @@ function abandonBallot(
   return [
     next,
     setStateLabel('waits', `${Math.round(backoffUs / 1000)} ms`),
-    logEvent(`${reason} and backs off for ${Math.round(backoffUs / 1000)} ms`, eventData),
+    addTraceNote(`${reason} and backs off for ${Math.round(backoffUs / 1000)} ms`),
     cancelTimer('roundTimeout'),
     setTimer('begin', backoffUs),
   ];

@@ -6,6 +6,7 @@ import {
   type LiveSimulationState,
   NON_BYZANTINE_FAULTS,
 } from '@quorum/sim';
+import { calculations } from './calculations.ts';
 import { describeNode } from './describe-node.ts';
 import { createPaxosMetricsCollector, metrics } from './metrics.ts';
 import { mutants } from './mutants.ts';
@@ -19,7 +20,6 @@ import {
 import { presets } from './presets.ts';
 import { properties } from './properties.ts';
 import { type PaxosStates, paxosRoles } from './protocol.ts';
-import { calculations, paxosQuestionGenerators } from './question-generators.ts';
 import { stories } from './stories.ts';
 import { vocabulary } from './vocabulary.ts';
 
@@ -119,6 +119,5 @@ export default defineScenario({
     footer: formatPaxosAssumptionsFooter,
     window: getPaxosTimeWindow,
   },
-  questionGenerators: paxosQuestionGenerators,
   calculations,
 });

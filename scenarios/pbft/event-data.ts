@@ -2,8 +2,6 @@ import { createScenarioEventHelpers } from '@quorum/sim';
 
 /** Structured data attached to PBFT's trace events. */
 type PbftEventData =
-  /** A replica asks for a later view. `prepared` is the number of certificates that it sends. */
-  | { readonly eventType: 'request view change'; readonly view: number; readonly prepared: number }
   /** A new primary starts its view. `reproposedCount` is the number of requests that it proposes again. */
   | { readonly eventType: 'start view'; readonly view: number; readonly reproposedCount: number }
   /** Marks a PrePrepare, Prepare or Commit message with its sequence number. */

@@ -19,9 +19,6 @@ export class ByzantineNodeTracker {
   has(id: string): boolean {
     return this.#ids.has(id);
   }
-  get all(): readonly string[] {
-    return [...this.#ids];
-  }
   /** Returns a note to append to a violation if the cluster cannot tolerate this many Byzantine nodes. */
   formatExcessFaultsSuffix(params: PbftParams): string {
     const count = this.#ids.size;

@@ -224,15 +224,6 @@ const requestsComplete: CorrectnessProperty<PbftParams, PbftStates> = {
   },
 };
 
-const defineReachability = (
-  description: string,
-  createMonitor: (params: PbftParams) => ReturnType<typeof createHonestReplicaMonitor>,
-): CorrectnessProperty<PbftParams, PbftStates> => ({
-  kind: 'sometimes',
-  description,
-  monitor: createMonitor,
-});
-
 export const properties: Readonly<Record<string, CorrectnessProperty<PbftParams, PbftStates>>> = {
   agreement: agreement,
   'unique prepared certificates': oneCertificate,
@@ -241,14 +232,18 @@ export const properties: Readonly<Record<string, CorrectnessProperty<PbftParams,
   'correct client results': trueResult,
   linearizable,
   liveness: requestsComplete,
-  'view change': defineReachability('A new primary starts a view.', (params) =>
-    createHonestReplicaMonitor(params, (node, _before, after) =>
-      after.view > 0 && after.mode === 'normal' ? `${node} enters view ${after.view}` : undefined,
-    ),
-  ),
-  'conflicting pre-prepares': defineReachability(
-    'Two honest replicas have different pre-prepares for the same view and sequence number.',
-    (params) => {
+  'view change': {
+    kind: 'sometimes',
+    description: 'A new primary starts a view.',
+    monitor: (params) =>
+      createHonestReplicaMonitor(params, (node, _before, after) =>
+        after.view > 0 && after.mode === 'normal' ? `${node} enters view ${after.view}` : undefined,
+      ),
+  },
+  'conflicting pre-prepares': {
+    kind: 'sometimes',
+    description: 'Two honest replicas have different pre-prepares for the same view and sequence number.',
+    monitor: (params) => {
       const claims = new Map<string, PbftClientRequest | null>();
       return createHonestReplicaMonitor(params, (node, before, after) => {
         if (before?.log === after.log) return undefined;
@@ -262,14 +257,15 @@ export const properties: Readonly<Record<string, CorrectnessProperty<PbftParams,
         return undefined;
       });
     },
-  ),
-  'prepared request re-proposed': defineReachability(
-    'A new primary re-proposes a prepared request in its view.',
-    (params) =>
+  },
+  'prepared request re-proposed': {
+    kind: 'sometimes',
+    description: 'A new primary re-proposes a prepared request in its view.',
+    monitor: (params) =>
       createHonestReplicaMonitor(params, (node, _before, after) =>
         after.mode === 'normal' && after.newView?.proposals.some((proposal) => proposal.request !== null)
           ? `${node} re-proposes a request in view ${after.view}`
           : undefined,
       ),
-  ),
+  },
 };

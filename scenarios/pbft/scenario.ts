@@ -12,7 +12,6 @@ import { params, validatePbftParams } from './params.ts';
 import { findPbftHighlightSpan, formatPbftAssumptionsFooter, formatPbftHeadline } from './presentation.ts';
 import { presets } from './presets.ts';
 import { properties, tooManyFaultyReplicas } from './properties.ts';
-import { pbftQuestionGenerators } from './question-generators.ts';
 import { type PbftStates, pbftRoles } from './roles.ts';
 import type { PbftReplicaState } from './state.ts';
 import { stories } from './stories.ts';
@@ -106,5 +105,4 @@ export default defineScenario({
     span: findPbftHighlightSpan,
     footer: formatPbftAssumptionsFooter,
   },
-  questionGenerators: pbftQuestionGenerators,
 });

@@ -59,9 +59,8 @@ export function startViewChange(
         : 'times out as primary';
   step.effects.push(
     setStateLabel('changing', `view ${view}`),
-    logEvent(
+    addTraceNote(
       `${reason} and requests view ${view}${prepared.length > 0 ? ` with ${formatCountWithNoun(prepared.length, 'prepared request')}` : ''}`,
-      { eventType: 'request view change', view, prepared: prepared.length },
     ),
   );
   const next: PbftReplicaState = {

@@ -3,7 +3,6 @@ import type {
   Exemption,
   LiveSimulationState,
   PlannedFault,
-  PropertyMonitor,
   PureMonitorReducer,
 } from '@quorum/sim';
 import { createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
@@ -232,29 +231,22 @@ const linearizable: CorrectnessProperty<QuorumParams, QuorumStates> = {
   monitor: () => createHistoryConsistencyMonitor('register', 'linearizable', undefined, 60),
 };
 
-const createSometimesProperty = (
-  description: string,
-  monitor: () => PropertyMonitor<QuorumStates>,
-): CorrectnessProperty<QuorumParams, QuorumStates> => ({
+const staleReadOccurs: CorrectnessProperty<QuorumParams, QuorumStates> = {
   kind: 'sometimes',
-  description,
-  monitor,
-});
-
-const staleReadOccurs = createSometimesProperty(
-  'A read is served by replicas that have not received the latest committed write.',
-  () => {
+  description: 'A read is served by replicas that have not received the latest committed write.',
+  monitor: () => {
     const history = new QuorumStaleReadTracker();
     return {
       eventKinds: ['invoke', 'return'],
       event: (event) => (history.observe(event)?.missedValue === undefined ? undefined : 'a stale read'),
     };
   },
-);
+};
 
-const uncommittedWriteIsRead = createSometimesProperty(
-  'A read returns a write that has not committed yet.',
-  () => {
+const uncommittedWriteIsRead: CorrectnessProperty<QuorumParams, QuorumStates> = {
+  kind: 'sometimes',
+  description: 'A read returns a write that has not committed yet.',
+  monitor: () => {
     const history = new QuorumStaleReadTracker();
     return {
       eventKinds: ['invoke', 'return'],
@@ -268,12 +260,16 @@ const uncommittedWriteIsRead = createSometimesProperty(
       },
     };
   },
-);
+};
 
-const hintIsStored = createSometimesProperty('A fallback node stores a hint.', () => ({
-  changed: ({ role, node, after }) =>
-    role !== 'client' && after && after.disk.hints.length > 0 ? `${node} stores a hint` : undefined,
-}));
+const hintIsStored: CorrectnessProperty<QuorumParams, QuorumStates> = {
+  kind: 'sometimes',
+  description: 'A fallback node stores a hint.',
+  monitor: () => ({
+    changed: ({ role, node, after }) =>
+      role !== 'client' && after && after.disk.hints.length > 0 ? `${node} stores a hint` : undefined,
+  }),
+};
 
 export const quorumProperties = {
   'no stale reads': freshReads,

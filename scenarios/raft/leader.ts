@@ -264,10 +264,7 @@ export function stepDownIfQuorumLost(
   if (state.role.kind !== 'leader') return [state];
   const nextCheck = setTimer('checkQuorum', ctx.sampleUs(ctx.params.electionTimeout));
   const now = ctx.uptimeUs;
-  if (
-    !rules.checksQuorum ||
-    getMajorityValue(state, state.role, ctx, rules, now, 'lastContactUs') >= state.role.quorumCheckedAtUs
-  )
+  if (getMajorityValue(state, state.role, ctx, rules, now, 'lastContactUs') >= state.role.quorumCheckedAtUs)
     return [
       replaceRaftRole(
         state,

@@ -1,4 +1,4 @@
-import type { CorrectnessProperty, PropertyMonitor } from '@quorum/sim';
+import type { CorrectnessProperty } from '@quorum/sim';
 import { FaultFreePeriodTracker } from '@quorum/sim';
 import { findLastMatchingLogIndex } from './log.ts';
 import type { RaftParams } from './params.ts';
@@ -80,46 +80,45 @@ const operationsSucceed: CorrectnessProperty<RaftParams, RaftStates> = {
   },
 };
 
-const defineReachability = (
-  description: string,
-  monitor: () => PropertyMonitor<RaftStates>,
-): CorrectnessProperty<RaftParams, RaftStates> => ({
+const splitVote: CorrectnessProperty<RaftParams, RaftStates> = {
   kind: 'sometimes',
-  description,
-  monitor,
-});
+  description: 'A term has two or more candidates and no winner.',
+  monitor: () => {
+    const candidatesByTerm = new Map<number, Set<string>>();
+    const wonTerms = new Set<number>();
+    return createRaftStateChangeMonitor((node, before, after) => {
+      if (!after) return undefined;
+      const { currentTerm } = after.disk;
+      if (after.role.kind === 'leader') wonTerms.add(currentTerm);
+      if (
+        after.role.kind === 'candidate' &&
+        !after.role.isPreVote &&
+        before?.disk.currentTerm !== currentTerm
+      ) {
+        candidatesByTerm.set(currentTerm, (candidatesByTerm.get(currentTerm) ?? new Set()).add(node));
+        if ((candidatesByTerm.get(currentTerm - 1)?.size ?? 0) > 1 && !wonTerms.has(currentTerm - 1))
+          return `term ${currentTerm - 1} ended without a leader`;
+      }
+      return undefined;
+    });
+  },
+};
 
-const splitVote = defineReachability('A term has two or more candidates and no winner.', () => {
-  const candidatesByTerm = new Map<number, Set<string>>();
-  const wonTerms = new Set<number>();
-  return createRaftStateChangeMonitor((node, before, after) => {
-    if (!after) return undefined;
-    const { currentTerm } = after.disk;
-    if (after.role.kind === 'leader') wonTerms.add(currentTerm);
-    if (
-      after.role.kind === 'candidate' &&
-      !after.role.isPreVote &&
-      before?.disk.currentTerm !== currentTerm
-    ) {
-      candidatesByTerm.set(currentTerm, (candidatesByTerm.get(currentTerm) ?? new Set()).add(node));
-      if ((candidatesByTerm.get(currentTerm - 1)?.size ?? 0) > 1 && !wonTerms.has(currentTerm - 1))
-        return `term ${currentTerm - 1} ended without a leader`;
-    }
-    return undefined;
-  });
-});
+const twoLeaders: CorrectnessProperty<RaftParams, RaftStates> = {
+  kind: 'sometimes',
+  description: 'Two servers act as leader at the same time, in different terms.',
+  monitor: () =>
+    createRaftStateChangeMonitor((node, before, after, world) => {
+      if (after?.role.kind !== 'leader' || before?.role.kind === 'leader') return undefined;
+      const other = world.listStates('server').find(({ id, state }) => id !== node && isLeader(state));
+      return other && `${other.id} still acts as leader when ${node} wins term ${after.disk.currentTerm}`;
+    }),
+};
 
-const twoLeaders = defineReachability('Two servers act as leader at the same time, in different terms.', () =>
-  createRaftStateChangeMonitor((node, before, after, world) => {
-    if (after?.role.kind !== 'leader' || before?.role.kind === 'leader') return undefined;
-    const other = world.listStates('server').find(({ id, state }) => id !== node && isLeader(state));
-    return other && `${other.id} still acts as leader when ${node} wins term ${after.disk.currentTerm}`;
-  }),
-);
-
-const conflictTruncated = defineReachability(
-  'A follower truncates entries that conflict with the leader’s log.',
-  () =>
+const conflictTruncated: CorrectnessProperty<RaftParams, RaftStates> = {
+  kind: 'sometimes',
+  description: 'A follower truncates entries that conflict with the leader’s log.',
+  monitor: () =>
     createRaftStateChangeMonitor((node, before, after) => {
       if (!before || !after || before.disk.log === after.disk.log) return undefined;
       const lastMatchingIndex = findLastMatchingLogIndex(before.disk.log, after.disk.log);
@@ -127,7 +126,7 @@ const conflictTruncated = defineReachability(
         ? `${node} truncated its log starting at entry ${lastMatchingIndex + 1}`
         : undefined;
     }),
-);
+};
 
 /** Safety properties, liveness properties, and situations that some runs should reach. */
 export const properties = {

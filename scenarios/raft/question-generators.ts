@@ -1,5 +1,5 @@
 import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
-import { getEventsOfKind, getFaultEvents } from '@quorum/sim';
+import { getEventsOfKind } from '@quorum/sim';
 import { joinWithAnd } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { RaftParams } from './params.ts';
@@ -80,95 +80,7 @@ const whoWins: QuestionGenerator<RaftParams> = {
   },
 };
 
-/** Asks what happens to the entries that a partitioned leader accepted. */
-const afterHealing: QuestionGenerator<RaftParams> = {
-  id: 'raft-after-healing',
-  topic: 'consensus',
-  level: 3,
-  preset: 'partition',
-  generate(run) {
-    const heal = getFaultEvents(run, 'heal')[0];
-    const { leaderLoss, successor, leaderships } = getElectionHistory(run);
-    if (!heal || !leaderLoss || !successor || successor.at > heal.at) return undefined;
-    const { term } = leaderships.findLast((r) => r.node === leaderLoss.node && r.at < leaderLoss.at) ?? {
-      term: 1,
-    };
-    const removed = findEvents(run, 'truncate').find((n) => n.at > heal.at && n.node === leaderLoss.node);
-    if (!removed) return undefined;
-    return {
-      until: heal.at,
-      prompt: `A network partition leaves the leader of a Raft cluster in the minority, where it keeps appending writes in term ${term}. The majority elects a new leader for term ${successor.term}, which commits writes of its own. When the partition heals, what happens to the entries that only the minority has?`,
-      choices: [
-        {
-          text: 'They are replaced with the new leader’s entries',
-          isCorrect: true,
-          explanation:
-            'The old leader truncates its log at the first conflict. These writes were never acknowledged.',
-        },
-        {
-          text: 'They are sent to the new leader, which appends them',
-          isCorrect: false,
-          explanation: 'Entries flow only from the leader to its followers, never the other way.',
-        },
-        {
-          text: 'They are merged into the log in timestamp order',
-          isCorrect: false,
-          explanation: 'Raft entries have no timestamps, and an entry never moves to a different index.',
-        },
-        {
-          text: 'They are kept, and the old leader takes over again',
-          isCorrect: false,
-          explanation:
-            'The term of the last entry matters more than log length, and a leader steps down as soon as it sees a higher term.',
-        },
-      ],
-      explanation:
-        'The AppendEntries consistency check finds where the two logs diverge, and the leader overwrites the follower’s log from there. Only uncommitted entries can be lost this way, because a server that is missing a committed entry cannot be elected.',
-    };
-  },
-};
-
-/** Asks how the election restriction applies to logs of different lengths. */
-const whoCannotWin: QuestionGenerator<RaftParams> = {
-  id: 'raft-who-cannot-win',
-  topic: 'consensus',
-  level: 3,
-  preset: 'distinct-logs',
-  generate(run, rng) {
-    const firstCandidacy = run.events.find((e) => e.kind === 'state' && e.state === 'candidate');
-    const { nodes } = run.params;
-    if (!firstCandidacy || nodes < 4) return undefined;
-    const majority = Math.floor(nodes / 2) + 1;
-    // Servers n1 to nk hold 1 to k entries of the same term, so nk can get the votes of n1 to nk.
-    const loser = 1 + Math.floor(rng() * (majority - 1));
-    const eligible = Array.from({ length: nodes - majority + 1 }, (_, i) => majority + i).slice(-3);
-    const describeServer = (length: number) => `The one whose log ends at index ${length}`;
-    return {
-      until: firstCandidacy.at - 1,
-      prompt: `The ${nodes} servers of a Raft cluster have logs that end at indexes ${joinWithAnd(Array.from({ length: nodes }, (_, i) => String(i + 1)))}, and every entry is from term 1. All of them are up. Which of these servers cannot win the next election, even if it times out first?`,
-      choices: [
-        {
-          text: describeServer(loser),
-          isCorrect: true,
-          explanation: `Only servers whose logs are no longer than its own will vote for it. That is ${loser} of ${nodes}, including itself, and it needs ${majority}.`,
-        },
-        ...eligible.map((k) => ({
-          text: describeServer(k),
-          isCorrect: false,
-          explanation: `Every server whose log is no longer than its own can vote for it. That is ${k} of ${nodes}, and it needs only ${majority}.`,
-        })),
-      ],
-      explanation:
-        'A server rejects a candidate whose last entry has a lower term than its own, or the same term and a lower index. The winner’s log is therefore at least as up to date as a majority’s and contains every committed entry. It does not have to be the longest log.',
-    };
-  },
-};
-
-export const raftQuestionGenerators: readonly QuestionGenerator<RaftParams>[] = [
-  whoWins,
-  afterHealing,
-  whoCannotWin,
-];
+export const raftQuestionGenerators: readonly QuestionGenerator<RaftParams>[] = [whoWins];
 
 const votesNeeded: NumericQuestionGenerator<RaftParams> = {
   id: 'raft-votes-needed',

@@ -64,8 +64,6 @@ export interface RaftRules {
    * Leases depend on this (§6.4.1).
    */
   isLeaderContactRecent(elapsedUs: number, minTimeoutUs: number): boolean;
-  /** A leader steps down when a majority stops responding (§6.2). */
-  readonly checksQuorum: boolean;
 }
 
 export const DEFAULT_RAFT_RULES: RaftRules = {
@@ -100,5 +98,4 @@ export const DEFAULT_RAFT_RULES: RaftRules = {
     commitIndex >= noopIndex && commitIndex >= lastChangeIndex,
   shouldStepDown: (members, leader) => !members.includes(leader),
   isLeaderContactRecent: (elapsedUs, minTimeoutUs) => elapsedUs < minTimeoutUs,
-  checksQuorum: true,
 };

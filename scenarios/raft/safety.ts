@@ -17,15 +17,6 @@ import type { RaftServerState } from './server.ts';
  * detected without reading the rest.
  */
 
-const defineInvariant = (
-  description: string,
-  monitor: (params: RaftParams) => PropertyMonitor<RaftStates>,
-): CorrectnessProperty<RaftParams, RaftStates> => ({
-  kind: 'always',
-  description,
-  monitor,
-});
-
 /** Creates a monitor of server state changes. `before` is undefined on a start, and `after` on a crash. */
 export const createRaftStateChangeMonitor = (
   onChange: (
@@ -98,9 +89,11 @@ const leaderAppendOnly = defineFoldInvariant<null>(
  * Checks by induction instead of comparing logs. If all entries with a given index and term hold the same
  * command and follow an entry of the same term, then two logs that share an entry are identical up to it.
  */
-const logMatching = defineInvariant(
-  'If two logs have an entry with the same index and term, they are identical up to that entry (Figure 3.2).',
-  () => {
+const logMatching: CorrectnessProperty<RaftParams, RaftStates> = {
+  kind: 'always',
+  description:
+    'If two logs have an entry with the same index and term, they are identical up to that entry (Figure 3.2).',
+  monitor: () => {
     const known = new Map<number, { entry: RaftLogEntry; previousTerm: number; node: string }>();
     return createRaftStateChangeMonitor((node, before, after) => {
       if (!after || before?.disk.log === after.disk.log) return undefined;
@@ -125,7 +118,7 @@ const logMatching = defineInvariant(
       return undefined;
     });
   },
-);
+};
 
 interface CommittedEntry {
   readonly entry: RaftLogEntry;
@@ -220,9 +213,10 @@ const leaderCompleteness = defineFoldInvariant<CommittedLog>(
   },
 );
 
-const committedEntriesSurvive = defineInvariant(
-  'A committed entry stays on a majority of servers across crashes and restarts (§3.8).',
-  () => {
+const committedEntriesSurvive: CorrectnessProperty<RaftParams, RaftStates> = {
+  kind: 'always',
+  description: 'A committed entry stays on a majority of servers across crashes and restarts (§3.8).',
+  monitor: () => {
     let committed = new CommittedLog();
     const logs = new Map<string, RaftLog>();
     return createRaftStateChangeMonitor((node, before, after) => {
@@ -260,11 +254,12 @@ const committedEntriesSurvive = defineInvariant(
       return undefined;
     });
   },
-);
+};
 
-const exactlyOnce = defineInvariant(
-  'A command takes effect only once, no matter how many times the client retries it (§6.3).',
-  () => {
+const exactlyOnce: CorrectnessProperty<RaftParams, RaftStates> = {
+  kind: 'always',
+  description: 'A command takes effect only once, no matter how many times the client retries it (§6.3).',
+  monitor: () => {
     const ids: Set<string> = new Set();
     /** The number of distinct commands among the committed entries up to each index. */
     const distinct: number[] = [0];
@@ -282,7 +277,7 @@ const exactlyOnce = defineInvariant(
         : undefined;
     });
   },
-);
+};
 
 const removedLeaderStepsDown: CorrectnessProperty<RaftParams, RaftStates> = {
   ...defineFoldInvariant<null>(

@@ -228,7 +228,7 @@ export function createRdsControlPlaneProtocol(
     onTimer: {
       checkHealth(state, ctx) {
         const { phase } = state.disk;
-        if (phase === 'watching' && rules.failsOver) return startFailover(state, rules, ctx);
+        if (phase === 'watching' && rules.failsOver) return startFailover(state, ctx);
         if (phase !== 'promoting' || ctx.params.mode === 'instance' || ctx.params.mode === 'replica')
           return [state, setTimer('checkHealth', ctx.params.deadAfter * US_PER_MS)];
         // The instance being promoted has failed too, so start another failover in a newer generation.
@@ -237,7 +237,7 @@ export function createRdsControlPlaneProtocol(
         ).mean;
         const timeoutUs = (ctx.params.deadAfter + 3 * promotionMs) * US_PER_MS;
         return ctx.uptimeUs - state.phaseStartUs > timeoutUs
-          ? startFailover(state, rules, ctx)
+          ? startFailover(state, ctx)
           : [state, setTimer('checkHealth', ctx.params.deadAfter * US_PER_MS)];
       },
       retry(state, ctx) {

@@ -11,7 +11,7 @@ import {
   INITIAL_DB_VOLATILE_STATE,
   showInstanceRole,
 } from './instance.ts';
-import { getLastLogGeneration, recordRequestIfNew } from './log.ts';
+import { recordRequestIfNew } from './log.ts';
 import { listWriterCandidates, type RdsParams } from './params.ts';
 import {
   acknowledgeDurableWrites,
@@ -250,7 +250,6 @@ export function createDbInstanceProtocol(
             {
               type: 'Position',
               generation: message.generation,
-              lastGeneration: getLastLogGeneration(next.disk.log),
               log: next.disk.log,
             },
             `LSN ${next.disk.log.length}`,

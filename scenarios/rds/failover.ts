@@ -49,8 +49,6 @@ export type RdsControlPlaneTimer = 'checkHealth' | 'retry' | 'operatorResponse';
 
 /** Each mutant changes one of these rules. */
 export interface RdsControlPlaneRules {
-  /** Whether RDS fails over only to a standby that holds every commit. */
-  readonly requiresInSyncStandby: boolean;
   /**
    * Whether RDS waits for a majority of the cluster and promotes the instance with the most recent log
    * record.
@@ -62,7 +60,6 @@ export interface RdsControlPlaneRules {
   readonly updatesDns: boolean;
 }
 export const DEFAULT_RDS_CONTROL_PLANE_RULES: RdsControlPlaneRules = {
-  requiresInSyncStandby: true,
   promotesMostUpToDate: true,
   failsOver: true,
   updatesDns: true,
@@ -145,7 +142,6 @@ export function startWriterPromotion(
 /** Reacts to missed heartbeats from the writer, as the deployment mode requires. */
 export function startFailover(
   state: RdsControlPlaneState,
-  rules: RdsControlPlaneRules,
   ctx: RdsNodeContext,
 ): RdsControlPlaneHandlerResult {
   const { params } = ctx;
@@ -155,7 +151,7 @@ export function startFailover(
   switch (params.mode) {
     case 'instance': {
       const standby = getElementOrThrow(others, 0);
-      if (rules.requiresInSyncStandby && !state.disk.inSyncReplicas.includes(standby))
+      if (!state.disk.inSyncReplicas.includes(standby))
         return [
           state,
           setStateLabel('waiting', writer),

@@ -24,17 +24,11 @@ export const findMostUpToDateLog = (logs: readonly WriteAheadLog[]): WriteAheadL
 
 /** Each mutant changes one of these rules. */
 export interface LogReplicationRules {
-  /** Whether records that do not directly follow the local log are rejected. */
-  readonly rejectsGaps: boolean;
   /** If this is false, every seventh record is dropped, as if an operator had skipped a replication error. */
   readonly neverSkipsLogRecords: boolean;
-  /** Whether messages from an older generation are rejected. */
-  readonly rejectsOldGenerations: boolean;
 }
 export const DEFAULT_LOG_REPLICATION_RULES: LogReplicationRules = {
-  rejectsGaps: true,
   neverSkipsLogRecords: true,
-  rejectsOldGenerations: true,
 };
 
 /**
@@ -49,14 +43,12 @@ export function mergeShippedRecords(
   rules: LogReplicationRules,
 ): { log: WriteAheadLog; lsn: number; isAccepted: boolean } {
   const { prevLsn, prevGeneration } = ship;
-  if (rules.rejectsGaps) {
-    if (prevLsn > log.length) return { log, lsn: log.length, isAccepted: false };
-    const previous = log[prevLsn - 1];
-    if (previous && previous.generation !== prevGeneration) {
-      let start = prevLsn - 1;
-      while (start > 0 && log[start - 1]?.generation === previous.generation) start--;
-      return { log, lsn: start, isAccepted: false };
-    }
+  if (prevLsn > log.length) return { log, lsn: log.length, isAccepted: false };
+  const previous = log[prevLsn - 1];
+  if (previous && previous.generation !== prevGeneration) {
+    let start = prevLsn - 1;
+    while (start > 0 && log[start - 1]?.generation === previous.generation) start--;
+    return { log, lsn: start, isAccepted: false };
   }
   const records = rules.neverSkipsLogRecords ? ship.records : ship.records.filter((r) => r.lsn % 7 !== 0);
   const end = prevLsn + ship.records.length;

@@ -98,7 +98,6 @@ export type RdsMessage =
   | {
       readonly type: 'Position';
       readonly generation: number;
-      readonly lastGeneration: number;
       readonly log: readonly WalRecord[];
     }
   | {

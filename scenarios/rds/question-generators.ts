@@ -1,10 +1,8 @@
 import type { QuestionGenerator } from '@quorum/sim';
-import { getCompletedOperations, getFaultEvents } from '@quorum/sim';
+import { getFaultEvents } from '@quorum/sim';
 import { getReplicaLagAt, listLongestOutagePerApp } from './headline.ts';
 import type { RdsMetrics } from './metrics.ts';
 import type { RdsParams } from './params.ts';
-
-/** These generators build quiz questions from the trace of a run. */
 
 /** Asks how many commits are lost when an asynchronous replica is promoted. */
 const replicaDataLossQuestion: QuestionGenerator<RdsParams, RdsMetrics> = {
@@ -60,62 +58,6 @@ const replicaDataLossQuestion: QuestionGenerator<RdsParams, RdsMetrics> = {
   },
 };
 
-/** Asks what a read after a write returns from a lagging replica. */
-const staleReadQuestion: QuestionGenerator<RdsParams> = {
-  id: 'rds-stale-read',
-  topic: 'aws',
-  level: 2,
-  preset: 'replica-lag',
-  generate(run) {
-    let lastWrite: { value: number; at: number } | undefined;
-    for (const { call: event, end } of getCompletedOperations(run)) {
-      if (end.outcome !== 'ok') continue;
-      if (event.f === 'put') lastWrite = { value: Number(event.value), at: end.at };
-      else if (
-        lastWrite &&
-        typeof end.value === 'number' &&
-        end.value < lastWrite.value &&
-        getReplicaLagAt(run, event.at) >= 3
-      ) {
-        const readValue = end.value;
-        const lag = Math.round(getReplicaLagAt(run, event.at));
-        return {
-          until: Math.max(event.at - 1, lastWrite.at),
-          prompt: `A client sets a row to ${lastWrite.value} on an RDS primary, and the commit is acknowledged. It then reads the row from a read replica that is ${lag} s behind, where the last change to be applied set it to ${readValue}. What does the client get?`,
-          choices: [
-            {
-              text: `The older value of ${readValue}, right away`,
-              isCorrect: true,
-              explanation: `That is the latest value that the replica has applied. It may have received ${lastWrite.value} already, but it has not applied it.`,
-            },
-            {
-              text: `Its own write of ${lastWrite.value}, right away`,
-              isCorrect: false,
-              explanation:
-                'A replica does not guarantee read-your-writes consistency. It returns whatever it has applied so far.',
-            },
-            {
-              text: `Its own write, after waiting ${lag} s`,
-              isCorrect: false,
-              explanation: 'The replica does not know what this client wrote, so it has no reason to wait.',
-            },
-            {
-              text: 'An error about replica lag',
-              isCorrect: false,
-              explanation:
-                'A replica serves reads no matter how far behind it is. You have to monitor ReplicaLag yourself.',
-            },
-          ],
-          explanation:
-            'When users must see their own changes, read from the primary, or pin their reads to it for a while after each write.',
-        };
-      }
-    }
-    return undefined;
-  },
-};
-
 export const questionGenerators: readonly QuestionGenerator<RdsParams, RdsMetrics>[] = [
   replicaDataLossQuestion,
-  staleReadQuestion,
 ];

@@ -51,7 +51,7 @@ export function storeShippedLogRecords(
   ctx: RdsNodeContext,
   rules: DbInstanceRules,
 ): DbInstanceHandlerResult {
-  if (message.generation < state.disk.generation && rules.rejectsOldGenerations)
+  if (message.generation < state.disk.generation)
     return [
       state,
       send(

@@ -5,14 +5,14 @@ import { createRdsControlPlaneProtocol } from './control-plane.ts';
 import { createDbInstanceProtocol } from './db.ts';
 import { endpointDnsProtocol } from './dns.ts';
 import { rdsProxyProtocol } from './proxy.ts';
-import { createAuroraStorageProtocol } from './storage-node.ts';
+import { auroraStorageProtocol } from './storage-node.ts';
 
 export const rdsRoles = {
   app: createAppServerProtocol(),
   client: createDbClientProtocol(),
   proxy: rdsProxyProtocol,
   db: createDbInstanceProtocol(),
-  store: createAuroraStorageProtocol(),
+  store: auroraStorageProtocol,
   rds: createRdsControlPlaneProtocol(),
   dns: endpointDnsProtocol,
   plane: createRdsControlPlaneProtocol(),

@@ -1,11 +1,5 @@
 import { type Protocol, saveToDisk, send, setStateLabel } from '@quorum/sim';
-import {
-  DEFAULT_LOG_REPLICATION_RULES,
-  getLastLogGeneration,
-  type LogReplicationRules,
-  mergeShippedRecords,
-  type WriteAheadLog,
-} from './log.ts';
+import { DEFAULT_LOG_REPLICATION_RULES, mergeShippedRecords, type WriteAheadLog } from './log.ts';
 import type { RdsParams } from './params.ts';
 import type { RdsMessage } from './protocol.ts';
 
@@ -21,68 +15,69 @@ interface AuroraStorageState {
   readonly disk: AuroraStorageDisk;
 }
 
-export function createAuroraStorageProtocol(
-  rules: LogReplicationRules = DEFAULT_LOG_REPLICATION_RULES,
-): Protocol<AuroraStorageState, RdsMessage, never, RdsParams, 'Ship' | 'Fence'> {
-  return {
-    start(ctx, saved) {
-      const disk = (saved as AuroraStorageDisk | undefined) ?? { generation: 1, log: [] };
-      return [{ disk }, setStateLabel('replica', getAvailabilityZone(ctx.nodeId))];
-    },
-    onMessage: {
-      Ship(state, message, from) {
-        if (message.generation < state.disk.generation && rules.rejectsOldGenerations)
-          return [
-            state,
-            send(
-              from,
-              { type: 'Ack', generation: state.disk.generation, lsn: 0, isAccepted: false },
-              'stale generation',
-            ),
-          ];
-        const merged = mergeShippedRecords(state.disk.log, message, rules);
-        const generation = Math.max(message.generation, state.disk.generation);
-        const disk =
-          merged.log === state.disk.log && generation === state.disk.generation
-            ? state.disk
-            : { generation, log: merged.log };
+export const auroraStorageProtocol: Protocol<
+  AuroraStorageState,
+  RdsMessage,
+  never,
+  RdsParams,
+  'Ship' | 'Fence'
+> = {
+  start(ctx, saved) {
+    const disk = (saved as AuroraStorageDisk | undefined) ?? { generation: 1, log: [] };
+    return [{ disk }, setStateLabel('replica', getAvailabilityZone(ctx.nodeId))];
+  },
+  onMessage: {
+    Ship(state, message, from) {
+      if (message.generation < state.disk.generation)
         return [
-          disk === state.disk ? state : { ...state, disk },
-          saveToDisk(disk),
-          send(from, {
-            type: 'Ack',
-            generation: message.generation,
-            lsn: merged.lsn,
-            isAccepted: merged.isAccepted,
-          }),
-        ];
-      },
-      Fence(state, message, from) {
-        if (message.generation < state.disk.generation) return [state];
-        const disk =
-          message.generation > state.disk.generation
-            ? { ...state.disk, generation: message.generation }
-            : state.disk;
-        const { log } = disk;
-        return [
-          { ...state, disk },
-          saveToDisk(disk),
+          state,
           send(
             from,
-            {
-              type: 'Position',
-              generation: message.generation,
-              lastGeneration: getLastLogGeneration(log),
-              log,
-            },
-            `LSN ${log.length}`,
+            { type: 'Ack', generation: state.disk.generation, lsn: 0, isAccepted: false },
+            'stale generation',
           ),
         ];
-      },
+      const merged = mergeShippedRecords(state.disk.log, message, DEFAULT_LOG_REPLICATION_RULES);
+      const generation = Math.max(message.generation, state.disk.generation);
+      const disk =
+        merged.log === state.disk.log && generation === state.disk.generation
+          ? state.disk
+          : { generation, log: merged.log };
+      return [
+        disk === state.disk ? state : { ...state, disk },
+        saveToDisk(disk),
+        send(from, {
+          type: 'Ack',
+          generation: message.generation,
+          lsn: merged.lsn,
+          isAccepted: merged.isAccepted,
+        }),
+      ];
     },
-    onTimer: {},
-  };
-}
+    Fence(state, message, from) {
+      if (message.generation < state.disk.generation) return [state];
+      const disk =
+        message.generation > state.disk.generation
+          ? { ...state.disk, generation: message.generation }
+          : state.disk;
+      const { log } = disk;
+      return [
+        { ...state, disk },
+        saveToDisk(disk),
+        send(
+          from,
+          {
+            type: 'Position',
+            generation: message.generation,
+            log,
+          },
+          `LSN ${log.length}`,
+        ),
+      ];
+    },
+  },
+  onTimer: {},
+};
 
 /** The six storage nodes are spread over three Availability Zones, two in each. */
 const getAvailabilityZone = (id: string): string => `AZ ${'abc'[Math.floor((Number(id.slice(1)) - 1) / 2)]}`;

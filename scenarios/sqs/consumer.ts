@@ -9,7 +9,6 @@ import {
   setStateLabel,
   setTimer,
 } from '@quorum/sim';
-import { logEvent, toEventData } from './event-data.ts';
 import type { SqsMessageBody, SqsProtocolMessage, SqsReceiptHandle } from './messages.ts';
 import { MESSAGE_GROUP_IDS, type SqsParams } from './params.ts';
 
@@ -98,11 +97,7 @@ export function createSqsConsumerProtocol(
         const status = tenants > 0 && body.group === MESSAGE_GROUP_IDS[0] ? 'tenant A' : 'working';
         return [
           { ...state, phase: 'working', job },
-          setStateLabel(
-            receives > 1 ? 'redelivered' : status,
-            body.key,
-            toEventData({ eventType: 'process', key: body.key }),
-          ),
+          setStateLabel(receives > 1 ? 'redelivered' : status, body.key),
           ...(rules.deletesAfterProcessing ? [] : [sendDelete(job, ctx)]),
           cancelTimer('poll'),
           setTimer('work', ctx.sampleUs(ctx.params.work)),
@@ -168,14 +163,8 @@ export function createSqsConsumerProtocol(
         state.job
           ? [
               state,
-              setStateLabel(
-                'overdue',
-                state.job.body.key,
-                toEventData({ eventType: 'process', key: state.job.body.key }),
-              ),
-              logEvent(`is still processing ${state.job.body.key} when its visibility timeout expires`, {
-                eventType: 'exceed visibility timeout',
-              }),
+              setStateLabel('overdue', state.job.body.key),
+              addTraceNote(`is still processing ${state.job.body.key} when its visibility timeout expires`),
             ]
           : [state],
       // No cleanup is needed, because the message reappears when its visibility timeout expires.

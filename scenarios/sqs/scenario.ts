@@ -13,7 +13,6 @@ import { mutants } from './mutants.ts';
 import { getRunLengthMs, isFairQueue, sqsParams, validateSqsParams } from './params.ts';
 import { sqsPresets } from './presets.ts';
 import { sqsProperties } from './properties.ts';
-import { questionGenerators } from './question-generators.ts';
 import { describeNode, type SqsStates, sqsRoles } from './roles.ts';
 import { stories } from './stories.ts';
 import { vocabulary } from './vocabulary.ts';
@@ -126,5 +125,4 @@ export default defineScenario({
         ? `Processing time is measured over the last ${formatRoundedSeconds(params.noisyWindow * 1000)} (assumed; AWS gives no window). Source: Amazon SQS Developer Guide, 2026.`
         : 'Retention, throughput quotas, batching and the 12 h extension limit are not modeled. Source: Amazon SQS Developer Guide, 2026.',
   },
-  questionGenerators,
 });

@@ -12,6 +12,7 @@ import {
 } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import type { TimeoutRetryParams } from './params.ts';
+import { CORRECT_RETRY_RULES } from './service.ts';
 
 /**
  * Many clients update one row under optimistic concurrency control. This is the model that the backoff
@@ -85,18 +86,14 @@ interface ContendingClientState {
   readonly gaveUp: boolean;
 }
 
-/**
- * Creates a client that retries with backoff. Without `capsBackoff`, the delay keeps doubling past the cap.
- */
-export const createContendingClientProtocol = (
-  capsBackoff: boolean,
-): Protocol<
+/** A client that retries with backoff. */
+export const contendingClientProtocol: Protocol<
   ContendingClientState,
   ContendedRowMessage,
   'attempt',
   TimeoutRetryParams,
   'Row' | 'Written' | 'Conflict'
-> => ({
+> = {
   start(ctx) {
     const operationId = ctx.nextId();
     return [
@@ -128,7 +125,7 @@ export const createContendingClientProtocol = (
         state.attempt,
         state.lastBackoffMs,
         () => ctx.random(),
-        capsBackoff,
+        CORRECT_RETRY_RULES.capsBackoff,
       );
       return [
         { ...state, lastBackoffMs: backoffMs },
@@ -142,6 +139,6 @@ export const createContendingClientProtocol = (
       ...sendRead(getFirstNodeIdWithRole(ctx, 'table')),
     ],
   },
-});
+};
 
 const sendRead = (to: string) => [send<ContendedRowMessage>(to, { type: 'Read' })];

@@ -1,13 +1,13 @@
 import type { StatesByRole } from '@quorum/sim';
 import { describeNodesByRole } from '@quorum/sim';
-import { createContendedRowProtocol, createContendingClientProtocol } from './contention.ts';
+import { contendingClientProtocol, createContendedRowProtocol } from './contention.ts';
 import { CORRECT_RETRY_RULES, createRetryLoadProtocol, slowdownIndicatorProtocol } from './service.ts';
 
 export const timeoutRetryRoles = {
   service: createRetryLoadProtocol(CORRECT_RETRY_RULES),
   backend: slowdownIndicatorProtocol,
   table: createContendedRowProtocol(true),
-  client: createContendingClientProtocol(true),
+  client: contendingClientProtocol,
 };
 
 export type TimeoutRetryStates = StatesByRole<typeof timeoutRetryRoles>;

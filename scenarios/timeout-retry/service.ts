@@ -77,7 +77,6 @@ class RetryLoadModel {
   /** The number of attempts that the service completed after their caller had stopped waiting. */
   wasted = 0;
   retryTokens = 0;
-  retrying = 0;
   readonly latency = new LatencyHistogram();
   /** How long callers in the current time slice waited until they got a response or gave up. */
   readonly sliceLatency = new LatencyHistogram();
@@ -236,7 +235,6 @@ export function createRetryLoadProtocol(
       );
     request.attempt++;
     request.lastBackoffMs = backoffMs;
-    model.retrying++;
     return [state, scheduleUncancelableTimer('retry', Math.round(backoffMs * 1000), request)];
   };
 
@@ -299,7 +297,6 @@ export function createRetryLoadProtocol(
           : retryOrFail(state, request, ctx);
       },
       retry(state, ctx, data) {
-        state.model.retrying--;
         return [state, ...submitAttempt(state.model, data as RetriableRequest, ctx.uptimeUs, ctx.params)];
       },
       timeSlice(state, ctx) {

@@ -15,7 +15,6 @@ import {
   sendUnknownOutcome,
   setStateLabel,
 } from '@quorum/sim';
-import { logEvent } from './event-data.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
 import {
   forceLogWrite,
@@ -345,9 +344,7 @@ export function createCommitCoordinatorProtocol(
           return [replaceTransaction(state, tx, { ...transaction, respondedParticipants })];
         return [
           forget(state, tx),
-          logEvent(`has all the acknowledgments for ${tx} and discards its record`, {
-            eventType: 'forget',
-          }),
+          addTraceNote(`has all the acknowledgments for ${tx} and discards its record`),
         ];
       },
       Inquire(state, { tx }, from) {

@@ -11,8 +11,6 @@ type TwoPhaseCommitEventData =
   | { readonly eventType: 'recover in doubt' }
   /** A participant that has not voted aborts unilaterally. */
   | { readonly eventType: 'abort alone' }
-  /** The coordinator has received every acknowledgment and forgets the transaction. */
-  | { readonly eventType: 'forget' }
   /** Marks a state change with the participant's status in a transaction. */
   | { readonly eventType: 'change status'; readonly tx: string; readonly status: TransactionBranchStatus };
 

@@ -1,7 +1,6 @@
-import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
+import type { SimulationRun } from '@quorum/sim';
 import {
   describeDurationDistribution,
-  getEventsOfKind,
   getFaultEvents,
   getViolationHeadline,
   listStoppedNodes,
@@ -13,9 +12,6 @@ import type { TwoPhaseCommitParams } from './params.ts';
 import { COMMIT_PROTOCOL_MESSAGE_TYPES, COORDINATOR_NODE_ID } from './protocol.ts';
 
 /** Derives a run's headline and highlights from its trace. */
-
-export const listStateEvents = (run: SimulationRun<TwoPhaseCommitParams>): TraceEventOfKind<'state'>[] =>
-  getEventsOfKind(run, 'state');
 
 export interface InDoubtInterval {
   readonly node: string;

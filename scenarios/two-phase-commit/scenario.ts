@@ -7,6 +7,7 @@ import {
   NON_BYZANTINE_FAULTS,
 } from '@quorum/sim';
 import { CORRECT_COMMIT_PARTICIPANT_RULES, type TransactionBranchStage } from './branches.ts';
+import { calculations } from './calculations.ts';
 import { CORRECT_COMMIT_COORDINATOR_RULES, createCommitCoordinatorProtocol } from './coordinator.ts';
 import { createMetricsCollector, metrics } from './metrics.ts';
 import { params } from './params.ts';
@@ -14,7 +15,6 @@ import { createCommitParticipantProtocol } from './participant.ts';
 import { findHighlightSpan, findVisibleWindow, formatFooter, formatHeadline } from './presentation.ts';
 import { properties } from './properties.ts';
 import { COORDINATOR_NODE_ID } from './protocol.ts';
-import { calculations, questionGenerators } from './question-generators.ts';
 import { describeNode, type TwoPhaseCommitStates, twoPhaseCommitRoles } from './roles.ts';
 import { stories } from './stories.ts';
 import { vocabulary } from './vocabulary.ts';
@@ -307,6 +307,5 @@ export default defineScenario({
     window: findVisibleWindow,
     footer: formatFooter,
   },
-  questionGenerators,
   calculations,
 });

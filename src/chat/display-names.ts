@@ -100,10 +100,8 @@ function createDisambiguator(among: readonly NamedLearner[]): (person: NamedLear
 }
 
 /** Applies `disambiguateNames` to a single learner. */
-export const disambiguateName = (
-  { id, name }: { readonly id: number; readonly name: string },
-  others: readonly NamedLearner[] = [],
-): string => createDisambiguator(others)({ learner: id, name });
+export const disambiguateName = ({ id, name }: { readonly id: number; readonly name: string }): string =>
+  createDisambiguator([])({ learner: id, name });
 
 /** Escapes a user's name so that Markdown treats none of it as markup or a link. */
 export const escapeDisplayName = (name: string): string =>

@@ -3,7 +3,7 @@ import { writeFileSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { capitalize, findClosestMatch, InvalidInputError } from '@quorum/util';
+import { capitalize, InvalidInputError, parseChoice } from '@quorum/util';
 import { ConfigError } from '../lib/config-error.ts';
 
 /** A guarantee, target or grade failed. */
@@ -82,16 +82,6 @@ export function parseInteger(text: string, name: string, min: number, max: numbe
   const value = text.trim() === '' ? Number.NaN : Number(text);
   if (Number.isInteger(value) && value >= min && value <= max) return value;
   throw new UsageError(`${name} must be a whole number from ${min} to ${max}; got \`${text.slice(0, 40)}\`.`);
-}
-
-/** @throws UsageError, suggesting the closest choice, unless `text` is one of `choices`. */
-export function parseChoice<const T extends string>(text: string, name: string, choices: readonly T[]): T {
-  const choice = choices.find((candidate) => candidate === text);
-  if (choice !== undefined) return choice;
-  const suggestion = findClosestMatch(text, choices);
-  throw new UsageError(
-    `${name} must be one of ${choices.join(', ')}; got \`${text.slice(0, 40)}\`.${suggestion ? ` Did you mean ${suggestion}?` : ''}`,
-  );
 }
 
 /** @example command.addOption(createIntegerOption('--runs <n>', 'number of runs', 1, 1000)) */

@@ -3,12 +3,11 @@
 import type { Command } from '@commander-js/extra-typings';
 import { createBrief, createStarter, formatJudgeNotationHelp } from '@quorum/judge/notation';
 import { PROBLEM_TEMPLATE } from '@quorum/judge/problem-text';
-import { InvalidInputError } from '@quorum/util';
+import { InvalidInputError, parseChoice } from '@quorum/util';
 import {
   createChoiceOption,
   createIntegerOption,
   enterCallerDirectory,
-  parseChoice,
   writeOutput,
 } from './command-line.ts';
 import { formatBrief, formatProblemList, requireProblemText } from './design-brief.ts';

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { ContentFileError } from '../content/body.ts';
 import { parseFrontMatter } from '../content/front-matter.ts';
 import { codeRoot, projectRoot } from '../infra/content-loader.ts';
+import { listSubfolders } from '../lib/folders.ts';
 import { readTextFile } from '../lib/text-file.ts';
 import { API_CHEAT_SHEET } from './api-reference.ts';
 import type { ExerciseGraderDefinition } from './exercise.ts';
@@ -50,11 +51,7 @@ const headerSchema = z.strictObject({
   sources: z.array(z.string('a string'), 'a list').min(1, 'a list of at least one source'),
 });
 
-export const listExerciseIds = (): string[] =>
-  readdirSync(join(projectRoot, EXERCISES_DIRECTORY), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map((entry) => entry.name)
-    .sort();
+export const listExerciseIds = (): string[] => listSubfolders(join(projectRoot, EXERCISES_DIRECTORY));
 
 const exerciseCache = new Map<string, CodingExercise>();
 

@@ -9,7 +9,7 @@ import {
   TRANSACTION_MODELS,
   type TransactionValue,
 } from '@quorum/sim/checkers';
-import { findClosestMatch, formatCountWithNoun, InvalidInputError } from '@quorum/util';
+import { formatCountWithNoun, InvalidInputError, parseChoice } from '@quorum/util';
 import { checkObjectHistory } from './check-objects.ts';
 import { checkTransactionHistory, type IsolationLevelNames } from './check-transactions.ts';
 import type { HistoryFile } from './formats/index.ts';
@@ -45,7 +45,7 @@ export function checkHistory(file: HistoryFile, options: HistoryCheckOptions = {
   const model =
     options.model === undefined
       ? inferModel(operations)
-      : parseOption('model', options.model, HISTORY_MODELS);
+      : parseChoice(options.model, 'model', HISTORY_MODELS);
   const initial = options.initial === undefined ? undefined : parseInitialValue(options.initial);
   if (initial !== undefined && (model === 'map' || model === 'mutex' || model === 'list-append'))
     throw new InvalidInputError(
@@ -69,7 +69,7 @@ export function checkHistory(file: HistoryFile, options: HistoryCheckOptions = {
     throw new InvalidInputError(
       `The initial value of an rw-register must be a single value; got \`${formatJsonValue(initial).slice(0, 40)}\`.`,
     );
-  const isolation = parseOption('isolation', options.isolation ?? 'strict-serializable', ISOLATION_LEVELS);
+  const isolation = parseChoice(options.isolation ?? 'strict-serializable', 'isolation', ISOLATION_LEVELS);
   return {
     model,
     notes,
@@ -109,15 +109,6 @@ function inferModel(operations: readonly HistoryOperation[]): HistoryModel {
   return (
     MODELS_BY_FUNCTION.get(first?.f ?? '') ??
     (operations.some(({ f }) => f === 'cas') ? 'cas-register' : 'register')
-  );
-}
-
-function parseOption<T extends string>(name: string, text: string, choices: readonly T[]): T {
-  const choice = choices.find((candidate) => candidate === text);
-  if (choice !== undefined) return choice;
-  const hint = findClosestMatch(text, choices);
-  throw new InvalidInputError(
-    `${name} must be one of ${choices.join(', ')}; got \`${text.slice(0, 40)}\`.${hint ? ` Did you mean ${hint}?` : ''}`,
   );
 }
 

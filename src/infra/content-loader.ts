@@ -1,9 +1,10 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 import { projectRoot } from '../lib/built-path.ts';
+import { listSubfolders } from '../lib/folders.ts';
 
 /**
  * Content is discovered rather than registered, so adding a folder under `scenarios/` or a feature's
@@ -37,7 +38,7 @@ let scenariosPromise: Promise<ScenarioRegistry> | undefined;
 export function loadScenarios(): Promise<ScenarioRegistry> {
   scenariosPromise ??= (async () => {
     const scenarios: Scenario[] = [];
-    for (const id of listFolders(join(codeRoot, 'scenarios'))) {
+    for (const id of listSubfolders(join(codeRoot, 'scenarios'))) {
       const loaded = await importScenario(id);
       if (loaded) scenarios.push(loaded);
     }
@@ -57,11 +58,11 @@ export function loadScenarios(): Promise<ScenarioRegistry> {
 export async function loadCommands<T extends { readonly name: string }>(): Promise<readonly T[]> {
   const entry = `index${extension}`;
   const features = join(codeRoot, 'src/features');
-  const paths = listFolders(features).flatMap((feature) => {
+  const paths = listSubfolders(features).flatMap((feature) => {
     const folder = join(features, feature, 'commands');
     return existsSync(join(folder, entry))
       ? [join(folder, entry)]
-      : listFolders(folder).map((name) => join(folder, name, entry));
+      : listSubfolders(folder).map((name) => join(folder, name, entry));
   });
   const commands: T[] = [];
   for (const path of paths) {
@@ -90,15 +91,4 @@ export async function importContentModule<T>(path: string): Promise<T | undefine
 async function importDefault<T>(path: string): Promise<T | undefined> {
   if (!existsSync(path)) return undefined;
   return ((await import(pathToFileURL(path).href)) as { default?: T }).default;
-}
-
-function listFolders(path: string): string[] {
-  try {
-    return readdirSync(path, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map((entry) => entry.name)
-      .sort();
-  } catch {
-    return [];
-  }
 }

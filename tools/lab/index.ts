@@ -13,12 +13,11 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
 import { createRunConfig, simulate } from '@quorum/sim';
-import { formatCountWithNoun, getOrThrow } from '@quorum/util';
+import { formatCountWithNoun, getOrThrow, parseChoice } from '@quorum/util';
 import {
   createChoiceOption,
   createIntegerOption,
   EXIT_FAILURE,
-  parseChoice,
   runCliProgram,
   UsageError,
   writeOutput,

@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
 import { judgeDesign } from '@quorum/judge';
 import { getFollowUp, type Specification } from '@quorum/judge/problem';
-import { requireDefined } from '@quorum/util';
-import { EXIT_FAILURE, parseChoice, runCliProgram, UsageError } from '../../src/cli/command-line.ts';
+import { parseChoice, requireDefined } from '@quorum/util';
+import { EXIT_FAILURE, runCliProgram, UsageError } from '../../src/cli/command-line.ts';
 import { type ListedDesign, loadJudgedProblem } from '../../src/content/problems/judged.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
 

@@ -40,11 +40,10 @@ export function OwnProblemBadge({ state }: { readonly state: OwnProblemState }) 
   return <span className={`badge ${tone}`}>{OWN_PROBLEM_STATE_LABELS[state]}</span>;
 }
 
-export function NoLongerPassesBadge({ isFollowUp = false }: { readonly isFollowUp?: boolean }) {
+export function NoLongerPassesBadge() {
   return (
     <span className="badge warning">
-      <TriangleAlert />{' '}
-      {isFollowUp ? `Follow-up ${NO_LONGER_PASSES_LABEL.toLowerCase()}` : NO_LONGER_PASSES_LABEL}
+      <TriangleAlert /> {NO_LONGER_PASSES_LABEL}
     </span>
   );
 }

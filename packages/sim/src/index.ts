@@ -282,7 +282,6 @@ export {
   getCompletedOperations,
   getEventsOfKind,
   getFaultEvents,
-  getTimeBeforeArrival,
   getViolationHeadline,
   KEY_VALUE_CLIENT_METRICS,
   MetricCounters,

@@ -448,7 +448,7 @@ export interface QuestionGenerator<P, M = NoMetrics> {
     | {
         /**
          * The run is shown up to and including this time (µs) before the question is asked. A message that is sent at
-         * this very moment has no arrow yet, so use `getTimeBeforeArrival` if the prompt mentions it.
+         * this very moment has no arrow yet, so stop later if the prompt mentions it.
          */
         readonly until: number;
         /** It states every fact that the answer depends on, because a diagram drops the labels that don't fit. */

@@ -41,20 +41,6 @@ export const getFaultEvents = <N extends FaultName>(run: Trace, ...names: readon
     (names as readonly FaultName[]).includes(e.fault),
   );
 
-/**
- * Returns the last moment, in µs, at which all the messages that `node` sent at `sentAtUs` are still in flight. A
- * diagram that stops there shows where they are going, but not what comes of them. One that stops at `sentAtUs` doesn't
- * show them at all.
- */
-export function getTimeBeforeArrival(run: Trace, node: string, sentAtUs: number): number {
-  const sends = getEventsOfKind(run, 'send').filter(({ from, at }) => from === node && at === sentAtUs);
-  const end = run.events.find(
-    (e) =>
-      (e.kind === 'deliver' || e.kind === 'drop') && e.at > sentAtUs && sends.some(({ id }) => id === e.id),
-  );
-  return end ? end.at - 1 : sentAtUs;
-}
-
 /** A client operation's invocation and return events. */
 export interface CompletedOperation {
   readonly call: TraceEventOfKind<'invoke'>;

@@ -48,6 +48,7 @@ export {
   findClosestMatch,
   formatTruncatedInlineCode,
   normalizeText,
+  parseChoice,
   splitIntoLowercaseWords,
   splitNameAndLearnerId,
   stripMarkdown,

@@ -1,5 +1,7 @@
 /** Shortens, normalizes and compares text. */
 
+import { InvalidInputError } from './errors.ts';
+
 /** Returns the candidate closest to a word by edit distance, if it is close enough to be a likely typo. */
 export function findClosestMatch(word: string, candidates: readonly string[]): string | undefined {
   const typed = word.slice(0, 60).toLowerCase();
@@ -13,6 +15,16 @@ export function findClosestMatch(word: string, candidates: readonly string[]): s
     }
   }
   return best ?? candidates.find((c) => typed.length >= 3 && c.toLowerCase().startsWith(typed));
+}
+
+/** @throws InvalidInputError, suggesting the closest choice, unless `text` is one of `choices`. */
+export function parseChoice<const T extends string>(text: string, name: string, choices: readonly T[]): T {
+  const choice = choices.find((candidate) => candidate === text);
+  if (choice !== undefined) return choice;
+  const suggestion = findClosestMatch(text, choices);
+  throw new InvalidInputError(
+    `${name} must be one of ${choices.join(', ')}; got \`${text.slice(0, 40)}\`.${suggestion ? ` Did you mean ${suggestion}?` : ''}`,
+  );
 }
 
 // biome-ignore-start lint/style/noNonNullAssertion: Each row of the table has an entry for every prefix of `b`.

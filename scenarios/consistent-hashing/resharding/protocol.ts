@@ -5,6 +5,7 @@
 
 import type { OperationValue, StatesByRole } from '@quorum/sim';
 import {
+  addTraceNote,
   type ClientMessage,
   createRetryingClient,
   createScenarioEventHelpers,
@@ -47,7 +48,6 @@ type ReshardingMessage =
   | { readonly type: 'ShardMap' };
 
 const { logEvent, ...eventQueries } = createScenarioEventHelpers<
-  | { readonly eventType: 'copy' }
   | { readonly eventType: 'block' }
   | { readonly eventType: 'hand-off'; readonly changedKeys: number }
   | { readonly eventType: 'take ownership' }
@@ -180,7 +180,7 @@ export function createOldOwnerProtocol(
         return [
           state,
           saveToDisk(state),
-          logEvent(`starts copying a snapshot to ${NEW_OWNER}`, { eventType: 'copy' }),
+          addTraceNote(`starts copying a snapshot to ${NEW_OWNER}`),
           ...logBlock(previous, state),
           labelOldOwner(state),
           setTimer('send', params.copy * US_PER_MS),

@@ -23,7 +23,6 @@ export class TableRequestStats {
   throttled = 0;
   served = 0;
   failed = 0;
-  hotKeyRequests = 0;
   hotKeyThrottled = 0;
   readonly throttledByReason: Record<ThrottlingReason, number> = {
     partition: 0,
@@ -45,10 +44,9 @@ export class TableRequestStats {
     this.warmupEndUs = params.warmup * 1000;
   }
 
-  recordArrival(now: number, partition: number, units: number, isHotKey: boolean): void {
+  recordArrival(now: number, partition: number, units: number): void {
     if (now < this.warmupEndUs) return;
     this.requests++;
-    if (isHotKey) this.hotKeyRequests++;
     this.requestedByPartition[partition]! += units;
   }
 

@@ -205,7 +205,7 @@ export class DynamoDbTableModel {
     auditor.onArrival();
     this.requestedUnits[kind] += units;
     partitions.demand[item]! += units;
-    if (attemptNumber === 1) stats.recordArrival(now, partition, units, isHotKey);
+    if (attemptNumber === 1) stats.recordArrival(now, partition, units);
 
     const reason =
       this.#admission.getThrottleReason(partition, kind, units) ??

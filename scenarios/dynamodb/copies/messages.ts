@@ -73,18 +73,3 @@ export const sendDynamoDbRejection = (
     { type: 'Refusal', serial: request.serial, attempt: request.attempt, reason, leader },
     leader ? `try ${leader}` : reason,
   );
-
-/**
- * The latest attempt that a server has received from each sender. As with a TCP connection, this keeps a
- * duplicated message from being executed later, and it is lost in a crash.
- */
-export type LatestAttemptBySender = Readonly<Record<string, number>>;
-/** Returns the updated record, or undefined if this attempt or a later one has already been received. */
-export function withAttemptIfNew(
-  latestAttempts: LatestAttemptBySender,
-  from: string,
-  request: DynamoDbRequest,
-): LatestAttemptBySender | undefined {
-  const order = request.serial * 1000 + request.attempt;
-  return order > (latestAttempts[from] ?? 0) ? { ...latestAttempts, [from]: order } : undefined;
-}

@@ -254,7 +254,7 @@ export function createClusterProtocol(
         };
         return [
           next,
-          ...(isJoining ? [logEvent(`adds ${from} to the group`, { eventType: 'join', member: from })] : []),
+          ...(isJoining ? [addTraceNote(`adds ${from} to the group`)] : []),
           ...(version < next.assignmentVersion ? [sendAssignment(next, from, session)] : []),
         ];
       },

@@ -71,7 +71,7 @@ export type GroupRules = Readonly<typeof GROUP_RULES>;
 
 type ConsumerGroupEvent =
   | ({ readonly eventType: 'process' } & TopicRecord)
-  | { readonly eventType: 'join' | 'expire'; readonly member: string }
+  | { readonly eventType: 'expire'; readonly member: string }
   | { readonly eventType: 'revoke'; readonly partition: number }
   | {
       readonly eventType: 'assign';

@@ -35,7 +35,6 @@ class ProducerFleet {
   offered = 0;
   acknowledged = 0;
   expired = 0;
-  resent = 0;
   /** The number of records that arrived since the last metrics sample. */
   arrivedInSlice = 0;
   awaitingRetry = 0;
@@ -82,7 +81,6 @@ class ProducerFleet {
     for (const [requestId, call] of this.calls)
       if (call.at + PUT_TIMEOUT_US <= nowUs) {
         this.calls.delete(requestId);
-        this.resent += call.ids.length;
         ids.push(...call.ids);
       }
     while (this.retries.nextTimeUs <= nowUs) {

@@ -125,9 +125,6 @@ export class KinesisRecordStore {
   get openShards(): readonly ShardWithRecords[] {
     return this.shards.filter((s) => s.open);
   }
-  getShardForKey(key: number): ShardWithRecords {
-    return getElementOrThrow(this.#owners, key);
-  }
 
   reshard(operation: 'split' | 'merge'): { readonly parents: string[]; readonly children: string[] } {
     const previousCount = this.shards.length;

@@ -6,7 +6,6 @@ import { createLeaseTableProtocol, DEFAULT_LEASE_TABLE_RULES } from './lease-tab
 import { createKclMetricsCollector, kclMetrics } from './metrics.ts';
 import { kclParams, validateKclParams } from './params.ts';
 import { kclProperties } from './properties.ts';
-import { kclQuestionGenerators } from './question-generators.ts';
 import { kclRoles } from './roles.ts';
 import { DEFAULT_KCL_WORKER_RULES, type KclWorkerRules, listOwnedLeases } from './state.ts';
 import { createKclSourceStreamProtocol } from './stream.ts';
@@ -204,5 +203,4 @@ export const kclWorkersVariant = defineVariant({
     footer:
       'Workers take expired leases themselves, as in KCL 1 and 2 (in KCL 3, a leader assigns them). Graceful handoff is not modeled.',
   },
-  questionGenerators: kclQuestionGenerators,
 });

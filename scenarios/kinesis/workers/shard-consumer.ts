@@ -1,6 +1,5 @@
 import { addTraceNote, type NodeContext, scheduleUncancelableTimer, send } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
-import { logEvent } from './event-data.ts';
 import type { KclLease, KclMessage, LeaseWriteKind } from './messages.ts';
 import type { KclParams } from './params.ts';
 import {
@@ -174,7 +173,7 @@ export function handleLeaseWriteConfirmation(
     const next = dropOwnedLease(state, lease.shard);
     return [
       next,
-      logEvent(`reaches the end of ${lease.shard} (SHARD_END)`, { eventType: 'shard end' }),
+      addTraceNote(`reaches the end of ${lease.shard} (SHARD_END)`),
       showKclWorkerStatus(next),
       send('leases', { type: 'Scan' }, ''),
     ];

@@ -20,7 +20,6 @@ import {
   type ReshardingRules,
   splitShard,
 } from '../shards.ts';
-import { logEvent, toEventData } from './event-data.ts';
 import type { KclMessage, KinesisRecord, ShardLineage } from './messages.ts';
 import type { KclParams } from './params.ts';
 
@@ -153,7 +152,6 @@ export function createKclSourceStreamProtocol(
               children: end ? children : [],
             },
             label,
-            toEventData({ eventType: 'send records', lastSequence: records.length > 0 ? until : 0 }),
           ),
         ];
       },
@@ -174,14 +172,9 @@ export function createKclSourceStreamProtocol(
         return [
           next,
           showOpenShards(next),
-          operation === 'split'
-            ? logEvent(
-                `splits ${formatShardIds(closed)} into ${formatShardIds(children)} with ${countUnread(closed)} records still unread`,
-                { eventType: 'split' },
-              )
-            : addTraceNote(
-                `merges ${formatShardIds(closed)} into ${formatShardIds(children)} with ${countUnread(closed)} records still unread`,
-              ),
+          addTraceNote(
+            `${operation === 'split' ? 'splits' : 'merges'} ${formatShardIds(closed)} into ${formatShardIds(children)} with ${countUnread(closed)} records still unread`,
+          ),
           recordSample('open', next.shards.filter((s) => s.open).length),
         ];
       },

@@ -7,7 +7,6 @@ import {
   setTimer,
 } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
-import { logEvent } from './event-data.ts';
 import { requestAvailableLeases, requestChildLeaseCreation, updateCachedLeaseRow } from './lease-taker.ts';
 import type { KclMessage } from './messages.ts';
 import type { KclParams } from './params.ts';
@@ -109,10 +108,9 @@ export function createKclWorkerProtocol(
           const [updated, ...effects] = requestRecordsOrDropLease(withLease, acquired, ctx);
           return [
             updated,
-            logEvent(`takes the lease on ${message.row.shard} and starts at #${message.row.checkpoint + 1}`, {
-              eventType: 'take lease',
-              checkpoint: message.row.checkpoint,
-            }),
+            addTraceNote(
+              `takes the lease on ${message.row.shard} and starts at #${message.row.checkpoint + 1}`,
+            ),
             showKclWorkerStatus(updated),
             ...effects,
           ];

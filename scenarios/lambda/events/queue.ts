@@ -1,4 +1,5 @@
 import {
+  addTraceNote,
   type HandlerResult,
   type NodeContext,
   type Protocol,
@@ -129,13 +130,8 @@ export function createAsyncEventQueueProtocol(
     return [
       next,
       ...showQueueStatus(next),
-      logEvent(
+      addTraceNote(
         `will retry e${event.id} in ${delayMs >= 1000 ? `${Math.round(delayMs / 1000)} s` : `${delayMs} ms`} (${reason})`,
-        {
-          eventType: 'retry',
-          event: event.id,
-          errors: event.errorCount,
-        },
       ),
       scheduleUncancelableTimer('retry', Math.round(delayMs * 1000), event.id),
     ];

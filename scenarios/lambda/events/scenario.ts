@@ -11,7 +11,6 @@ import {
 } from './metrics.ts';
 import { type AsyncInvocationParams, asyncInvocationParams } from './params.ts';
 import { asyncInvocationProperties } from './properties.ts';
-import { asyncLambdaQuestionGenerators } from './question-generators.ts';
 import { createAsyncEventQueueProtocol, DEFAULT_ASYNC_EVENT_QUEUE_RULES } from './queue.ts';
 import { asyncInvocationRoles } from './roles.ts';
 
@@ -125,5 +124,4 @@ export const asyncInvocationVariant = defineVariant({
     footer:
       'Uses the documented retry delays of 1 and 2 minutes. Duplicate deliveries from the event queue are not modeled.',
   },
-  questionGenerators: asyncLambdaQuestionGenerators,
 });

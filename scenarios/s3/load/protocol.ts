@@ -44,8 +44,6 @@ export class BucketLoadModel {
   throttled = 0;
   /** Counts the attempts and the 503 responses in the last third of the run. */
   readonly lastThird = { arrivals: 0, refused: 0 };
-  lastThrottledAt = 0;
-  firstThrottledAt = 0;
   slice = { arrivals: 0, attempts: 0, served: 0, refused: 0 };
   splits = 0;
   activePartitions = 1;
@@ -142,8 +140,6 @@ export class BucketLoadModel {
     this.throttled++;
     this.slice.refused++;
     if (isInLastThird) this.lastThird.refused++;
-    if (this.throttled === 1) this.firstThrottledAt = now;
-    this.lastThrottledAt = now;
     if (tries >= params.attempts) {
       if (this.#rules.reportsFailure) this.failed++;
       this.#freeSlots.push(request);

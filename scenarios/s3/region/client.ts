@@ -13,7 +13,6 @@ import {
 } from '@quorum/sim';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { S3_OBJECT_KEYS } from '../values.ts';
-import { toEventData } from './event-data.ts';
 import type { S3ReadRequest, S3RegionMessage, S3WriteRequest } from './messages.ts';
 import type { S3RegionParams } from './params.ts';
 
@@ -118,12 +117,7 @@ export const s3ClientProtocol: Protocol<
           activeOperation: { id, f },
         },
         recordInvocation(id, f, key, value),
-        send<S3RegionMessage>(
-          to,
-          request,
-          value === null ? `${f} ${key}` : `put ${key}=${value}`,
-          request.type === 'Read' ? toEventData({ eventType: 'read', f: request.f }) : undefined,
-        ),
+        send<S3RegionMessage>(to, request, value === null ? `${f} ${key}` : `put ${key}=${value}`),
         setTimer('responseTimeout', ctx.params.clientTimeout * US_PER_MS),
       ];
     },

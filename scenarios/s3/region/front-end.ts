@@ -6,9 +6,10 @@ import {
   type ProtocolEffect,
   scheduleUncancelableTimer,
   send,
+  setStateLabel,
 } from '@quorum/sim';
 import { S3_GET_NOT_FOUND } from '../values.ts';
-import { logEvent, setStoredObjectsLabel } from './event-data.ts';
+import { logEvent } from './event-data.ts';
 import {
   ABSENT_OBJECT_METADATA,
   formatObjectListing,
@@ -86,7 +87,7 @@ export function createS3FrontEndProtocol(
   S3RegionParams,
   'Read' | 'Write' | 'Checked' | 'Loaded' | 'Listed' | 'Stored' | 'Changed'
 > {
-  const showCache = (state: S3FrontEndState) => setStoredObjectsLabel('cache', state.cache);
+  const showCache = (state: S3FrontEndState) => setStateLabel('cache', formatObjectVersions(state.cache));
   const withoutPending = (state: S3FrontEndState, id: number): S3FrontEndState => ({
     ...state,
     pending: state.pending.filter((other) => other.id !== id),

@@ -9,10 +9,10 @@ import {
   send,
   setStateLabel,
 } from '@quorum/sim';
-import { setStoredObjectsLabel } from './event-data.ts';
 import {
   ABSENT_OBJECT_METADATA,
   type CacheFreshness,
+  formatObjectVersions,
   METADATA_INDEX_NODE_ID,
   type MetadataIndexWriteRequest,
   type ObjectMetadataByKey,
@@ -43,7 +43,6 @@ interface PendingWrite {
   readonly frontEndId: string;
   readonly key: string;
   readonly entry: ObjectMetadataEntry;
-  readonly isConditional: boolean;
 }
 
 /** The rules that a correct index follows. Each mutant turns one of them off. */
@@ -115,7 +114,7 @@ export function createMetadataIndexProtocol(
       });
     return [
       { ...state, writesAwaitingWitness, objects, pendingNotices: state.pendingNotices + effects.length },
-      setStoredObjectsLabel('index', objects),
+      setStateLabel('index', formatObjectVersions(objects)),
       saveToDisk(objects),
       answer,
       ...effects,
@@ -133,7 +132,7 @@ export function createMetadataIndexProtocol(
       };
       return [
         state,
-        setStoredObjectsLabel('index', objects),
+        setStateLabel('index', formatObjectVersions(objects)),
         ...(ctx.uptimeUs > 0 ? [addTraceNote('recovers its data from disk')] : []),
       ];
     },
@@ -181,7 +180,6 @@ export function createMetadataIndexProtocol(
           frontEndId,
           key: message.key,
           entry,
-          isConditional: message.condition !== null,
         };
         const next = { ...state, writesAwaitingWitness: [...state.writesAwaitingWitness, write] };
         if (ctx.params.consistency === 'strong' && rules.notifiesWitnessFirst)

@@ -12,7 +12,6 @@ import { createReadConsistencyMetricsCollector, readConsistencyMetrics } from '.
 import { s3RegionParams } from './params.ts';
 import { findReadConsistencySpan, formatReadConsistencyHeadline } from './presentation.ts';
 import { readConsistencyProperties } from './properties.ts';
-import { staleCacheReadQuestion } from './question-generators.ts';
 import { readConsistencyRoles } from './roles.ts';
 import { s3RegionMessageStyles, s3RegionStateStyles } from './shared.ts';
 
@@ -93,5 +92,4 @@ export const readConsistencyScenario = defineVariant({
         ? 'Based on Vogels 2021, with one node per cache, witness and index. LIST reads the index. Latencies are assumed.'
         : `Models S3 before December 2020. Changes reach other caches after ${describeDurationDistribution(params.propagation.text)} (an assumption).`,
   },
-  questionGenerators: [staleCacheReadQuestion],
 });

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { findClosestMatch, InvalidInputError } from '@quorum/util';
 import { diskCache } from '../../infra/disk-cache.ts';
+import { listSubfolders } from '../../lib/folders.ts';
 import { readTextFile } from '../../lib/text-file.ts';
 import { ContentFileError } from '../body.ts';
 import { parseQuestion } from './parse.ts';
@@ -136,15 +137,3 @@ export function createQuestionBank(
 /** Short ids such as `aws` are acronyms, and longer ones are words. */
 const formatTopicId = (id: string): string =>
   id.length <= 3 ? id.toUpperCase() : `${id.charAt(0).toUpperCase()}${id.slice(1).replaceAll('-', ' ')}`;
-
-function listSubfolders(path: string): string[] {
-  try {
-    return readdirSync(path, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map((entry) => entry.name)
-      .sort();
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
-    throw error;
-  }
-}

@@ -34,7 +34,6 @@ export interface ArticleSection extends TitledItem {
   readonly afterDiagram: string;
   readonly selfCheck?: { readonly question: string; readonly answer: string };
   readonly isAppendix: boolean;
-  readonly isRequired: boolean;
 }
 
 export interface ArticleTerm {

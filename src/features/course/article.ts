@@ -83,7 +83,6 @@ export const buildExcerpt = (
     figureId: hasFigure(page) ? page.id : undefined,
     selfCheck: page.selfCheck,
     isAppendix: page.isAppendix,
-    isRequired: page.isRequired,
   })),
   terms: listTerms(lesson, context),
   runs: pages.flatMap((page) => listRuns(page, context)),

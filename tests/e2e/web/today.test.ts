@@ -471,7 +471,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await click('None of these');
     await page.getByText('Not recalled yet').waitFor();
 
-    await openSession('quiz', ['gen/raft/raft-after-healing#1']);
+    await openSession('quiz', ['gen/raft/raft-who-wins#1']);
     await page.locator('.run-diagram img').waitFor();
     expect(await auditView(page, 'quiz-diagram')).toEqual([]);
     await click('Report this question');
@@ -480,9 +480,9 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
 
     for (const [device, viewport] of Object.entries(VIEWPORTS)) {
       await page.setViewportSize(viewport);
-      await openSession('quiz', ['gen/two-phase-commit/2pc-who-may-abort#1']);
+      await openSession('quiz', ['gen/quorum/quorum-first-answer#1']);
       await page.locator('.run-diagram img').waitFor();
-      await page.getByRole('button', { name: 'Any of the three' }).click();
+      await page.getByRole('button', { name: 'Nothing until the replicas converge' }).click();
       await expectPictureUnderVerdict(page, device);
     }
 

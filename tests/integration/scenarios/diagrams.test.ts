@@ -33,13 +33,8 @@ const findUnreadableLabels = (layout: DiagramLayout) => [
 const MAY_STOP_AT_A_SEND: readonly string[] = [
   'cache-read-after-race',
   'clocks-vector-concurrent',
-  'dynamodb-lease',
-  'event-sourcing-after-crash',
-  'lambda-async-given-up',
-  'paxos-apply-order',
   'quorum-first-answer',
   'rds-promoted-without',
-  'sqs-blocked-group',
 ];
 
 describe('the diagram of a generated question', () => {

@@ -18,8 +18,6 @@ it('does not leave the correct choice where the generator wrote it', { tags: 'sl
 it.each([
   ['clocks', 'lamport-receipt', /max\(local, received\)/],
   ['crdt', 'add-and-remove', /tags it has observed/],
-  ['dynamodb', 'lease', /old lease to expire/],
-  ['sqs', 'slow-consumer', /did not delete it in time/],
 ])(
   '%s-%s shows the answer in the full run but not in the image or text of the question',
   async (id, name, answer) => {

@@ -96,7 +96,6 @@ const SOLVERS: Record<string, (prompt: string) => string> = {
   },
   'cap-which-write-survives': (prompt) => findLaterWrite(prompt, /(x=\d+) \(written at ([\d.]+)/g),
   'crdt-lww-survivor': (prompt) => findLaterWrite(prompt, /accepted (x=\d+) at ([\d.]+)/g),
-  'dynamodb-last-writer': (prompt) => findLaterWrite(prompt, /(x=\d+) was acknowledged at ([\d.]+)/g),
   'crdt-add-and-remove': (prompt) => (prompt.includes('also includes a remove') ? 'No, another' : 'Yes, its'),
   'next-request'(prompt) {
     const [rate, gapMs] = readNumbers(prompt, /refills at (\d+).*arrives ([\d.]+) ms/);
@@ -107,11 +106,6 @@ const SOLVERS: Record<string, (prompt: string) => string> = {
     const [size] = readNumbers(prompt, /has (\d+) servers/);
     const votes = [...prompt.matchAll(/votes for server (\d)/g)].map(([, number]) => `Server ${number}`);
     return votes.find((one) => 1 + votes.filter((other) => other === one).length > size! / 2) ?? 'No server';
-  },
-  'rds-stale-read': (prompt) => `The older value of ${readNumbers(prompt, /applied set it to (\d+)/)[0]}`,
-  's3-before-2020-read'(prompt) {
-    const version = /cache has version (\d+)/.exec(prompt)?.[1];
-    return `${version ? `Version ${version}` : '404 Not Found'}, from the front end’s cache`;
   },
 };
 

@@ -41,8 +41,6 @@ export function acceptConsistency(reader: TokenReader): Consistency | undefined 
 
 /** Consumes such a phrase at the end of a read, which is where the notation itself has the keyword. */
 export function acceptFinalConsistency(reader: TokenReader, keyword = 'consistent'): Consistency | undefined {
-  const last = reader.peek(-1);
-  if (last) last.canPrecede = keyword;
   const words = keyword.split(' ');
   const phrase = peekConsistency(reader);
   const isKeyword = phrase?.end === words.length && words.every((word, offset) => reader.isAt(word, offset));

@@ -18,8 +18,6 @@ export interface Token {
   readonly original?: { readonly text: string; readonly awsRequest?: AwsRequest };
   /** The parser sets this if it reads the token as a spelling that only SQL has. */
   isSql?: true;
-  /** On the last token of a read or a cache, the parser notes the keyword that would make it consistent. */
-  canPrecede?: string;
 }
 
 /** A line together with the lines that continue it. If it ends with a colon or `else`, the lines indented below are its block. */

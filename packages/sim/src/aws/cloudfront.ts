@@ -1,11 +1,6 @@
 /** The published limits of Amazon CloudFront for pay-as-you-go distributions. */
-import { type AwsPublishedValue, createAwsDocsCitationFactory, defineAwsPublishedValue } from './constant.ts';
+import { type AwsPublishedValue, defineAwsPublishedValue } from './constant.ts';
 
-const guide = createAwsDocsCitationFactory(
-  'https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide',
-  '2026-12',
-);
-const QUOTAS = guide('Quotas', 'cloudfront-limits');
 const citeSdkPage = (source: string, page: string) => ({
   source: `AWS SDK for Kotlin, CloudFront: ${source}`,
   url: `https://docs.aws.amazon.com/sdk-for-kotlin/api/latest/cloudfront/aws.sdk.kotlin.services.cloudfront.model/${page}.html`,
@@ -13,18 +8,6 @@ const citeSdkPage = (source: string, page: string) => ({
 });
 
 export const CLOUDFRONT_LIMITS = {
-  rate: defineAwsPublishedValue(
-    250_000,
-    'requests per second',
-    'default request rate quota per distribution',
-    QUOTAS,
-  ),
-  transfer: defineAwsPublishedValue(
-    150,
-    'Gbit per second',
-    'default data transfer quota per distribution',
-    QUOTAS,
-  ),
   responseTimeout: defineAwsPublishedValue(
     30_000,
     'ms',

@@ -129,20 +129,4 @@ export const DYNAMODB_REPLICATION_LIMITS = {
     'maximum number of local secondary indexes per table',
     QUOTAS,
   ),
-  zones: defineAwsPublishedValue(
-    3,
-    'replicas',
-    'replicas per partition, each in a different Availability Zone',
-    {
-      source: 'Elhemali et al., USENIX ATC 2022, §3',
-      url: 'https://www.usenix.org/conference/atc22/presentation/elhemali',
-      accessedOn: '2026-11',
-    },
-  ),
-  strongRegions: defineAwsPublishedValue(
-    3,
-    'Regions',
-    'Regions in a global table with multi-Region strong consistency: three replicas, or two replicas and a witness',
-    guide('Global tables: consistency modes', 'V2globaltables_HowItWorks'),
-  ),
 } as const satisfies Record<string, AwsPublishedValue>;

@@ -11,22 +11,10 @@ const guide = createAwsDocsCitationFactory(
 const SHARDS = guide('Working with shards in ElastiCache', 'Shards');
 
 export const ELASTICACHE_LIMITS = {
-  nodes: defineAwsPublishedValue(
-    90,
-    'nodes',
-    'nodes per cluster, including replicas; can be raised to 500 on request',
-    SHARDS,
-  ),
   replicas: defineAwsPublishedValue(
     5,
     'replicas',
     'maximum replicas per shard, in addition to the primary',
     SHARDS,
-  ),
-  clients: defineAwsPublishedValue(
-    65_000,
-    'connections',
-    'maximum concurrent connections to a serverless cache',
-    guide('Valkey and Redis OSS configuration and limits', 'RedisConfiguration'),
   ),
 } as const satisfies Record<string, AwsPublishedValue>;

@@ -23,7 +23,6 @@ export const LOAD_BALANCER_LIMITS = {
     'interval between health checks of an instance',
     CHECKS,
   ),
-  checkTimeout: defineAwsPublishedValue(5000, 'ms', 'health check timeout', CHECKS),
   unhealthyAfter: defineAwsPublishedValue(
     2,
     'checks',
@@ -35,11 +34,5 @@ export const LOAD_BALANCER_LIMITS = {
     'checks',
     'consecutive successful health checks before an instance returns to service',
     CHECKS,
-  ),
-  targets: defineAwsPublishedValue(
-    1000,
-    'targets',
-    'default quota of instances per load balancer',
-    guide('Quotas for your Application Load Balancers', 'load-balancer-limits'),
   ),
 } as const satisfies Record<string, AwsPublishedValue>;

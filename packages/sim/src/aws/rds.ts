@@ -43,12 +43,6 @@ export const RDS_LIMITS = {
     'typical upper bound on failover time for a Multi-AZ DB cluster; failover completes once the readers have applied outstanding transactions',
     guide('Failing over a Multi-AZ DB cluster', 'multi-az-db-clusters-concepts-failover'),
   ),
-  clusterAcks: defineAwsPublishedValue(
-    1,
-    'reader',
-    'readers that must acknowledge receiving a change before it commits (semisynchronous); they need not have applied it',
-    guide('Multi-AZ DB cluster deployments', 'multi-az-db-clusters-concepts'),
-  ),
   maxAuroraFailover: defineAwsPublishedValue(
     60,
     's',
@@ -86,15 +80,6 @@ export const RDS_LIMITS = {
       url: 'https://repost.aws/knowledge-center/aurora-mysql-redirected-endpoint-writer',
       accessedOn: '2026-11',
     },
-  ),
-  maxClientTtl: defineAwsPublishedValue(
-    60,
-    's',
-    'longest that a client should cache the address; some JVM configurations cache it until restart',
-    guide(
-      'Failing over a Multi-AZ DB cluster: setting the JVM TTL for DNS name lookups',
-      'multi-az-db-clusters-concepts-failover',
-    ),
   ),
   borrowTimeout: defineAwsPublishedValue(
     120,

@@ -107,12 +107,6 @@ export const SQS_QUOTAS = {
     'FIFO queue limit for each API action (3,000 messages per second with batches of ten)',
     MESSAGES,
   ),
-  fifoHighThroughput: defineAwsPublishedValue(
-    70_000,
-    'calls per second per action',
-    'FIFO queue limit in high-throughput mode without batching, in the largest Regions',
-    MESSAGES,
-  ),
 } as const satisfies Record<string, AwsPublishedValue>;
 
 /**

@@ -1,7 +1,9 @@
 import type { OperationValue } from '@quorum/sim';
 import {
   addTraceNote,
+  type LatestAttemptByClient,
   type Protocol,
+  recordAttemptIfNew,
   recordSample,
   saveToDisk,
   scheduleUncancelableTimer,
@@ -14,10 +16,8 @@ import { sumBy } from 'es-toolkit/math';
 import {
   type DynamoDbApiMessage,
   type DynamoDbRequest,
-  type LatestAttemptBySender,
   sendDynamoDbRejection,
   sendDynamoDbResponse,
-  withAttemptIfNew,
 } from '../messages.ts';
 import type { GsiParams } from './params.ts';
 
@@ -54,7 +54,7 @@ interface BaseTableState {
   readonly unconfirmedIndexUpdates: Readonly<
     Record<string, readonly (VersionedItem & { readonly writtenAtUs: number })[]>
   >;
-  readonly latestAttempts: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 export interface GsiState {
@@ -115,7 +115,7 @@ export function createBaseTableProtocol(
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
         if (!latestAttempts) return [state];
         if (message.f !== 'put')
           return [

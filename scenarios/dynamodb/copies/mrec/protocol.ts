@@ -1,8 +1,10 @@
 import type { OperationValue } from '@quorum/sim';
 import {
+  type LatestAttemptByClient,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
+  recordAttemptIfNew,
   recordSample,
   saveToDisk,
   scheduleUncancelableTimer,
@@ -11,13 +13,7 @@ import {
   setTimer,
   US_PER_MS,
 } from '@quorum/sim';
-import {
-  type DynamoDbApiMessage,
-  type LatestAttemptBySender,
-  sendDynamoDbRejection,
-  sendDynamoDbResponse,
-  withAttemptIfNew,
-} from '../messages.ts';
+import { type DynamoDbApiMessage, sendDynamoDbRejection, sendDynamoDbResponse } from '../messages.ts';
 import { logEvent } from './event-data.ts';
 import type { MrecParams } from './params.ts';
 
@@ -52,7 +48,7 @@ interface MrecRegionState {
   readonly items: Readonly<Record<string, MrecItemVersion>>;
   /** The versions that other Regions have not confirmed yet. */
   readonly outbox: readonly UnconfirmedReplication[];
-  readonly latestAttempts: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 interface UnconfirmedReplication {
   readonly targetRegion: string;
@@ -113,7 +109,7 @@ export function createMrecRegionProtocol(
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
         if (!latestAttempts) return [state];
         const withRequestSeen: MrecRegionState = { ...state, latestAttempts };
         const current = state.items[message.key];

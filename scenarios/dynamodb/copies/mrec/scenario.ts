@@ -26,7 +26,6 @@ import { createMrecMetricsCollector, type MrecMetrics } from './metrics.ts';
 import { type MrecParams, mrecParams } from './params.ts';
 import { mrecProperties } from './properties.ts';
 import { CORRECT_MREC_RULES, createMrecRegionProtocol } from './protocol.ts';
-import { mrecQuestionGenerators } from './question-generators.ts';
 import { mrecRoles } from './roles.ts';
 
 const VIOLATION_HEADLINES = {
@@ -154,5 +153,4 @@ export const mrecGlobalTableScenario = defineVariant({
     footer:
       'Shows one item, with one node per Region. The lag is shortened to fit (Developer Guide, global tables).',
   },
-  questionGenerators: mrecQuestionGenerators,
 });

@@ -1,11 +1,6 @@
-import { addTraceNote, type Protocol, saveToDisk, send } from '@quorum/sim';
+import { addTraceNote, type Protocol, recordAttemptIfNew, saveToDisk, send } from '@quorum/sim';
 import type { GlobalTableParams } from '../global-tables.ts';
-import {
-  type DynamoDbRequest,
-  sendDynamoDbRejection,
-  sendDynamoDbResponse,
-  withAttemptIfNew,
-} from '../messages.ts';
+import { type DynamoDbRequest, sendDynamoDbRejection, sendDynamoDbResponse } from '../messages.ts';
 import {
   endPaxosRound,
   finishAcceptPhaseAndRespond,
@@ -63,7 +58,7 @@ export function createMrscRegionProtocol(
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
         if (!latestAttempts) return [state];
         const withRequestSeen: MrscRegionState = { ...state, latestAttempts };
         const { accepted } = getPaxosRegister(state, message.key);

@@ -1,13 +1,14 @@
 import type { OperationValue } from '@quorum/sim';
 import {
   type HandlerResult,
+  type LatestAttemptByClient,
   type NodeContext,
   type ProtocolEffect,
   setStateLabel,
   US_PER_MS,
 } from '@quorum/sim';
 import type { GlobalTableParams } from '../global-tables.ts';
-import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
+import type { DynamoDbApiMessage, DynamoDbRequest } from '../messages.ts';
 
 /**
  * Models a global table with multi-Region strong consistency (MRSC) across three Regions. A write is stored
@@ -92,7 +93,7 @@ const EMPTY_REGISTER: PaxosRegister = {
 export interface MrscRegionState {
   readonly registers: Readonly<Record<string, PaxosRegister>>;
   readonly rounds: readonly MrscPaxosRound[];
-  readonly latestAttempts: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptByClient;
   readonly isIsolated: boolean;
 }
 

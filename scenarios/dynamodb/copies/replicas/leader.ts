@@ -24,9 +24,9 @@ export const hasValidLeaderLease = (
   state: PartitionReplicaState,
   uptime: number,
   params: ReplicationGroupParams,
-  majority = 2,
 ): boolean => {
-  const leaseStart = Object.values(state.lastAckedSendTimeUs).sort((a, b) => b - a)[majority - 2];
+  // One follower makes a majority with the leader, so the latest acknowledgment counts.
+  const [leaseStart] = Object.values(state.lastAckedSendTimeUs).sort((a, b) => b - a);
   return leaseStart !== undefined && uptime < leaseStart + params.lease * US_PER_MS * LEASE_SAFETY_FACTOR;
 };
 

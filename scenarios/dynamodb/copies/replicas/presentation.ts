@@ -38,7 +38,7 @@ export function formatReplicationGroupHeadline(
  * Finds the period (µs) from the loss of a leader until the next one serves, and how long the new leader
  * waited for the old lease.
  */
-export function findLeaderFailoverPeriod(run: SimulationRun<ReplicationGroupParams>) {
+function findLeaderFailoverPeriod(run: SimulationRun<ReplicationGroupParams>) {
   const fault = getFaultEvents(run, 'crash', 'pause', 'partition', 'cut')[0];
   const elected = fault && findEvents(run, 'elected').find((note) => note.at > fault.at);
   const serving = elected && findEvents(run, 'serve').find((note) => note.at > elected.at);

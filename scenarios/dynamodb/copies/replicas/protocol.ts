@@ -4,12 +4,13 @@ import {
   cancelTimer,
   getFirstNodeIdWithRole,
   type Protocol,
+  recordAttemptIfNew,
   saveToDisk,
   send,
   setTimer,
   US_PER_MS,
 } from '@quorum/sim';
-import { sendDynamoDbRejection, sendDynamoDbResponse, withAttemptIfNew } from '../messages.ts';
+import { sendDynamoDbRejection, sendDynamoDbResponse } from '../messages.ts';
 import {
   becomeDynamoDbPartitionLeader,
   commitAndAcknowledgeWrites,
@@ -224,7 +225,7 @@ export function createPartitionReplicaProtocol(
           : [next];
       },
       Request(state, message, from, ctx) {
-        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
         if (!latestAttempts) return [state];
         const withRequestSeen: PartitionReplicaState = { ...state, latestAttempts };
         const committedValue = getCommittedValue(state.disk.log, state.commitIndex, message.key);

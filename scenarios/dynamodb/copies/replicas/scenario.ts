@@ -8,7 +8,6 @@ import { replicationGroupParams } from './params.ts';
 import { findFailoverOrStaleReadSpan, formatReplicationGroupHeadline } from './presentation.ts';
 import { replicationGroupProperties } from './properties.ts';
 import { createPartitionReplicaProtocol } from './protocol.ts';
-import { replicaQuestionGenerators } from './question-generators.ts';
 import { type ReplicationGroupStates, replicationGroupRoles } from './roles.ts';
 import { CORRECT_REPLICATION_GROUP_RULES } from './state.ts';
 
@@ -137,5 +136,4 @@ export const replicationGroupScenario = defineVariant({
     footer: (params) =>
       `${params.consistency === 'both' ? 'A “get” is strongly consistent, and a “read” is eventually consistent. ' : ''}Shows one item and omits the request router. The lease (${params.lease} ms) and heartbeat (${params.heartbeat} ms) are shortened to fit. Elhemali et al. 2022.`,
   },
-  questionGenerators: replicaQuestionGenerators,
 });

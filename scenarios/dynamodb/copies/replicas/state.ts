@@ -1,6 +1,12 @@
 import type { OperationValue } from '@quorum/sim';
-import { type HandlerResult, type NodeContext, type ProtocolEffect, setStateLabel } from '@quorum/sim';
-import type { DynamoDbApiMessage, DynamoDbRequest, LatestAttemptBySender } from '../messages.ts';
+import {
+  type HandlerResult,
+  type LatestAttemptByClient,
+  type NodeContext,
+  type ProtocolEffect,
+  setStateLabel,
+} from '@quorum/sim';
+import type { DynamoDbApiMessage, DynamoDbRequest } from '../messages.ts';
 import type { ReplicationGroupParams } from './params.ts';
 
 /**
@@ -79,7 +85,7 @@ export interface PartitionReplicaState {
   readonly pendingWrites: Readonly<
     Record<number, { readonly clientId: string; readonly request: DynamoDbRequest }>
   >;
-  readonly latestAttempts: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 /** The rules that a correct replica follows. Each mutant changes one of them. */

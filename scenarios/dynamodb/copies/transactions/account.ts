@@ -1,17 +1,14 @@
 import {
   type HandlerResult,
+  type LatestAttemptByClient,
   type Protocol,
   type ProtocolEffect,
+  recordAttemptIfNew,
   saveToDisk,
   send,
   setStateLabel,
 } from '@quorum/sim';
-import {
-  type LatestAttemptBySender,
-  sendDynamoDbRejection,
-  sendDynamoDbResponse,
-  withAttemptIfNew,
-} from '../messages.ts';
+import { sendDynamoDbRejection, sendDynamoDbResponse } from '../messages.ts';
 import { logEvent } from './event-data.ts';
 import {
   type DynamoDbTransactionMessage,
@@ -38,7 +35,7 @@ interface AccountItemState {
    * Maps each finished transaction to the amount by which it changed the balance, or to 0 if it was canceled.
    */
   readonly deltaByFinishedTransaction: Readonly<Record<string, number>>;
-  readonly latestAttempts: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 interface PreparedTransaction {
@@ -184,7 +181,7 @@ export function createAccountItemProtocol(
       ],
       // Outside a transaction, GetItem is always served. This model rejects every other request.
       Request(state, message, from) {
-        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
         if (!latestAttempts) return [state];
         const withRequestSeen = { ...state, latestAttempts };
         const reply: ProtocolEffect<DynamoDbTransactionMessage, never> = sendDynamoDbResponse(

@@ -1,8 +1,10 @@
 import {
   type HandlerResult,
+  type LatestAttemptByClient,
   type NodeContext,
   type Protocol,
   type ProtocolEffect,
+  recordAttemptIfNew,
   saveToDisk,
   scheduleUncancelableTimer,
   send,
@@ -14,11 +16,9 @@ import { sumBy } from 'es-toolkit/math';
 import {
   type DynamoDbRejectionReason,
   type DynamoDbRequest,
-  type LatestAttemptBySender,
   sendDynamoDbRejection,
   sendDynamoDbResponse,
   splitMultiItemKey,
-  withAttemptIfNew,
 } from '../messages.ts';
 import { logEvent } from './event-data.ts';
 import {
@@ -41,7 +41,7 @@ interface TransactionCoordinatorState {
   readonly waitingClients: Readonly<
     Record<string, { readonly clientId: string; readonly request: DynamoDbRequest }>
   >;
-  readonly latestAttempts: LatestAttemptBySender;
+  readonly latestAttempts: LatestAttemptByClient;
 }
 
 /** The durable record of one transaction, written before any of its messages are sent. */
@@ -271,7 +271,7 @@ export function createTransactionCoordinatorProtocol(
     },
     onMessage: {
       Request(state, message, from, ctx) {
-        const latestAttempts = withAttemptIfNew(state.latestAttempts, from, message);
+        const latestAttempts = recordAttemptIfNew(state.latestAttempts, from, message);
         if (!latestAttempts) return [state];
         const withRequest = { ...state, latestAttempts };
         return message.f === 'transfer'

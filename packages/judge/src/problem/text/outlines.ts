@@ -72,10 +72,10 @@ function* limitWork(outlines: Iterable<Outline>): Generator<Outline> {
 const quote = (name: string) => `\`${name}\``;
 const describeJourney = (journey: Journey) => journey.map(({ name }) => quote(name)).join(' and then ');
 const describeVisit = ({ sends }: Visit) => describeJourney(sends.map(({ operation }) => operation));
-const describeValues = (values: Fields, owner = '') =>
+const describeValues = (values: Fields) =>
   Object.keys(values).length === 0
     ? ''
-    : ` ${owner}${joinWithAnd(Object.entries(values).map(([field, value]) => `${quote(field)} is ${value}`))}.`;
+    : ` ${joinWithAnd(Object.entries(values).map(([field, value]) => `${quote(field)} is ${value}`))}.`;
 
 function describeOverlap(fields: readonly string[], a: Actor, b: Actor): string {
   const same = fields.filter((field) => agreeOn([field], a.values, b.values));

@@ -144,8 +144,8 @@ export function findItemEnd(
   return tokens.length;
 }
 
-export function skipItem(reader: TokenReader, words?: readonly string[]): void {
-  reader.position = findItemEnd(reader, words);
+export function skipItem(reader: TokenReader): void {
+  reader.position = findItemEnd(reader);
 }
 
 export function skipParentheses(reader: TokenReader): void {
