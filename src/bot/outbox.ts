@@ -26,8 +26,8 @@ import {
   PostRefusedError,
 } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
-import type { ChannelRef, ChatUser, MessageBlock, Platform, ReplyThread } from '../chat/index.ts';
-import { openThreadOnce } from '../chat/post-once.ts';
+import type { ChannelRef, ChatUser, MessageBlock, Platform, Reply } from '../chat/index.ts';
+import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { runWithWorkClaim } from '../chat/request-context.ts';
 import type { OutboxMessage, OutboxRepository, TransactionalStore } from '../infra/db/index.ts';
 
@@ -55,10 +55,7 @@ interface MessageContent {
   /** When to render it again, even if nothing has changed. */
   readonly nextAt?: number | undefined;
   /** What an edit adds. By default, it removes the deduplication key, and `dedupeKey: undefined` keeps it. */
-  readonly edit?: {
-    readonly dedupeKey?: string | undefined;
-    readonly thread?: (ReplyThread & { readonly dedupeKey: string }) | undefined;
-  };
+  readonly edit?: Pick<Reply, 'dedupeKey' | 'thread'>;
   /** Runs in the transaction that records the post or the edit. */
   onSent?(posted: PostedMessage): Promise<unknown>;
 }
@@ -205,16 +202,15 @@ async function send<Services extends OutboxServices>(
   // An attempt that failed may still have changed the message.
   if (known && !isRetry && contentHash === message.contentHash) return store.outbox.finish(message, next);
 
-  if (known) await edit(known, content, messenger, isRetry);
+  if (known) await edit(known, content, messenger);
   const post = { blocks, dedupeKey };
   const posted =
     existing ??
     (await ('channel' in to ? messenger.post(to, post) : messenger.sendDirect(to, post, isRetry)));
   if (!posted) return giveUp(kind, message, services);
 
-  // With no button to hide it in, Discord shows the key below the text. Slack would share a file again on an edit.
-  const showsKey =
-    !known && 'channel' in to && blocks.every(({ kind }) => ['text', 'mention', 'footnote'].includes(kind));
+  const hasControls = blocks.some(({ kind }) => kind === 'buttons' || kind === 'select');
+  const showsKey = !known && !hasControls && PLATFORM_TRAITS[message.platform].showsDedupeKey;
   // What an unconfirmed post shows is unknown. It is edited only once it is recorded, because an edit removes its key.
   const needsEdit = !known && !isFinal && (existing || showsKey);
   const settle = () => store.outbox.finish({ ...message, ...posted, contentHash }, next);
@@ -227,14 +223,8 @@ async function send<Services extends OutboxServices>(
   await edit(posted, { blocks }, messenger).then(needsEdit ? settle : undefined, () => undefined);
 }
 
-function edit(posted: PostedMessage, content: MessageContent, messenger: Messenger, isRetry = false) {
-  const { thread, ...changes } = { blocks: content.blocks, dedupeKey: '', ...content.edit };
-  return thread
-    ? openThreadOnce(messenger, thread, isRetry, (empty) =>
-        messenger.edit(posted, { ...changes, thread: empty }),
-      )
-    : messenger.edit(posted, changes);
-}
+const edit = (posted: PostedMessage, content: MessageContent, messenger: Messenger) =>
+  messenger.edit(posted, { blocks: content.blocks, dedupeKey: '', ...content.edit });
 
 const drop = ({ id }: OutboxMessage, { store }: OutboxServices, callback: () => unknown): Promise<void> =>
   store.transaction(async () => {

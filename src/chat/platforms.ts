@@ -36,6 +36,8 @@ interface PlatformTraits {
   readonly lacksPrivateImages?: true;
   /** True if a reply can't be public where the bot may not post by itself. */
   readonly needsAccessToReply?: true;
+  /** True if a message with no control to hide its deduplication key in shows the key, until an edit removes it. */
+  readonly showsDedupeKey?: true;
   /** The most characters that a form's text field can hold. */
   readonly maxFieldLength: number;
   /** The most characters in one message, where that is few enough to affect a layout. */
@@ -74,6 +76,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     isBotGuest: true,
     hasMembersOnlyThreads: true,
     hidesTimezone: true,
+    showsDedupeKey: true,
     mentionableGroup: { name: 'role', mentionPattern: /^<@&(\d{1,20})>$/ },
     isManagerWorkspaceWide: true,
   },

@@ -82,7 +82,7 @@ async function submitDesign(
       await sleep(RUSH_INTERVAL_MS - (Date.now() % RUSH_INTERVAL_MS));
       await client.submit({ design });
     },
-    matchButton(`the verdict “${outcome}”`, 'Dispute', user, new RegExp(`^\\W*${outcome}`)),
+    matchButton(`the verdict “${outcome}”`, 'Details', user, new RegExp(`^\\W*${outcome}`)),
   );
   allowDirectMessageReply(episode, user, verdict.tries);
   expectSubmission(episode, user, `designs with the verdict “${outcome}”`, design, verdict.tries);
@@ -95,10 +95,17 @@ export const submission: UserFlow = async (episode, rng) => {
     const [wrong, right] = [writeWrongDesign(rng), writeRightDesign(rng)];
     const problem = await openProblem(episode, user, 'payments');
     const rejection = await submitDesign(episode, user, problem, wrong, 'Rejected');
+    // The details repeat the verdict, so only their buttons tell the two apart.
+    const details = await episode.actAndAwaitReply(
+      user,
+      pressButton(rejection, 'Details'),
+      matchButton('the verdict’s details', 'Dispute', user),
+    );
+    allowDirectMessageReply(episode, user, details.tries);
     const note = 'The retry would send it.';
     await episode.actAndAwaitReply(
       user,
-      submitViaForm(episode, user, rejection, { note }, DISPUTE_FORM),
+      submitViaForm(episode, user, details, { note }, DISPUTE_FORM),
       createMatcher('a dispute', /marked as disputed/, user),
     );
     episode.expectStored(

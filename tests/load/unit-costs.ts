@@ -57,7 +57,7 @@ async function measureDesignCost(deployment: TestDeployment): Promise<number> {
       await designer.command(`/design submit problem=${problem}`, { files });
       count++;
       await designer.waitForMessages(
-        (messages) => messages.filter(({ buttons }) => buttons.includes('Dispute')).length === count,
+        (messages) => messages.filter(({ buttons }) => buttons.includes('Details')).length === count,
       );
     }
   };

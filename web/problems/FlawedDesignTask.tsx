@@ -1,10 +1,11 @@
 import { useState } from 'react';
-import { FLAWED_DESIGN_TASK, START_FROM_SCRATCH_LABEL } from '../../src/features/design/browser.ts';
+import {
+  BLANK_PAGE_TASK,
+  FLAWED_DESIGN_TASK,
+  START_FROM_SCRATCH_LABEL,
+} from '../../src/features/design/browser.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-
-const NEXT_TASK =
-  '**You have solved this problem.** In an interview, you start with a blank page, so try that next.';
 
 interface FlawedDesignTaskProps {
   /** Whether the learner has changed the design, in which case starting from scratch asks first. */
@@ -21,7 +22,7 @@ export function FlawedDesignTask({ hasEdits, isFixed, onOpen, onStartFromScratch
   const [isConfirming, setIsConfirming] = useState(false);
   return (
     <div className="callout info flawed-design-task">
-      <Markdown source={isFixed ? NEXT_TASK : FLAWED_DESIGN_TASK} />
+      <Markdown source={isFixed ? BLANK_PAGE_TASK : FLAWED_DESIGN_TASK} />
       {onOpen && (
         <button type="button" className="primary" onClick={onOpen}>
           Open the design

@@ -18,6 +18,7 @@ import {
   getRecheckState,
   getShownVerdict,
   getTargetPath,
+  isColleaguesDesign,
   isNoLongerPassing,
   NO_LONGER_PASSES_EXPLANATION,
   ORIGIN_LABELS,
@@ -124,10 +125,8 @@ export function ProblemWorkspace({
   );
   const isCurrent = ({ problemVersion }: DesignSubmission) => problemVersion === own?.version;
   const solution = findSolution(submissions.filter(isCurrent));
-  // The title outlasts the learner's edits, so the task stays while they work on it.
-  const isColleagues = flawedDesign?.split('\n', 1)[0] === text.split('\n', 1)[0];
   const renderTask = (onOpen?: () => void) =>
-    isColleagues && (
+    isColleaguesDesign(text, flawedDesign) && (
       <FlawedDesignTask
         hasEdits={text !== flawedDesign}
         isFixed={solution !== undefined}

@@ -7,7 +7,7 @@ import type { OutboxMessage } from '../../infra/db/index.ts';
 import { ANNOUNCEMENTS } from './announce.ts';
 import { isScheduleIdle, pauseIdleSchedule, pauseNotice } from './auto-pause.ts';
 import { blockedNotice } from './blocked-channel.ts';
-import { threadAnswer } from './discussion/thread-answers.ts';
+import { threadMessage } from './discussion/thread.ts';
 import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
 import { createRateLimitedMessenger, createWorkQueues, type WorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
@@ -39,7 +39,7 @@ const MAX_CONCURRENT_MESSAGES = 2;
 
 const MESSAGE_KINDS = [
   dailyPostMessage,
-  threadAnswer,
+  threadMessage,
   ...ANNOUNCEMENTS,
   pauseNotice,
   blockedNotice,

@@ -8,7 +8,7 @@ import { buttons, type ChannelRef, type MessageBlock, text } from '../../chat/in
 import { ONLY_MESSAGE } from '../../infra/db/index.ts';
 import { dailyActions } from './actions.ts';
 import { planThread } from './discussion/thread.ts';
-import { enqueueThreadAnswers } from './discussion/thread-answers.ts';
+import { enqueueThreadMessages } from './discussion/thread-answers.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
 import { buildChannelPost } from './post.ts';
 import { buildClosedPost } from './post-content.ts';
@@ -26,7 +26,7 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
     const schedule = post && (await store.schedules.get(post.schedule));
     if (!post || !schedule) return undefined;
     await gradeLeftoverAnswers(post, services);
-    const { id, day, isDeleted } = post;
+    const { id, isDeleted } = post;
     // Only an organizer's request enqueues a deleted post without its message.
     const isRepost = isDeleted && messageId === null;
     if (schedule.suspendedAt !== undefined || (isDeleted && !isRepost)) return undefined;
@@ -45,15 +45,13 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
       isFinal: !isRepost,
       edit: {
         dedupeKey: getPostDedupeKey(post),
-        thread: thread && { ...thread, dedupeKey: `t${day}-${id}`, onOpened },
+        thread: thread && { title: thread.title, firstMessage: [], onOpened },
       },
       async onSent(posted) {
         if (isRepost) await store.dailyPosts.markReposted(id, posted.messageId);
         // The decision is final, or an edit weeks later could open a thread for a late answer.
         if (canOpenThread) await store.dailyPosts.markThreadOpened(id, now());
-        // Where the platform opened no thread, the answers stay behind their button.
-        if (thread && opened?.thread)
-          await enqueueThreadAnswers(id, opened, { title: thread.title }, services);
+        if (thread && opened) await enqueueThreadMessages(id, opened, { title: thread.title }, services);
       },
     };
   },

@@ -34,8 +34,6 @@ export const judgeActions = {
     summary: judgedProblemArgs,
     /** Shows the whole brief. */
     requirements: judgedProblemArgs,
-    /** Shows the steps of a verdict's warnings. */
-    warnings: z.object({ submissionId: integerArg }),
     history: judgedProblemArgs,
     /** A select supplies the id of the submission. */
     submission: noArgs,
@@ -56,7 +54,7 @@ export const attackActions = defineActions('design', {
     tag: uniquenessTagArg,
   }),
   steps: z.object({ submissionId: integerArg }),
-  /** Lists every step of a counterexample of which only the decisive ones were shown. */
+  /** Shows a verdict with all of its steps, what was tested, and every button. */
   trace: z.object({ submissionId: integerArg }),
 });
 

@@ -38,7 +38,13 @@ export const NO_LONGER_PASSES_EXPLANATION =
 
 export const FLAWED_DESIGN_TASK =
   '**A colleague’s design for this problem has one flaw.** Find it and fix it. To see how it fails, submit it as is.';
+export const BLANK_PAGE_TASK =
+  '**You have solved this problem.** In an interview, you start with a blank page, so try that next.';
 export const START_FROM_SCRATCH_LABEL = 'Start from scratch';
+
+/** The title on the first line outlasts the learner's edits. */
+export const isColleaguesDesign = (text: string, flawedDesign: string | undefined): boolean =>
+  flawedDesign?.split('\n', 1)[0] === text.split('\n', 1)[0];
 
 export const APPLY_SIZES_LABEL = 'Apply the sizes';
 export const SKETCH_INSTEAD_LABEL = 'Sketch in words instead';

@@ -17,12 +17,12 @@ import type { PlanContext } from './services.ts';
 import { listSkippedTasks } from './skip.ts';
 import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
 import {
-  describeAbsence,
   describeChanges,
   describeGoal,
   describeTimeBudget,
   describeTrade,
   formatDay,
+  WELCOME_BACK_TEXT,
 } from './views.ts';
 
 const SUGGESTED_PLAN_DAYS = 28;
@@ -43,7 +43,7 @@ export async function loadPlanOverview(context: PlanContext): Promise<PlanOvervi
       completed: plan.completedToday.map(describeTask),
       open: plan.openToday.map(describeTask),
       description: describeGoal(plan.goal),
-      welcome: stripMarkdown(describeAbsence(plan) ?? '') || undefined,
+      welcome: plan.absence && WELCOME_BACK_TEXT,
       tradeOffer: describeTrade(plan),
       note: describeChanges(plan).map(stripMarkdown).join(' ') || undefined,
     },

@@ -50,6 +50,8 @@ const DAY_FORMAT = new Intl.DateTimeFormat('en-US', {
 /** Formats `2027-03-14` as `Sun, Mar 14`. */
 export const formatDay = (day: string): string => DAY_FORMAT.format(new Date(day));
 
+export const WELCOME_BACK_TEXT = 'Welcome back. There’s nothing to catch up on.';
+
 export const TODAY_BUTTON: Button = { action: planActions.refresh.id(), label: 'Today’s plan' };
 
 export const createEditButton = ({ goal }: Pick<StudyPlan, 'goal'>): Button => ({
@@ -135,11 +137,9 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
   ];
   const mockActionId = planActions.mock.id({ problemId: mock?.id || undefined });
   const hasMockButton = mock !== undefined && mockActionId !== task?.actionId;
-  const unitButton = createUnitButton(task?.unitId);
-  const welcome = describeAbsence(plan);
   const tradeOffer = describeTrade(plan);
   return [
-    ...(welcome ? [text(welcome)] : []),
+    ...(plan.absence ? [text(WELCOME_BACK_TEXT)] : []),
     heading(
       `Today: ${formatCountWithNoun(countDaysUntil(learner, goal.interviewDate, now), 'day')} until your interview`,
     ),
@@ -172,7 +172,6 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
       : []),
     buttons(
       { action: planActions.week.id(), label: 'Whole plan' },
-      ...(unitButton.action === task?.actionId ? [] : [unitButton]),
       ...(hasMockButton
         ? [
             {
@@ -182,23 +181,22 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
           ]
         : []),
       ...(task?.kind === 'reread' ? [] : [WEAK_SPOTS_BUTTON]),
-      { ...TODAY_BUTTON, label: 'Refresh' },
-      createEditButton(plan),
     ),
     footnote(`${describeGoal(goal)}. Tasks are checked off when you do them, wherever you start them.`),
     ...(learner.timezone === undefined ? buildTimezonePrompt(learner, now, planActions.zone.id()) : []),
   ];
 }
 
-/** Explains what the learner's recent designs have added to later days. */
+/** Explains what an absence has dropped, and what the learner's recent designs have added to later days. */
 export function describeChanges(plan: StudyPlan): string[] {
-  return plan.days
+  const remedies = plan.days
     .slice(1)
     .flatMap(({ day, tasks }) =>
       tasks
         .filter(({ isRemedy }) => isRemedy)
         .map(({ title, note }) => `*${title}* is planned for ${formatDay(day)}. ${note}`),
     );
+  return plan.absence ? [describeAbsence(plan.absence), ...remedies] : remedies;
 }
 
 export function describeTrade({ tradableTasks, omittedTasks }: StudyPlan): string | undefined {
@@ -218,15 +216,13 @@ function describeCoverage({ days, completedTasks }: StudyPlan): string {
 }
 
 /** Counts the dropped work by kind, and names its problems, up to as many as a message has room for. */
-export function describeAbsence({ absence }: StudyPlan): string | undefined {
-  if (!absence) return undefined;
-  const { missedDays, droppedTasks } = absence;
+function describeAbsence({ missedDays, droppedTasks }: NonNullable<StudyPlan['absence']>): string {
   const problems = droppedTasks
     .filter((task) => isProblemTask(task) && task.id)
     .map((task) => ({ ...task, title: getProblemTitle(task.id) }));
   const dropped = countByKind(droppedTasks);
   return [
-    `Welcome back. Your plan was rebuilt around the ${formatCountWithNoun(missedDays, 'day')} you were away, so there’s nothing to catch up on.`,
+    `Your plan was rebuilt around the ${formatCountWithNoun(missedDays, 'day')} you were away.`,
     dropped && `To stay within your hours, it drops ${dropped}.`,
     problems.length > 0 && `That leaves out ${formatTitles(problems, MAX_NAMED_PROBLEMS)}.`,
   ]

@@ -48,10 +48,10 @@ export async function buildSessionSummary(
   context: SummaryContext,
 ): Promise<SessionSummary> {
   const { answers, ...summary } = await describeSession(session, context, { showsPoints: true });
-  return { ...summary, followUpBlocks: answers.length > 0 ? await buildSetupOffers(session, context) : [] };
+  return { ...summary, followUpBlocks: answers.length > 0 ? await buildSetupOffer(session, context) : [] };
 }
 
-/** Returns the summary without its one-time offers, and the answers that it is based on. It writes nothing. */
+/** Returns the summary without its one-time offer, and the answers that it is based on. It writes nothing. */
 export async function describeSession(
   session: PracticeSession,
   context: SummaryContext,
@@ -117,18 +117,17 @@ function formatUpcomingReviews(load: ReviewWorkload): string {
   return times.length > 0 ? `Upcoming reviews: ${times.join(', ')}.` : 'No reviews are due tomorrow.';
 }
 
-/** These offers are made once, after the learner's first session. Later they are available in `/settings`. */
-async function buildSetupOffers({ id }: PracticeSession, context: SummaryContext): Promise<MessageBlock[]> {
+/** A learner's first session ends with one request: for their time zone, or else to set up a plan. `/settings` has both. */
+async function buildSetupOffer({ id }: PracticeSession, context: SummaryContext): Promise<MessageBlock[]> {
   const { store, learner, now } = context;
   const offeredInSession = learner.preferences?.planOfferedSessionId;
   if (offeredInSession === undefined)
     await store.learners.updatePreferences(learner.id, { planOfferedSessionId: id });
   else if (offeredInSession !== id) return [];
-  const zoneBlocks = learner.timezone === undefined ? buildTimezonePrompt(learner, now()) : [];
-  if (learner.interviewDate) return zoneBlocks;
+  if (learner.timezone === undefined) return buildTimezonePrompt(learner, now());
+  if (learner.interviewDate) return [];
   return [
     text('I can plan each day until your interview and send you a daily reminder.'),
     buttons(SET_UP_PLAN_BUTTON),
-    ...zoneBlocks,
   ];
 }

@@ -126,7 +126,7 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
       await user.press(last, 'Edit design');
       expect((await user.getOpenForm())?.title).toBe('Submit a design');
       await user.submit(...form);
-      last = await readReply('Edit design');
+      last = await readReply('Details');
       return last;
     };
   }
@@ -141,7 +141,7 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
     expect(accepted.text).toMatch(
       /Accepted.*per month.*cheapest listed design.*Headroom.*Next question.*Solved/s,
     );
-    expect(accepted.buttons).toEqual(expect.arrayContaining(['Follow-up', 'Accepted designs']));
+    expect(accepted.buttons).toEqual(expect.arrayContaining(['Follow-up', 'Details']));
   });
 
   it('explains bad input, and reopens the form with the text', async () => {
@@ -181,14 +181,11 @@ it.each(['Discord', 'Slack', 'the web app'])(
     await user.press(await readReply('Edit design'), 'Edit design');
     await user.getOpenForm();
     await user.submit({ design: DEADLOCKING_WALLET_DESIGN });
-    const verdict = await readReply('What was tested');
+    const verdict = await readReply('Details');
     expect(verdict.text).toMatch(/Accepted.*Warning:.*deadlock/s);
-    await user.press(verdict, 'Explain the warning');
-    await user.waitForMessages((all) =>
-      all.some(({ text }) => /is blocked at.*:recipient for update/.test(text)),
-    );
-    await user.press(verdict, 'What was tested');
-    await user.waitForMessages((all) => all.some(({ text }) => text.includes('The Races test searched')));
+    await user.press(verdict, 'Details');
+    for (const pattern of [/is blocked at.*:recipient for update/, /The Races test searched/])
+      await user.waitForMessages((all) => all.some(({ text }) => pattern.test(text)));
   },
 );
 
@@ -200,7 +197,7 @@ it.each(['Slack', 'Discord'])('reads a submission back on %s, as a file if it is
     await user.press(await readReply('Start from scratch'), 'Edit design');
     await user.getOpenForm();
     await user.submit({ design });
-    await user.press(await readReply('In English'), 'In English');
+    for (const label of ['Details', 'In English']) await user.press(await readReply(label), label);
     return readReply('Problem');
   }
   const reply = await readBack(LOST_CHARGE_DESIGN);
@@ -271,7 +268,8 @@ describe.each(['Slack', 'Discord', 'the web app'])('a problem of your own on %s'
     const race = await press(brief, 'Write design', 'Edit design', { design: WRONG_LOCKER_DESIGN });
     expect(race.text).toMatch(/Rejected by the Races test.*one marzipan renter/s);
     const accepted = await press(race, 'Edit design', 'Audit the problem', { design: RIGHT_LOCKER_DESIGN });
-    expect((await press(accepted, 'In English', 'Problem')).text).toContain('lockers');
+    const details = await press(accepted, 'Details', 'In English');
+    expect((await press(details, 'In English', 'Problem')).text).toContain('lockers');
     const stressLabel = accepted.buttons.find((label) => label.startsWith('Stress test at'))!;
     expect((await press(accepted, stressLabel, 'Problem')).text).toContain('Marzipan lockers');
     expect((await press(accepted, 'Audit the problem', 'Manage problem')).text).toContain(

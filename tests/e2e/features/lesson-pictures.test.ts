@@ -2,7 +2,10 @@
 
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { buttons, type MessageBlock } from '../../../src/chat/index.ts';
+import { getProblemCatalog } from '../../../src/content/problems/index.ts';
 import { learnActions } from '../../../src/features/course/actions.ts';
+import { mockInterviewActions } from '../../../src/features/interview/actions.ts';
+import { listAnswerPages } from '../../../src/features/interview/commands/model-answer.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import type { TestCore } from '../../support/app/test-app.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
@@ -109,4 +112,13 @@ it('skips the picture of a unit’s section that was already read, as Next does'
   const page = await open(button(learnActions.unit.id({ unitId: 'estimation-and-caching' })));
   const prepared = await waitForPreparedPicture();
   expect((await pressNext(page)).fileId).toBe(prepared);
+});
+
+it('uploads the figure on the next page of a model answer', async () => {
+  const { open, waitForPreparedPicture } = await startReader('Cho');
+  const pages = getProblemCatalog().problems.flatMap(listAnswerPages);
+  const { args } = pages.find(({ figure, designPath }, i) => !figure && !designPath && pages[i + 1]?.figure)!;
+  const page = await open(button(mockInterviewActions.section.id({ ...args, step: 'confirmed' })));
+  expect(page.images).toEqual([]);
+  await waitForPreparedPicture();
 });

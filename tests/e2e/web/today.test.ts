@@ -270,6 +270,9 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     const task = (await page.getByRole('region', { name: 'Next task' }).boundingBox())!;
     expect(welcome.y).toBeLessThan(task.y);
     expect(task.y + task.height).toBeLessThan(VIEWPORTS.phone.height);
+    const question = (await page.getByRole('heading', { name: 'Daily question' }).boundingBox())!;
+    expect(question.y + question.height).toBeLessThan(VIEWPORTS.phone.height);
+    expect((await page.getByText('Your plan was rebuilt').boundingBox())!.y).toBeGreaterThan(question.y);
     expect(await auditView(page, 'today-welcome')).toEqual([]);
     const trade = page.getByRole('button', { name: 'Trade for problems' });
     await trade.click();

@@ -243,7 +243,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'traffic', 'payments::1:1=2'],
     ['design', 'kill', 'payments::1:1=db'],
     ['design', 'submission', '=1'],
-    ['design', 'explain warnings attack move steps trace confirm amend readback', '1'],
+    ['design', 'explain attack move steps trace confirm amend readback', '1'],
     ['design', 'play result', '<victim>:shelter-adoption:notation:0:call:0'],
     ['design', 'turn', '<victim>:shelter-adoption:notation:0'],
     ['design', 'own compose download audit delete deleted', '<ownProblem>'],

@@ -14,6 +14,7 @@ it('says privately that the button of a removed feature has expired', async () =
     'plan:list',
     'quiz:share:1:0:split-vote',
     'design:open:abc1234',
+    'design:warnings:1',
     'type:/round start',
     'run:/week start',
     'type:/round start duel raft',

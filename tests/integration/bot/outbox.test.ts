@@ -18,7 +18,7 @@ const note: MessageKind<unknown> = {
 };
 
 beforeEach(async () => {
-  group = await openSampleGroup();
+  group = await openSampleGroup({ platform: 'discord' });
   ana = group.join('Ana');
   onUndeliverable.mockClear();
 });
@@ -63,6 +63,24 @@ it('removes the deduplication key even if the first edit never happens', async (
   await deliver();
   expect([...ana.read(), edit.mock.calls.length]).toEqual(['One', 2]);
 });
+
+it.each([
+  ['discord', 1],
+  ['slack', 0],
+] as const)(
+  'edits a new direct message on %s %i times, since only Discord shows its key',
+  async (platform, count) => {
+    const { user: to, channelRef: place } = group.join('Ben', {}, { platform });
+    const edit = vi.spyOn(group.chat, 'edit');
+    const direct = {
+      name: 'direct',
+      render: async () => ({ to, blocks: [text('Canceled.')], isFinal: true }),
+    };
+    await group.store.outbox.enqueue({ kind: direct.name, subject: 1, place });
+    await deliverDueMessages([direct], group.services);
+    expect(edit).toHaveBeenCalledTimes(count);
+  },
+);
 
 it('sends nothing for a change that was rolled back, or that is no longer true', async () => {
   await expect(

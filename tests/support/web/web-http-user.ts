@@ -22,6 +22,8 @@ export async function joinWebAppOverHttp(url: string, name: string, channelName?
     messages,
     press: (message: string, action: string) =>
       post('/api/event', { kind: 'press', id: randomUUID(), message, action }, cookie),
+    choose: (message: string, action: string, ...values: string[]) =>
+      post('/api/event', { kind: 'choose', id: randomUUID(), message, action, values }, cookie),
     sendOnce: (text: string) =>
       post('/api/event', { kind: 'write', id: randomUUID(), channel, text }, cookie),
     /** Sends a message and retries the same event until the server accepts it, as the web client does. */

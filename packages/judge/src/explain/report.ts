@@ -121,7 +121,7 @@ export const listShownWarnings = ({ verdict, warnings = [] }: Verdict): readonly
 export const formatWarningLine = ({ headline }: VerdictWarning): string => `**Warning:** ${headline}`;
 
 /** Returns a warning with its steps, as paragraphs of Markdown. */
-export const describeWarning = (warning: VerdictWarning): string[] => [
+const describeWarning = (warning: VerdictWarning): string[] => [
   formatWarningLine(warning),
   ...(warning.requirement ? [`**Requirement:** ${warning.requirement}`] : []),
   warning.trace.map(formatStep).join('\n'),

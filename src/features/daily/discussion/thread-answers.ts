@@ -20,6 +20,9 @@ interface ThreadAnswerDetails {
   readonly title: string;
 }
 
+/** The occasion of a thread's first message, which `threadMessage` renders. */
+export const THREAD_OPENING = 'opening';
+
 /** A member who hides may have an answer in every thread of a season. */
 const MAX_CONCURRENT_REFRESHES = 4;
 
@@ -35,22 +38,18 @@ export const threadAnswer: MessageKind<ThreadServices> = {
   },
 };
 
-/** Enqueues the answers that were chosen at closing and haven't been withdrawn since, oldest first. */
-export async function enqueueThreadAnswers(
+/** Enqueues a thread's opening, and then the answers that were chosen at closing and haven't been withdrawn since, oldest first. */
+export async function enqueueThreadMessages(
   postId: number,
-  thread: ChannelRef,
+  place: ChannelRef,
   details: ThreadAnswerDetails,
   { store }: ThreadServices,
 ): Promise<void> {
-  const shared = await store.discussions.listShared(postId, getWorkspaceScope(thread));
-  for (const { id } of shared.filter(({ isInThread }) => isInThread).reverse())
-    await store.outbox.enqueue({
-      kind: THREAD_ANSWER,
-      subject: postId,
-      occasion: String(id),
-      place: thread,
-      details,
-    });
+  // Where the platform opened no thread, the answers stay behind their button.
+  const shared = place.thread ? await store.discussions.listShared(postId, getWorkspaceScope(place)) : [];
+  const answerIds = shared.filter(({ isInThread }) => isInThread).map(({ id }) => String(id));
+  for (const occasion of [THREAD_OPENING, ...answerIds.reverse()])
+    await store.outbox.enqueue({ kind: THREAD_ANSWER, subject: postId, occasion, place, details });
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The thread under a post. It waits until the post closes, because a preview of its messages could give away the key. */
 
 import { listUserIds } from '../../../bot/access.ts';
+import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, type MessageBlock, type NamedUser, type ReplyThread, text } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { takeCurrentMembers } from '../../leaderboard/index.ts';
@@ -9,11 +10,21 @@ import { hasGroup } from '../group.ts';
 import { buildOwnAnswerButton } from '../present.ts';
 import type { DailyPostingServices } from '../services.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
-import { loadDiscussion } from './discussion.ts';
+import { type Discussion, loadDiscussion } from './discussion.ts';
+import { THREAD_OPENING, threadAnswer } from './thread-answers.ts';
 
 const MAX_MENTIONED_WRITERS = 5;
 
-/** A post with a follow-up gets a thread if anyone shared an answer, and any other post does if a group played it. */
+const buildOpening = ({ question }: Discussion, postId: number, invitation: string): MessageBlock[] => [
+  text(`**${question.followUp}**`),
+  text(`${invitation} Reply here.`),
+  buttons(createReadButton(postId)),
+];
+
+/**
+ * Returns the title and the opening of a post's thread. A post with a follow-up gets one if anyone shared an answer, and any
+ * other post does if a group played it.
+ */
 export async function planThread(
   post: DailyPost,
   services: DailyPostingServices,
@@ -32,7 +43,7 @@ export async function planThread(
       firstMessage: [text(prompt), buttons(buildOwnAnswerButton(post))],
     };
   }
-  const { title, question, channelRef } = discussion;
+  const { title, channelRef } = discussion;
   const writers = await store.discussions.listShared(post.id, getWorkspaceScope(channelRef));
   if (writers.length === 0) return undefined;
   const users: NamedUser[] = [];
@@ -43,16 +54,33 @@ export async function planThread(
     const [id] = await listUserIds(learner, channelRef, store);
     if (id) users.push({ id, name });
   }
-  const firstMessage: MessageBlock[] = [
-    text(`**${question.followUp}**`),
-    text(
-      writers.length === 1
-        ? 'One of you wrote an answer. What would the others add? Reply here.'
-        : `${writers.length} of you wrote answers. Where do you disagree? Reply here.`,
-    ),
-    buttons(createReadButton(post.id)),
-  ];
+  const firstMessage = buildOpening(
+    discussion,
+    post.id,
+    writers.length === 1
+      ? 'One of you wrote an answer. What would the others add?'
+      : `${writers.length} of you wrote answers. Where do you disagree?`,
+  );
   // A mention adds the writers to the thread. A lone writer has nothing new to read.
   if (writers.length > 1 && users.length > 0) firstMessage.unshift({ kind: 'mention', users });
   return { title, firstMessage };
 }
+
+/**
+ * A thread's opening and its answers are one kind of message, which keeps them in order. The first change to the answers
+ * replaces an opening that has mentions with one that has none, so that no withdrawal or erasure leaves a mention behind.
+ */
+export const threadMessage: MessageKind<DailyPostingServices> = {
+  ...threadAnswer,
+  async render(message, services) {
+    if (message.occasion !== THREAD_OPENING) return threadAnswer.render(message, services);
+    const postId = Number(message.subject);
+    if (message.messageId === null) {
+      const post = await services.store.dailyPosts.get(postId);
+      const thread = post && (await planThread(post, services));
+      return thread && { blocks: thread.firstMessage, isFinal: thread.firstMessage[0]?.kind !== 'mention' };
+    }
+    const discussion = await loadDiscussion(postId, services);
+    return discussion && { blocks: buildOpening(discussion, postId, 'What would you say?'), isFinal: true };
+  },
+};

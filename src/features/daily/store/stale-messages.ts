@@ -12,7 +12,7 @@ import { dailyPostTables } from '../../season/store/post-tables.ts';
 import { SCHEDULE_SCOPE, scheduleTables } from '../../season/store/schedule-tables.ts';
 
 export const DAILY_POST = 'daily-post';
-/** A written answer's message in a thread. Its subject is the post, and its occasion is the answer's ID. */
+/** A message in a post's thread. Its subject is the post, and its occasion is a written answer's ID or `THREAD_OPENING`. */
 export const THREAD_ANSWER = 'thread-answer';
 /** The announcements that name members, and are therefore edited when one hides. Their subject is a schedule. */
 export const NAMING_KINDS = { opening: 'unit-opening', board: 'weekly-board' };

@@ -3,7 +3,7 @@
 import { findBug } from '@quorum/judge/bugs';
 import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
 import { hasLostLineBreaks, hasProse } from '@quorum/judge/notation';
-import { canAbridge, describeWarning, formatVerdictTitle, listShownWarnings } from '@quorum/judge/report';
+import { canAbridge, formatVerdictTitle } from '@quorum/judge/report';
 import { isTimeoutVerdict, type NextQuestion, type TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { compact, partition } from 'es-toolkit';
@@ -27,6 +27,7 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getAnswerSectionIndex, getProblemCatalog } from '../../../content/problems/index.ts';
 import { isSizingOnly, listTutorialIds, omitMenuDirections } from '../../../content/problems/judged.ts';
+import { findFlawedDesign } from '../../../content/problems/judged-targets.ts';
 import {
   attackActions,
   judgeActions,
@@ -38,6 +39,7 @@ import {
 import type { DesignSubmission, JudgedProblemSummary, JudgeTarget, RecheckState } from '../api.ts';
 import {
   APPLY_SIZES_LABEL,
+  BLANK_PAGE_TASK,
   explainDescribing,
   FLAWED_DESIGN_TASK,
   findSolution,
@@ -46,6 +48,7 @@ import {
   getRecheckState,
   getShownVerdict,
   getTargetPath,
+  isColleaguesDesign,
   isNoLongerPassing,
   isSolved,
   NO_LONGER_PASSES_EXPLANATION,
@@ -89,6 +92,9 @@ import { createDesignFileBlock } from './design-file.ts';
 /** Slack's limit for the label of a select's option. */
 export const MAX_OPTION_LENGTH = 75;
 
+/** With **Details**, these make the five controls that fit an everyday message. */
+const MAX_NEXT_STEPS = 4;
+
 const PROBLEMS_BUTTON: Button = { action: judgeActions.problems.id(), label: 'All problems' };
 export const OWN_PROBLEMS_BUTTON: Button = { action: ownProblemActions.own.id(), label: 'Your problems' };
 
@@ -104,6 +110,11 @@ export const createManageButton = (problemId: string): Button => ({
 
 export const createBriefButton = (target: JudgeTarget, label = 'Problem'): Button => ({
   action: judgeActions.brief.id(toActionArgs(target)),
+  label,
+});
+
+const createWholeVerdictButton = ({ id }: DesignSubmission, label = 'Details'): Button => ({
+  action: attackActions.trace.id({ submissionId: id }),
   label,
 });
 
@@ -243,40 +254,17 @@ async function buildShownVerdictBlocks(
   const verdict = getShownVerdict(submission);
   // An assistant needs every step to explain the verdict, and its arguments can have line breaks.
   const { isReadByModel } = PLATFORM_TRAITS[context.channelRef.platform];
-  const isAbridged = !showsDetails && !isReadByModel && canAbridge(verdict);
-  const omitsScope = !showsDetails && !isReadByModel && verdict.verdict === 'accepted';
+  const isBrief = !showsDetails && !isReadByModel;
   const bug = findBug(verdict);
-  const details = [
-    ...(!isReadByModel && listShownWarnings(verdict).length > 0
-      ? [{ action: judgeActions.warnings.id({ submissionId: submission.id }), label: 'Explain the warning' }]
-      : []),
-    ...(isAbridged || omitsScope
-      ? [
-          {
-            action: attackActions.trace.id({ submissionId: submission.id }),
-            label: isAbridged ? 'Show all steps' : 'What was tested',
-          },
-        ]
-      : []),
-    ...(bug
-      ? [
-          {
-            action: crossFeatureActions.learn.open.id({ lessonId: bug.lesson, pageId: bug.section }),
-            label: 'Lesson',
-          },
-        ]
-      : []),
-  ];
   return [
     ...(isNoLongerPassing(submission) ? [text(`**${NO_LONGER_PASSES_EXPLANATION}**`)] : []),
     ...(await buildVerdictBlocks(verdict, context, {
       designText: submission.text,
-      decisiveSteps: isAbridged ? 'only' : 'first',
-      omitsScope,
-      omitsWarningSteps: !isReadByModel,
+      decisiveSteps: isBrief && canAbridge(verdict) ? 'only' : 'first',
+      omitsScope: isBrief && verdict.verdict === 'accepted',
+      omitsWarningSteps: isBrief,
     })),
     ...(bug ? [text(`**${bug.name}.** The lesson explains it under “${bug.sectionTitle}.”`)] : []),
-    ...(details.length > 0 ? [buttons(...details)] : []),
     ...(!isReadByModel && verdict.errors.length > 0 && hasLostLineBreaks(submission.text)
       ? [
           text(
@@ -348,7 +336,12 @@ export async function buildBriefReply(target: ResolvedTarget, context: DesignCon
     heading(formatTargetTitle(target)),
     ...buildProblemBlocks(target, context),
     ...buildSizingOnlyBlocks(target),
-    ...(solution && isNoLongerPassing(solution) ? await buildShownVerdictBlocks(solution, context) : []),
+    ...(solution && isNoLongerPassing(solution)
+      ? [
+          ...(await buildShownVerdictBlocks(solution, context)),
+          buttons(createWholeVerdictButton(solution, 'Whole verdict')),
+        ]
+      : []),
     footnote(
       own
         ? `${OWN_PROBLEM_STATE_LABELS[own.isProven ? 'proven' : 'unproven']}. ${OWN_PROBLEM_EXPLANATION}`
@@ -447,8 +440,8 @@ function createQuestionButton(
 
 /**
  * With `showsText`, the reply includes the design, for a submission that the learner has not just written. With
- * `offersAttack`, it has a button to play the race. Without `showsDetails`, a long race has only its decisive steps, and
- * an accepted design only its result.
+ * `offersAttack`, it has a button to play the race. Without `showsDetails`, a person gets only the most useful buttons,
+ * a long race's decisive steps, and an accepted design's result.
  */
 export async function buildSubmissionReply(
   submission: DesignSubmission,
@@ -482,11 +475,14 @@ export async function buildSubmissionReply(
     context,
   );
   const isProof = isAccepted && own !== undefined && !isOutdated && target.followUp === 0;
+  const isFixed = isAccepted && isColleaguesDesign(submission.text, findFlawedDesign(target));
+  const bug = findBug(verdict);
   const { nextQuestion } = verdict;
   const followUp = nextQuestion?.followUp ?? target.followUp + 1;
   const onward = compact([
     // The tutorials are one task, and a problem that a member wrote is no part of the course.
     createNextTutorialButton(target) ?? (!own && createContinueButton()),
+    isFixed && createScratchButton(target, context),
     nextQuestion && createQuestionButton(target, id, nextQuestion),
     followUp <= target.followUpNames.length && createFollowUpButton(target, followUp),
   ]);
@@ -523,9 +519,21 @@ export async function buildSubmissionReply(
         ...(offersAttack
           ? [{ action: attackActions.attack.id({ submissionId: id }), label: 'Try to break it yourself' }]
           : []),
+        bug && {
+          action: crossFeatureActions.learn.open.id({ lessonId: bug.lesson, pageId: bug.section }),
+          label: 'Lesson',
+        },
         NOTATION_BUTTON,
         createBriefButton(target),
       ];
+  const controls = compact<Button | false | undefined>([
+    ...nextSteps,
+    !hasMistakes && { action: readbackActions.explain.id({ submissionId: id }), label: 'In English' },
+    verdict.passedTests.includes('Paths') && !nextQuestion?.traffic && createStressButton(target, id),
+    !submission.isDisputed &&
+      !own && { action: judgeActions.dispute.id({ submissionId: id }), label: 'Dispute' },
+  ]);
+  const showsAll = showsDetails || PLATFORM_TRAITS[context.channelRef.platform].isReadByModel;
   return privateReply(
     ...(await buildShownVerdictBlocks(submission, context, showsDetails)),
     ...(hasProse(verdict.errors) ? buildProseBlocks(target, context) : []),
@@ -533,6 +541,7 @@ export async function buildSubmissionReply(
     ...(isProof
       ? [text('**Your problem is proven.** Audit it to see what its rules catch and what they miss.')]
       : []),
+    ...(isFixed ? [text(BLANK_PAGE_TASK)] : []),
     ...(submission.origin ? [footnote(`${ORIGIN_LABELS[submission.origin]}, so it is never ranked.`)] : []),
     ...(isOutdated ? [text('**The problem has changed since this verdict.**')] : []),
     ...(showsText && fitsInForm ? [code(submission.text)] : []),
@@ -548,25 +557,10 @@ export async function buildSubmissionReply(
         : `${formatTargetTitle(target)} · ${PROBLEM_STATUS_LABELS[status]}${submission.isDisputed ? ' · You disputed this verdict.' : ''}`,
     ),
     buttons(
-      ...nextSteps,
-      ...(hasMistakes
-        ? []
-        : [{ action: readbackActions.explain.id({ submissionId: id }), label: 'In English' }]),
-      ...(verdict.passedTests.includes('Paths') && !nextQuestion?.traffic
-        ? [createStressButton(target, id)]
-        : []),
-      ...(submission.isDisputed || own
-        ? []
-        : [{ action: judgeActions.dispute.id({ submissionId: id }), label: 'Dispute' }]),
+      ...(showsAll ? controls : [...controls.slice(0, MAX_NEXT_STEPS), createWholeVerdictButton(submission)]),
     ),
     ...(reward ? [text(reward)] : []),
   );
-}
-
-export function buildWarningsReply(submission: DesignSubmission): Reply {
-  const paragraphs = listShownWarnings(getShownVerdict(submission)).flatMap(describeWarning);
-  if (paragraphs.length === 0) throw new UserError('This verdict has no warnings.');
-  return privateReply(...paragraphs.map(buildJudgeText), buttons(createBriefButton(submission)));
 }
 
 export async function buildHistoryReply(

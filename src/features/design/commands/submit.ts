@@ -65,7 +65,6 @@ import {
   buildOpeningReply,
   buildProblemListReply,
   buildSubmissionReply,
-  buildWarningsReply,
 } from './judge-replies.ts';
 
 const ACCEPTED_DESIGN_FILES: FileConstraints = {
@@ -400,11 +399,6 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
       const submission = await requireSubmission(integerArg.catch(0).parse(value), context);
       return buildSubmissionReply(submission, context, { showsText: true });
     },
-  },
-  warnings: {
-    policy: allowAll,
-    ackMode: 'private',
-    run: async ({ args }, context) => buildWarningsReply(await requireSubmission(args.submissionId, context)),
   },
   dispute: {
     policy: allowAll,

@@ -161,7 +161,8 @@ export async function showModelAnswer(
     page.designPath === undefined
       ? undefined
       : await presentListedDesign(problemId, page.designPath, context);
-  return privateReply(
+  const nextFigure = pages[position + 1]?.figure;
+  const reply = privateReply(
     heading(page.title ?? `${title}: ${page.section}`),
     ...splitCodeBlocks(adaptMarkdownForChat(page.above)),
     ...(page.figure ? [await buildFigureBlock(page.figure, context.workers)] : (design?.blocks ?? [])),
@@ -175,4 +176,10 @@ export async function showModelAnswer(
       options: MODEL_ANSWER_SECTIONS.map((label) => ({ value: String(getAnswerSectionIndex(label)), label })),
     },
   );
+  return {
+    ...reply,
+    async *renderNextImages() {
+      if (nextFigure) yield await buildFigureBlock(nextFigure, context.workers);
+    },
+  };
 }

@@ -7,7 +7,6 @@ import { UserError } from '../../../bot/command.ts';
 import { cacheLearnerFormText, clearFormDrafts, getFormDraft } from '../../../bot/form-drafts.ts';
 import type { ChatUser } from '../../../chat/index.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
-import { storyActions } from '../actions.ts';
 import type { SavedStory, StoryContent, StoryInventory, TellingRef } from '../api.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
@@ -125,7 +124,7 @@ export async function deleteStory(id: number, context: InterviewContext): Promis
   );
   // The messages go first, so that the member can try again if the process stops in between.
   for (const { platform, userId } of identities)
-    if (platform === 'page') await deleteWebMessages(userId, id, rounds, context);
+    if (platform === 'page') await deleteWebMessages(userId, rounds, context);
   await store.transaction(async () => {
     for (const round of rounds) {
       await store.behavioralRounds.delete(round.id);
@@ -138,18 +137,22 @@ export async function deleteStory(id: number, context: InterviewContext): Promis
   await clearFormDrafts(identities, context);
 }
 
-/** Quorum stores the web app's chat itself, including the rounds' threads and the replies that show the story. */
+/** Every screen of My stories has such a control. The two exceptions belong to a debrief and to a round. */
+const STORY_CONTROL_PATTERN = /"mock:story-(?!save|tell)/;
+
+/**
+ * Quorum stores the web app's chat itself, so the rounds' threads go, and so does every screen of My stories. Any of those
+ * may list the story, or have shown it before an edit, which the chat's change log keeps until the message is deleted.
+ */
 async function deleteWebMessages(
   userId: string,
-  storyId: number,
   rounds: readonly BehavioralRound[],
   { store }: InterviewContext,
 ): Promise<void> {
   const threads = new Set(rounds.flatMap(({ channelRef }) => channelRef.thread ?? []));
-  // Every reply that shows the story has this button.
-  const button = JSON.stringify(storyActions['story-delete'].id({ storyId }));
   for (const { id, thread, blocks } of await store.webChat.exportUserMessages(userId))
-    if (threads.has(thread ?? '') || JSON.stringify(blocks).includes(button)) await store.webChat.delete(id);
+    if (threads.has(thread ?? '') || STORY_CONTROL_PATTERN.test(JSON.stringify(blocks)))
+      await store.webChat.delete(id);
 }
 
 /** Chat's form has to open without a database query. */

@@ -1,6 +1,5 @@
 /** A lobby's card, and the thread under it. Deliver the card and open the thread only under the lobby's lock. */
 
-import { joinWithAnd } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { MessageNotFoundError } from '../../../chat/adapter.ts';
@@ -58,15 +57,13 @@ export async function assertCanHostInterview({ channelRef, messenger }: Intervie
 
 /** Returns the card's thread, which is opened on first use. If the bot can't have one or write in it, this is the card's channel. */
 export async function openLobbyThread(lobby: Lobby, services: InterviewServices): Promise<ChannelRef> {
-  const { id, card, channelRef, setup } = lobby;
+  const { id, card, channelRef, setup, interviewers } = lobby;
   const messenger = services.messenger(channelRef.platform);
   if (!card?.message || !messenger) return channelRef;
   let { thread } = card;
   if (!thread) {
-    const names = (await loadPeople(lobby, services)).slice(0, 2).map(({ name }) => name);
-    // A thread keeps its title, and one that opens to ask for a partner will hold two problems.
-    const titleAlone = setup.isMutual ? 'Mock interview' : formatLobbyTitle(setup);
-    const title = names.length > 1 ? `Mock interview: ${joinWithAnd(names)}` : titleAlone;
+    // A thread keeps its title, so that names nobody who may erase their data, and no problem that may yet change.
+    const title = setup.isMutual || interviewers.length > 0 ? 'Mock interview' : formatLobbyTitle(setup);
     const onOpened = async (opened: ChannelRef) => {
       // Whoever can read a message can read the thread under it.
       thread = opened.thread === channelRef.thread ? opened : { isPrivateThread: false, ...opened };

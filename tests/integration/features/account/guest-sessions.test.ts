@@ -157,7 +157,7 @@ describe('a sign-in link', () => {
     ];
     for (const user of [ana, ...others]) await user.run('/settings interview=2027-03-14');
     for (const line of [
-      '/plan',
+      '/plan all',
       '/design submit tutorial-1-tables',
       '/exercise show leader-election',
       '/settings',

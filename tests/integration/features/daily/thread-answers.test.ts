@@ -82,7 +82,7 @@ it('adds neither a sixth answer nor a late one when a place becomes free', async
   ).toEqual(['Answer 2', 'Answer 3', 'Answer 4', 'Answer 5']);
 });
 
-it('edits an answer’s message, and no other', async () => {
+it('edits an answer’s message, and no other answer’s', async () => {
   await writeBoth();
   await close();
   const before = listThread().map(({ messageId }) => messageId);
@@ -91,7 +91,7 @@ it('edits an answer’s message, and no other', async () => {
   await group.advance({ minutes: 2 });
   expect(readAnswers()).toEqual(['**Ana:** Shed load.', BEN]);
   expect(listThread().map(({ messageId }) => messageId)).toEqual(before);
-  expect(sendEdit.mock.calls.filter(([{ channelRef }]) => channelRef.thread)).toHaveLength(1);
+  expect(sendEdit.mock.calls.filter(([{ messageId }]) => before.indexOf(messageId) > 0)).toHaveLength(1);
 });
 
 it('posts an answer only if its form said that it might', async () => {
@@ -144,6 +144,16 @@ describe.each<[string, () => Promise<string>, (() => Promise<unknown>)?]>([
     await undo?.();
     await group.advance({ minutes: 2 });
     expect(readAnswers()).toEqual([BEN]);
+  });
+
+  it('takes the mention out of the thread’s opening', async () => {
+    await close();
+    const readOpening = () => JSON.stringify(listThread()[0]!.blocks);
+    expect(readOpening()).toContain('Ana');
+    await withdraw();
+    await group.advance({ minutes: 2 });
+    expect(readOpening()).not.toContain('Ana');
+    expect(toPlainText(listThread()[0]!.blocks)).toContain(followUp);
   });
 
   it.each([

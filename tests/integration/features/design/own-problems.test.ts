@@ -115,9 +115,9 @@ it('shows a warning on Accepted as one line, with its steps a press away', async
   } as const;
   group.workers.stub(judgeJob, () => ({ ...verdict, warnings: [warning] }));
   const reply = await ana.run(`/design submit ${id}\n${RIGHT_LOCKER_DESIGN}# Again`);
-  expect(reply).toMatch(/Accepted.*Warning:.* It is rare\..*\[Explain the warning\]/s);
+  expect(reply).toMatch(/Accepted.*Warning:.* It is rare\./s);
   expect(reply).not.toContain('It crashes twice.');
-  expect(await ana.press('Explain the warning')).toContain('1. It crashes twice.');
+  expect(await ana.press('Details')).toContain('1. It crashes twice.');
 });
 
 it('never counts toward progress, a plan, points or a certificate [AUTH-13]', {

@@ -50,7 +50,9 @@ it('goes from the starter to Accepted, which unlocks the follow-up and the other
   expect(accepted).toMatch(/^Accepted.*Cost:\*\* \$[\d,]+ per month.*Headroom:/s);
   expect(accepted).not.toContain('The Races test searched');
   expect(ana.buttons.filter(({ style }) => style === 'primary')).toMatchObject([{ label: 'Continue' }]);
-  expect(await ana.press('What was tested')).toMatch(/The Races test searched.*Not tested:/s);
+  expect(ana.buttons).toHaveLength(5);
+  expect(accepted).not.toContain('blank page');
+  expect(await ana.press('Details')).toMatch(/The Races test searched.*Not tested:/s);
   const followUp = ana.findControl('Follow-up');
   expect(await ana.press('Accepted designs')).toContain('on buy:');
   const brief = await ana.press(followUp);
@@ -74,7 +76,23 @@ describe('a colleague’s design', () => {
     expect(await group.store.designSubmissions.listSeenProblems(id)).toEqual([]);
 
     expect(await ana.press('Submit as is')).toMatch(/^Rejected.*Requirement:.*Attempted/s);
+    expect(ana.buttons).toHaveLength(5);
     expect(await getDraft()).toBe(shown);
+  });
+
+  it('leads to a blank page once it is fixed', async () => {
+    await submit(RIGHT_DESIGN);
+    const [own] = await group.store.designSubmissions.list(await ana.getLearnerId(), PAYMENTS);
+    group.workers.stub(judgeJob, () => own!.verdict);
+    expect(await submit(`# A colleague’s design\n${RIGHT_DESIGN}`)).toMatch(/^Accepted.*blank page/s);
+    expect(ana.buttons.map(({ label }) => label)).toEqual([
+      'Continue',
+      'Start from scratch',
+      'Stress test at 5x',
+      'Follow-up',
+      'Details',
+    ]);
+    expect(await getDraft('Start from scratch')).toMatch(/^# Declare your stores/);
   });
 
   it('is not offered once there is a draft, which neither of the older buttons replaces', async () => {
@@ -173,7 +191,7 @@ it('leads a long race with its decisive steps, and lists the rest on request', a
   expect(lead).toMatch(/door = 1.*door = 1.*Step 16.*where it goes wrong/s);
   expect(lead).toContain('Sequence diagram of steps 11 to 18');
   expect(lead).not.toContain('\n1. ');
-  expect(await ana.press('Show all steps')).toMatch(/\n1\. .*\n18\. .*diagram of steps 1 to 18/s);
+  expect(await ana.press('Details')).toMatch(/\n1\. .*\n18\. .*diagram of steps 1 to 18/s);
 });
 
 it('quotes a faulty line, and points to the form if the line breaks were lost', async () => {
@@ -265,6 +283,7 @@ it('names a scan, and gives only the hints for the test that failed', async () =
 
 it('marks a disputed submission in the history, and shows a submission only to its author', async () => {
   await submit(LOST_CHARGE_DESIGN);
+  await ana.press('Details');
   const ben = group.join('Ben');
   const { action } = ana.findControl('Dispute');
   expectRejection(await ben.forge({ kind: 'submit', action, fields: { note: '' } }), 'isn’t yours');

@@ -142,6 +142,16 @@ describe('setting up a plan', () => {
     expect(await user.run('/plan all')).toMatch(coverage);
   });
 
+  it('has five controls on Today, and changes the plan from the whole plan', async () => {
+    const user = await submitGoal();
+    expect(user.replyText.match(/^[[(].*/gm)?.map((line) => line.replace(/:.*/, ''))).toEqual([
+      '[Start the next task]',
+      '(Skip a task',
+      '[Whole plan] [Book mock interview] [Weak spots]',
+    ]);
+    expect(await user.press('Whole plan')).toContain('[Change plan]');
+  });
+
   it('says how many of its problems are only sketched', async () => {
     const user = await submitGoal();
     expect(user.replyText).toMatch(/covers \d+ problems, \d+ by sketching/);
@@ -437,10 +447,11 @@ describe('following a plan', () => {
   it('says what it dropped after missed days', async () => {
     const user = await submitGoal();
     await group.advance({ days: 10 });
-    expect(await user.run('/plan')).toMatch(/^Welcome back.*it drops .*\d sketches.*\. That leaves out \*/);
+    expect(await user.run('/plan')).toMatch(/^Welcome back.*it drops .*\d sketches.*\. That leaves out \*/s);
     expect(user.replyText).not.toMatch(/it drops .*mock interview/);
     const { plan } = await user.callEndpoint<PlanOverview>('plan/today', {});
     expect(plan!.welcome).toContain('Welcome back');
+    expect(plan!.note).toContain('That leaves out');
     expect(plan!.open[0]!.minutes).toBeLessThanOrEqual(10);
     await group.advance({ days: 16 });
     expect(await user.run('/plan')).toMatch(/it drops .*\d mock interviews, and \d behavioral round/);

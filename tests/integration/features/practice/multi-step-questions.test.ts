@@ -99,6 +99,7 @@ describe('study habits', () => {
   };
 
   it('ends the first completed quiz with the result, streak, upcoming reviews and an offer of a study plan', async () => {
+    await ana.run('/settings timezone=UTC');
     await ana.run('/quiz');
     await ana.press('I don’t know');
     await missEveryQuestion();
@@ -112,6 +113,18 @@ describe('study habits', () => {
     await missEveryQuestion();
     expect(ana.replyText).toContain('You’re on a **2-day** streak');
     expect(ana.replyText).not.toContain('interview');
+  });
+
+  it('asks one thing at the end of a review: first for the time zone, and the next time for a rating', async () => {
+    await ana.run('/quiz');
+    await ana.press('I don’t know');
+    const asked = [];
+    for (let day = 0; day < 2; day++) {
+      await group.advance({ days: 1 });
+      const summary = await play(ana, '/review', 'Show answer', /^Forgot/);
+      asked.push(summary.match(/What time is it|Set up study plan|worth your time/g));
+    }
+    expect(asked).toEqual([['What time is it'], ['worth your time']]);
   });
 
   it('counts the early morning toward the previous day when configured', async () => {

@@ -202,14 +202,12 @@ async function showWeek(index: number, context: PlanContext): Promise<Reply> {
   return privateReply(
     ...(state.plan ? buildWeekBlocks(state.plan, index) : buildNoPlanBlocks(context.learner, context.now())),
     ...buildRestoreMenu(listSkippedTasks(state)),
+    ...buildBrowserBlocks('plan', context),
   );
 }
 
 const showToday = (context: PlanContext) =>
-  showPlan(context, (plan) => [
-    ...buildTodayBlocks(plan, context.learner, context.now()),
-    ...buildBrowserBlocks('plan', context),
-  ]);
+  showPlan(context, (plan) => buildTodayBlocks(plan, context.learner, context.now()));
 
 async function showMockOptions(context: PlanContext, problemId?: string): Promise<Reply> {
   const plan = await loadStudyPlan(context);

@@ -17,10 +17,10 @@ import {
 } from '../../present.ts';
 import { offerSayIt } from '../../say-it.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
-import { buildSessionSummary } from '../../session-summary.ts';
+import { buildSessionSummary, type SessionSummary } from '../../session-summary.ts';
 import { getQuestionRunActionId, renderFullQuestionRun, renderQuizItem } from '../../show.ts';
 import type { FsrsGrade } from '../../store/cards.ts';
-import type { PracticeSessionItem } from '../../store/sessions.ts';
+import type { PracticeSession, PracticeSessionItem } from '../../store/sessions.ts';
 import { buildWeeklyRatingPrompt } from './rating.ts';
 
 /**
@@ -148,6 +148,13 @@ export function requireAnsweredQuizItem(item: QuizItem, { learning }: PracticeCo
   return learning.toAnsweredItem({ ...item, review: item.review });
 }
 
+/** A summary asks for one thing at most, so the rating waits for a review that has nothing else to ask. */
+async function closeSession(session: PracticeSession, context: PracticeContext): Promise<SessionSummary> {
+  const summary = await buildSessionSummary(session, context);
+  if (summary.followUpBlocks.length > 0) return summary;
+  return { ...summary, followUpBlocks: await buildWeeklyRatingPrompt(session, context) };
+}
+
 export async function showAnswerResult(
   item: QuizItem,
   context: PracticeContext,
@@ -159,13 +166,12 @@ export async function showAnswerResult(
   const [runActionId, runBlocks, sessionSummary] = await Promise.all([
     getQuestionRunActionId(answered.question, context),
     renderFullQuestionRun(answered.question, context),
-    answered.isLastInSession ? buildSessionSummary(session, context) : undefined,
+    answered.isLastInSession ? closeSession(session, context) : undefined,
   ]);
   const section =
     answered.outcome === 'right'
       ? undefined
       : context.questionGuide.findSectionLink(answered.question, context);
-  const rating = sessionSummary ? await buildWeeklyRatingPrompt(session, context) : [];
   return reply(
     ...runBlocks,
     ...buildAnswerResultBlocks(answered, context.now(), {
@@ -188,7 +194,6 @@ export async function showAnswerResult(
       followUpButton: offerSayIt(answered),
       ...options,
     }),
-    ...rating,
   );
 }
 
@@ -233,11 +238,7 @@ export async function showNextQuestion(
 ): Promise<Reply> {
   const following = await presentNextItem(item.sessionItem, context);
   if (following) return showQuizItem(following, context);
-  const { session } = item.sessionItem;
-  return reply(
-    ...buildSessionFinishedBlocks(item, await buildSessionSummary(session, context)),
-    ...(await buildWeeklyRatingPrompt(session, context)),
-  );
+  return reply(...buildSessionFinishedBlocks(item, await closeSession(item.sessionItem.session, context)));
 }
 
 export async function startAnotherPracticeSession(
