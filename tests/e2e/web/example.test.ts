@@ -132,7 +132,7 @@ it.each([VIEWPORTS.phone, { width: 1280, height: 800 }, { width: 1920, height: 1
     const page = await workspace.openPage('Kim', '/', { viewport });
     await press(page, 'Try an example group');
     const post = page.locator('article', { hasText: 'What if reads are coalesced?' });
-    await post.getByRole('img', { name: /stampede/ }).evaluate((image: HTMLImageElement) => image.decode());
+    await post.getByRole('img', { name: /stampede/ }).evaluate((image) => image.decode());
     const list = (await page.locator('.scroller').boundingBox())!;
     await expect.poll(async () => Math.abs((await post.boundingBox())!.y - list.y)).toBeLessThan(12);
     if (viewport.width > 1000) {

@@ -177,8 +177,7 @@ it.each([
   await post('open');
   const room = await openRoom();
   const visitor = actAs('visitor', 'interviews');
-  const { venue } = await visitor.call('mock/room', room);
-  const { thread } = venue as ConversationRef;
+  const { thread } = ((await visitor.call('mock/room', room)) as { venue: ConversationRef }).venue;
   const readTurns = async () =>
     (
       await get<{ messages: WebChatMessage[] }>(`visitor/api/history?channel=interviews&thread=${thread}`)
