@@ -79,7 +79,9 @@ export default function ExampleShell() {
               {hasNextDay ? 'Next day' : 'Start over'}
             </button>
           </Situation>
-          <a href="/add-bot">Add to Discord or Slack</a>
+          <a href="/add-bot" target="_blank" rel="noopener">
+            Add to Discord or Slack
+          </a>
           {failure}
         </aside>
       }

@@ -57,7 +57,9 @@ export function ImportReview({ drawing, text, onConfirm, cancelLabel, onCancel }
         <button type="button" onClick={onCancel}>
           {cancelLabel}
         </button>
-        <span className="hint">The rest of your design stays as it is.</span>
+        <span className="hint">
+          Anything that you wrote is kept. An unedited colleague’s design is replaced.
+        </span>
       </div>
     </>
   );

@@ -15,8 +15,8 @@ export function Welcome({ children }: { readonly children: ReactNode }) {
       <header>
         <h1>Prepare for Amazon’s Senior SDE interview</h1>
         <p>
-          Study system design alone, or with your group in Discord or Slack. Quorum has a daily question,
-          simulations, mock interviews and a leaderboard.
+          Study system design and the Leadership Principles, alone or in Discord or Slack, with daily
+          questions, simulations and mock interviews.
         </p>
       </header>
       <div className="stack">{children}</div>
