@@ -2,8 +2,9 @@ import './room.css';
 import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
 import { Redirect, useParams, useSearchParams } from 'wouter';
+import type { ConversationRef } from '../../adapters/web/wire.ts';
 import type { DebriefRef, InterviewRoom } from '../../src/features/interview/api.ts';
-import { useChatStore } from '../chat/store.ts';
+import { listMessages, useChatStore } from '../chat/store.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { PendingPage } from '../components/Page.tsx';
@@ -11,6 +12,7 @@ import { Tabs } from '../components/Tabs.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { ApiResponseError, isTransientError } from '../lib/http.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
+import { useSession } from '../lib/session.ts';
 import { Agenda } from './Agenda.tsx';
 import { AskAboutInterview } from './AskAboutInterview.tsx';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
@@ -139,6 +141,12 @@ function DesignRoom({ id }: { readonly id: number }) {
         ]
       : []),
   ];
+  const conversationLabel = (
+    <>
+      Conversation{' '}
+      {'channel' in room.venue && <UnreadBadge conversation={room.venue} isOpen={tab === 'conversation'} />}
+    </>
+  );
   const kind = room.isAmazonRound ? 'Amazon round' : FORMAT_NAMES[room.format];
   const people =
     room.format === 'solo' ? [] : room.people.map(({ name, role }) => `${name} (${ROLE_NAMES[role]})`);
@@ -164,7 +172,14 @@ function DesignRoom({ id }: { readonly id: number }) {
           ))}
         </div>
       ) : (
-        <Tabs label="Interview room" tabs={panes} selectedId={tab} onSelect={setTab} />
+        <Tabs
+          label="Interview room"
+          tabs={panes.map((pane) =>
+            pane.id === 'conversation' ? { ...pane, label: conversationLabel } : pane,
+          )}
+          selectedId={tab}
+          onSelect={setTab}
+        />
       )}
       {isOver && role !== 'onlooker' && (
         <EndBar round={{ interviewId: id }} seat={seat}>
@@ -173,6 +188,23 @@ function DesignRoom({ id }: { readonly id: number }) {
       )}
     </div>
   );
+}
+
+/** Counts what other people have written since the conversation's tab was last open. */
+function UnreadBadge({
+  conversation,
+  isOpen,
+}: {
+  readonly conversation: ConversationRef;
+  readonly isOpen: boolean;
+}) {
+  const { me } = useSession();
+  const count = useChatStore(
+    (state) => listMessages(state, conversation).filter(({ from }) => !from.bot && from.id !== me.id).length,
+  );
+  const [seenCount, setSeenCount] = useState(count);
+  if (isOpen && seenCount !== count) setSeenCount(count);
+  return count > seenCount && <span className="badge info">{count - seenCount}</span>;
 }
 
 /** Returns 0 once nothing can change anymore, which stops the polling. */

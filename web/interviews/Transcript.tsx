@@ -42,6 +42,7 @@ export const Transcript = memo(function Transcript({
         conversation={{ channel, thread }}
         header={isAnswering && lacksModel && <SetupTip />}
         autoFocus={isWide && isAnswering}
+        opensAtStart={isOver && role === 'onlooker'}
         isTranscript
         acceptsDrawings={isAnswering && seat.interviewId !== undefined}
         isUrgent={hasControls}

@@ -251,7 +251,7 @@ function Card({
 const NAVIGATION_BAR_HEIGHT_PX = 50;
 
 /** Scrolls back to an element whose top edge is out of view. */
-function revealTop(element: Element | null): void {
+export function revealTop(element: Element | null): void {
   if (element && element.getBoundingClientRect().top < NAVIGATION_BAR_HEIGHT_PX) element.scrollIntoView();
 }
 

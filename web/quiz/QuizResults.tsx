@@ -6,6 +6,7 @@ import { Loading } from '../components/Page.tsx';
 import { PointsBadge } from '../components/PointsBadge.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { quizApi } from './api.ts';
+import { revealTop } from './QuestionCard.tsx';
 import { OUTCOME_STYLES } from './Solution.tsx';
 
 interface QuizResultsProps {
@@ -20,7 +21,7 @@ export function QuizResults({ sessionId, onOpen, children }: QuizResultsProps) {
   const { data, error, mutate } = quizApi.useQuery('quiz/summary', { sessionId, position: 0 }, ALWAYS_RELOAD);
   if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
   return (
-    <section className="quiz-results card" aria-label="Results">
+    <section ref={revealTop} className="quiz-results card" aria-label="Results">
       <div role="status">
         <Markdown source={data.markdown} />
       </div>

@@ -15,7 +15,8 @@ import { PracticeButton, Priorities } from './Priorities.tsx';
 export default function WeakSpotsPage() {
   const query = todayApi.useQuery('progress/weak-spots', {}, ALWAYS_RELOAD);
   if (!query.data) return <PendingPage query={query} />;
-  const { priorities, focus, latestAdvice, problems, topics, bugs, memory, principles } = query.data;
+  const { priorities, focus, latestAdvice, problems, topics, takeaways, bugs, memory, principles } =
+    query.data;
   return (
     <Page
       title="Weak spots"
@@ -43,6 +44,20 @@ export default function WeakSpotsPage() {
       {problems.map((problem) => (
         <ProblemPanel key={problem.id} {...problem} />
       ))}
+      {takeaways.length > 0 && (
+        <Panel
+          title="Missed questions"
+          action={
+            <Link className="button" href="/quiz?mode=weak">
+              Try again
+            </Link>
+          }
+        >
+          {takeaways.map((takeaway) => (
+            <p key={takeaway}>{takeaway}</p>
+          ))}
+        </Panel>
+      )}
       <SubjectPanel title="Weak topics" subjects={topics} />
       <SubjectPanel title="Bugs to watch for" subjects={bugs} />
       {principles.length > 0 && (

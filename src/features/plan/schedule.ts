@@ -103,7 +103,8 @@ export function buildSchedule(
         // Filling a day with later tasks would leave the first mock's preparation to the day of the mock.
         const preparation = intersection(queue, opening).filter(({ kind }) => kind !== 'mock');
         const choices = preparation.length > 0 ? preparation : queue;
-        deal(dealt.length + fixed.length === 0 ? queue[0] : chooseFitting(choices, getExcess()));
+        const isEmpty = dealt.length + fixed.length === 0 && !completedTasks.some((task) => task.day === day);
+        deal(isEmpty ? queue[0] : chooseFitting(choices, getExcess()));
       }
     }
     if (day === finalDay) dealt.push(...queue.splice(0));

@@ -97,6 +97,14 @@ const buildProblemPage = ({ id, title, result, missedPoints, summary, notes }: W
   ],
 });
 
+const buildQuestionsPage = ({ takeaways }: WeakSpots): Page | false =>
+  takeaways.length > 0 && {
+    id: 'questions',
+    title: 'Missed questions',
+    blocks: takeaways.map((takeaway) => text(escapeMemberText(takeaway))),
+    actions: [TOPICS_BUTTON],
+  };
+
 function buildLastPage({ topics, bugs, memory, principles }: WeakSpots, { learner, now }: PlanContext): Page {
   const buildList = (title: string, rows: WeakSpots['topics']) =>
     rows.length > 0 &&
@@ -126,7 +134,11 @@ export async function buildWeakSpotBlocks(
   context: PlanContext,
 ): Promise<MessageBlock[]> {
   const [first, last] = [buildFirstPage(spots), buildLastPage(spots, context)];
-  const middle = compact([await buildAdvicePage(spots, context), ...spots.problems.map(buildProblemPage)]);
+  const middle = compact([
+    await buildAdvicePage(spots, context),
+    buildQuestionsPage(spots),
+    ...spots.problems.map(buildProblemPage),
+  ]);
   const pages = [first, ...middle, last];
   const page = pages.find(({ id }) => id === pageId) ?? first;
   const number = pages.indexOf(page) + 1;

@@ -1,6 +1,6 @@
 /** Gathers what a learner should reread before their interview. It is all derived from what the activities recorded. */
 
-import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun, joinWithAnd, stripMarkdown } from '@quorum/util';
 import { compact, partition, sortBy, uniq } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { canSender } from '../../bot/assistant-policy.ts';
@@ -31,6 +31,7 @@ const PRIORITY_COUNT = 3;
 /** A priority names this many points, topics or principles, so that three of them fit a phone's screen. */
 const MAX_NAMES = 3;
 const MAX_ADVICE_LENGTH = 200;
+const MAX_TAKEAWAY_LENGTH = 280;
 
 function formatNames(names: readonly string[]): string {
   const otherCount = names.length - MAX_NAMES;
@@ -82,27 +83,28 @@ async function describeProblem(
   };
 }
 
-/** A topic is as broad as AWS, so each also names the lessons of its weakest questions, and leads to such questions. */
-function listWeakTopics(
-  { topics, weakestQuestions }: LearnerProgress,
-  context: PlanContext,
-): WeakSpots['topics'] {
-  const findLesson = createLessonFinder(context);
-  const describeLessons = (topicId: string) => {
-    const titles = weakestQuestions.flatMap(
-      ({ question }) => (question.topic === topicId && findLesson(question.id)?.title) || [],
-    );
-    return titles.length > 0 ? ` Go over ${formatNames(uniq(titles).map((title) => `“${title}”`))}.` : '';
-  };
+function listWeakTopics({ topics }: LearnerProgress): WeakSpots['topics'] {
   // The count is rounded as it is shown, or a topic could be weak at "1 of 1".
   const weak = topics.filter((one) => Math.round(one.recalledCount) < WEAK_RECALL * one.seenCount);
   return sortBy(weak, [(one) => one.recalledCount - one.seenCount])
     .slice(0, MAX_TOPICS)
     .map(({ topic, recalledCount, seenCount }) => ({
       name: topic.title,
-      detail: `You would remember ${Math.round(recalledCount)} of ${formatCountWithNoun(seenCount, 'question')}.${describeLessons(topic.id)}`,
+      detail: `You would remember ${Math.round(recalledCount)} of ${formatCountWithNoun(seenCount, 'question')}.`,
       path: '/quiz?mode=weak',
     }));
+}
+
+/** There are none during an exam, which could ask the same questions. */
+async function loadTakeaways({ weakestQuestions }: LearnerProgress, context: PlanContext): Promise<string[]> {
+  if (await context.store.exams.isTakingExam(context.learner.id, context.now())) return [];
+  const findLesson = createLessonFinder(context);
+  return weakestQuestions
+    .filter(({ isMissed }) => isMissed)
+    .map(({ question: { id, topic, explanation } }) => {
+      const excerpt = toExcerpt(stripMarkdown(explanation), MAX_TAKEAWAY_LENGTH);
+      return `${findLesson(id)?.title ?? topic}: ${excerpt}`;
+    });
 }
 
 function describeMemory({ topics, seenCount }: LearnerProgress): string | undefined {
@@ -113,7 +115,7 @@ function describeMemory({ topics, seenCount }: LearnerProgress): string | undefi
 
 /** A person's advice comes first. A problem with only a few missed points matters less than a weak topic. */
 function choosePriorities(
-  { focus, latestAdvice, topics, bugs, principles }: Omit<WeakSpots, 'priorities' | 'problems'>,
+  { focus, latestAdvice, topics, bugs, principles }: Omit<WeakSpots, 'priorities' | 'problems' | 'takeaways'>,
   results: readonly ProblemResult[],
 ): WeakSpot[] {
   const [weak, others] = partition(
@@ -151,7 +153,7 @@ function choosePriorities(
   ]).slice(0, PRIORITY_COUNT);
 }
 
-/** Loads all but each problem's notes and summary, which take a query and a model answer apiece. */
+/** Loads all but the takeaways and each problem's notes and summary, which Today doesn't show. */
 async function loadOutline(history: StudyHistory, context: PlanContext) {
   const { learner, learning, channelRef, now } = context;
   const [memory, results, latestAdvice] = await Promise.all([
@@ -162,12 +164,12 @@ async function loadOutline(history: StudyHistory, context: PlanContext) {
   const rest = {
     focus: canSender('use-focus', context) ? learner.preferences?.focus : undefined,
     latestAdvice,
-    topics: listWeakTopics(memory, context),
+    topics: listWeakTopics(memory),
     bugs: describeWeakBugs(history),
     memory: describeMemory(memory),
     principles: buildStoryInventory(history.savedStories, history.behavioralRounds).missing,
   };
-  return { ...rest, results, priorities: choosePriorities(rest, results) };
+  return { ...rest, results, progress: memory, priorities: choosePriorities(rest, results) };
 }
 
 export const loadPriorities = async (context: PlanContext): Promise<WeakSpot[]> =>
@@ -175,9 +177,10 @@ export const loadPriorities = async (context: PlanContext): Promise<WeakSpot[]> 
 
 export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
   const history = await loadStudyHistory(context);
-  const { results, ...outline } = await loadOutline(history, context);
+  const { results, progress, ...outline } = await loadOutline(history, context);
   return {
     ...outline,
+    takeaways: await loadTakeaways(progress, context),
     problems: await Promise.all(results.map((result) => describeProblem(result, history, context))),
   };
 }

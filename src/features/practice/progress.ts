@@ -19,8 +19,8 @@ export interface LearnerProgress {
   readonly streak: StudyStreak;
   /** The learner's local date of their latest practice. */
   readonly lastPracticedOn?: string;
-  /** The questions that the learner is most likely to forget. */
-  readonly weakestQuestions: readonly { readonly question: Question }[];
+  /** The questions that the learner is most likely to forget. A missed one hasn't been recalled since. */
+  readonly weakestQuestions: readonly { readonly question: Question; readonly isMissed: boolean }[];
   readonly points: { readonly week: number; readonly all: number };
 }
 
@@ -75,7 +75,7 @@ export async function computeLearnerProgress(
     seenCount: seen.length,
     streak,
     lastPracticedOn: lastActivity?.day,
-    weakestQuestions,
+    weakestQuestions: weakestQuestions.map(({ question, recall }) => ({ question, isMissed: recall === 0 })),
     points: { week, all },
   };
 }

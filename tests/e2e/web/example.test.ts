@@ -88,7 +88,8 @@ it('shows a newcomer each of the four uses within two presses, and touches nothi
   await press(page, 'Interview', /^Be the interviewer/);
   await page.getByRole('tab', { name: 'Guide' }).click();
   await press(page, 'Push back');
-  await page.getByText('Counts, because guests book a type').waitFor({ state: 'attached' });
+  await page.getByRole('tab', { name: 'Conversation 1' }).click();
+  await waitForText(page, 'Counts, because guests book a type');
   expect.soft(await auditView(page, 'example-interview')).toEqual([]);
   await press(page, 'Interview', /^Be the candidate/);
   await waitForText(page, 'You are Example Dara');

@@ -68,7 +68,7 @@ export async function planThread(
 
 /**
  * A thread's opening and its answers are one kind of message, which keeps them in order. The first change to the answers
- * replaces an opening that has mentions with one that has none, so that no withdrawal or erasure leaves a mention behind.
+ * replaces the opening with one that mentions and counts nobody, so that a withdrawal or an erasure leaves no trace in it.
  */
 export const threadMessage: MessageKind<DailyPostingServices> = {
   ...threadAnswer,
@@ -78,7 +78,7 @@ export const threadMessage: MessageKind<DailyPostingServices> = {
     if (message.messageId === null) {
       const post = await services.store.dailyPosts.get(postId);
       const thread = post && (await planThread(post, services));
-      return thread && { blocks: thread.firstMessage, isFinal: thread.firstMessage[0]?.kind !== 'mention' };
+      return thread && { blocks: thread.firstMessage };
     }
     const discussion = await loadDiscussion(postId, services);
     return discussion && { blocks: buildOpening(discussion, postId, 'What would you say?'), isFinal: true };

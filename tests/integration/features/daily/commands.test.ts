@@ -155,14 +155,14 @@ describe('/daily', () => {
     await tickAt(NOON + DAY_MS + HOUR_MS);
     expect(platform.posts.map(({ channelRef }) => channelRef.thread !== undefined)).toEqual([
       false,
+      false,
+      false,
       true,
-      false,
-      false,
     ]);
-    const board = platform.posts[2]!;
+    const board = platform.posts[1]!;
     expect(toPlainText(board.blocks)).toMatch(inOrder('3 played', 'Ana', 'Be\\*n', 'Cy'));
     // The bank has one question, so yesterday's answer is also today's.
-    expect(toPlainText(getLastPost().reply.blocks)).not.toContain('answer:');
+    expect(toPlainText(platform.posts[2]!.blocks)).not.toContain('answer:');
     const closed = toPlainText(post.edits.at(-1)!.blocks);
     expect(closed).toContain('Closed · 4 played');
     expect(closed).not.toContain('A vote is a promise.');

@@ -216,9 +216,9 @@ describe('a plan', () => {
     await sketch('payments', () => false);
     await savePlan('2027-01-25');
     await group.advance({ days: 18 });
-    const { welcome } = await loadToday();
-    expect(welcome).toContain(getTitle('chat'));
-    expect(welcome).not.toContain(getTitle('payments'));
+    const { note } = await loadToday();
+    expect(note).toContain(getTitle('chat'));
+    expect(note).not.toContain(getTitle('payments'));
   });
 
   it('has a problem only once if it was still to be sketched after an unfinished interview', async () => {

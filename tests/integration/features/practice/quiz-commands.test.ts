@@ -289,7 +289,7 @@ describe('/progress', () => {
     expect(user.replyText).toMatch(inOrder('2-day streak', '4 due'));
     expect(user.replyText).toMatch(inOrder(0, 'week', 2, 'total'));
     await user.press('Weak spots');
-    expect(await user.press(/^Next: Topics/)).toMatch(
+    expect(await user.choose('Go to a page', /^Topics/)).toMatch(
       inOrder('of the 5 questions', 'Weak topics', 'Consensus', '0 of 3'),
     );
     await user.press('Practice missed questions');
