@@ -93,7 +93,7 @@ it.each(['Slack', 'Discord'])(
     await ana.press(errorMessage, 'Back to form');
     await ana.getOpenForm();
     await ana.submit({});
-    expect((await readReply('Edit design')).text).toContain('Accepted');
+    expect((await readReply('Details')).text).toContain('Accepted');
   },
 );
 

@@ -126,6 +126,13 @@ describe('Weak spots', () => {
     expect(await loadResults()).toEqual([['payments', 2]]);
   });
 
+  it('has the point of each missed question, except during an exam', async () => {
+    await play(ana, '/quiz sqs count=1', 'I don’t know');
+    expect((await loadSpots()).takeaways).toEqual([expect.stringMatching(/SQS.*: \w/)]);
+    await play(ana, '/assess start', 'Start exam');
+    expect((await loadSpots()).takeaways).toEqual([]);
+  });
+
   it('has what a debrief calls missed, but not what a partner left unticked, or a running interview’s answer', async () => {
     await holdInterview(ana, 'chat', group.join('Ben'));
     await sketch('payments', () => true);
@@ -210,6 +217,22 @@ describe('a plan', () => {
     expect(await ana.callEndpoint('mock/sketches')).toEqual({ sketches: [{ problem: 'payments' }] });
     await sketch('payments', () => true);
     expect(JSON.stringify(await ana.callEndpoint('mock/sketches'))).toContain('pointIds');
+  });
+
+  it('has the lesson on stories no later than the first behavioral round, even after a missed day', async () => {
+    await savePlan('2027-01-25');
+    await group.advance({ days: 2 });
+    const titles = (await listOpenTasks()).map(({ title }) => title);
+    expect(titles.find((title) => /Leadership Principles|Behavioral round/.test(title))).toMatch(/^Lesson/);
+  });
+
+  it('doesn’t replace a short task that is skipped with an interview, once the day has had work', async () => {
+    await ana.callEndpoint('plan/save', { interviewDate: '2027-01-18', level: 3, hoursPerWeek: 6 });
+    await sketch('url-shortener', () => true);
+    for (let count = 0; count < 5; count++) {
+      await ana.callEndpoint('plan/skip', { key: (await loadToday()).open[0]!.key, isSkipped: true });
+      expect((await loadToday()).open.map(({ kind }) => kind)).not.toContain('mock');
+    }
   });
 
   it('doesn’t say that an absence dropped a repeat that the learner never saw', async () => {
