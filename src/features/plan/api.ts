@@ -134,7 +134,7 @@ export interface ProgressOverview {
   /** Whether a quiz in the `weak` mode would have questions. */
   readonly hasMissedQuestions: boolean;
   readonly hasPracticedToday: boolean;
-  readonly streak: { readonly length: number };
+  readonly streak: { readonly length: number; readonly freezes: number };
   readonly points: { readonly week: number; readonly all: number };
 }
 

@@ -58,7 +58,7 @@ export async function loadProgress(context: PlanContext) {
     due: state.plan?.dueCount ?? (await learning.countDueReviews(learner, now())),
     hasMissedQuestions: memory.weakestQuestions.length > 0,
     hasPracticedToday: memory.lastPracticedOn === state.history.today,
-    streak: { length: memory.streak.lengthDays },
+    streak: { length: memory.streak.lengthDays, freezes: memory.streak.remainingFreezes },
     points: memory.points,
   };
   return { state, memory, overview };
