@@ -23,7 +23,12 @@ import { InterviewChoices } from './InterviewChoices.tsx';
 const STATUS_INTERVAL_MS = 10_000;
 const SIMULATION_CHANNEL = 'simulations';
 const SIMULATION_PATH = `/chat/${SIMULATION_CHANNEL}`;
-const LINKS = { Question: QUESTION_PATH, Leaderboard: '/leaderboard', Simulation: SIMULATION_PATH };
+const LINKS = {
+  Question: QUESTION_PATH,
+  Leaderboard: '/leaderboard',
+  Simulation: SIMULATION_PATH,
+  Puzzle: '/puzzles/drug-interactions',
+};
 
 const useIsVisitor = () => useRouter().base === getMemberUrl('visitor', '');
 

@@ -236,8 +236,9 @@ export const NO_ANSWER = 'I have no answer written for that. Press Switch sides 
 export const DRAWING: Drawing = {
   boxes: [
     { id: 'traveler', name: 'Traveler', shape: 'client', x: 120, y: 0 },
-    { id: 'search', name: 'Search', shape: 'service', x: 0, y: 130 },
+    // The judge takes the first service for the one that handles its operations.
     { id: 'booking', name: 'Booking', shape: 'service', x: 240, y: 130 },
+    { id: 'search', name: 'Search', shape: 'service', x: 0, y: 130 },
     { id: 'index', name: 'Hotel index', shape: 'store', x: 0, y: 260 },
     { id: 'inventory', name: 'Inventory', shape: 'store', x: 240, y: 260 },
     { id: 'changes', name: 'Change log', shape: 'queue', x: 120, y: 390 },
