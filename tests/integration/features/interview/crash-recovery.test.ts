@@ -72,8 +72,11 @@ async function runScript(script: Script, hasCrashes: boolean) {
     replies,
     screens: [ana.read(), ben.read()],
     // In Postgres, an attempt that is rolled back still uses up an ID. So does a repeated edit in the chat.
+    // A card's hash covers its buttons, which have the interview's ID.
     records: cloneDeepWith(records, (value, key) =>
-      (key === 'id' && typeof value === 'number') || key === 'messageId' ? 0 : undefined,
+      (key === 'id' && typeof value === 'number') || key === 'messageId' || key === 'contentHash'
+        ? 0
+        : undefined,
     ),
     transcripts: await Promise.all(records.map(({ id }) => interviews.getTranscript(id))),
     rounds: (await behavioralRounds.listByLearner(learner, 10)).map(({ state }) => ({
