@@ -1,7 +1,9 @@
+import type { Context } from 'hono';
 import * as z from 'zod';
 import type { AttachmentsByField, ChannelRef, ChatEvent, ChatUser, NamedUser } from '../../src/chat/index.ts';
 import { getWebEventIdPrefix } from '../../src/chat/web-store.ts';
 import { MAX_FORM_FIELD_LENGTH, MAX_FORM_FIELDS, MAX_MESSAGE_LENGTH, MAX_SELECT_VALUES } from './limits.ts';
+import type { BrowserSettings } from './options.ts';
 import type { ClientEvent, WebAutocompleteQuery, WebChatMessage } from './wire.ts';
 
 const id = z.string().regex(/^[\w-]{8,64}$/);
@@ -9,6 +11,11 @@ const channel = z.string().min(1).max(80);
 const thread = id.optional();
 const action = z.string().min(1).max(100);
 const value = z.string().max(MAX_FORM_FIELD_LENGTH);
+
+export const readBrowserSettings = ({ req }: Context): BrowserSettings => ({
+  timezone: req.header('x-timezone')?.slice(0, 60),
+  theme: req.header('x-theme') === 'light' ? 'light' : 'dark',
+});
 
 export const eventIdSchema = id;
 export const conversationSchema = z.object({ channel, thread });

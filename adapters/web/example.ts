@@ -7,18 +7,13 @@ import { createKeyedQueue } from '../../src/chat/ordering.ts';
 import { runWithoutMetrics } from '../../src/chat/request-context.ts';
 import { UserError } from '../../src/chat/user-error.ts';
 import { isReachableFromOtherMachines } from './auth.ts';
-import { HttpRequestError } from './decode.ts';
+import { HttpRequestError, readBrowserSettings } from './decode.ts';
 import { requireTrustedHostAndOrigin, type WebHonoEnv } from './guards.ts';
 import { EXAMPLE_IDLE_TIMEOUT_MS } from './limits.ts';
-import type { ExampleBrowser, ExampleGroup, WebServices } from './options.ts';
+import type { ExampleGroup, WebServices } from './options.ts';
 
 export const isExampleOffered = (services: WebServices): boolean =>
   services.openExample !== undefined && !isReachableFromOtherMachines(services);
-
-const readBrowser = ({ req }: Context): ExampleBrowser => ({
-  timezone: req.header('x-timezone')?.slice(0, 60),
-  theme: req.header('x-theme') === 'light' ? 'light' : 'dark',
-});
 
 /** Call this before adding the security headers, whose nonce would replace the one in the example's page. */
 export function addExampleRoutes(app: Hono<WebHonoEnv>, services: WebServices): void {
@@ -61,7 +56,7 @@ export function addExampleRoutes(app: Hono<WebHonoEnv>, services: WebServices): 
   // Only a POST opens it, so that neither a prefetch nor another site can.
   app.post('/example/open', async (c) => {
     await runInTurn(async () => {
-      group ??= await services.openExample?.(readBrowser(c));
+      group ??= await services.openExample?.(readBrowserSettings(c));
       postponeClosing();
     });
     return c.json({});
@@ -76,7 +71,7 @@ export function addExampleRoutes(app: Hono<WebHonoEnv>, services: WebServices): 
     serveScene((one) => one.openInterview()),
   );
   app.post('/example/theme', (c) =>
-    serveScene((one) => one.setTheme(readBrowser(c).theme).then(one.getStatus))(c),
+    serveScene((one) => one.setTheme(readBrowserSettings(c).theme).then(one.getStatus))(c),
   );
   // Every tab polls this, so it doesn't count as use.
   app.get('/example/status', (c) => c.json(requireGroup().getStatus(), 200, { 'cache-control': 'no-store' }));
