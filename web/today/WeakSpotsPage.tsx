@@ -53,8 +53,10 @@ export default function WeakSpotsPage() {
             </Link>
           }
         >
-          {takeaways.map((takeaway) => (
-            <p key={takeaway}>{takeaway}</p>
+          {takeaways.map(({ title, text }) => (
+            <p key={text}>
+              <strong>{title}.</strong> {text}
+            </p>
           ))}
         </Panel>
       )}

@@ -178,7 +178,7 @@ export interface WeakSpots {
   readonly problems: readonly WeakProblem[];
   readonly topics: readonly WeakSubject[];
   /** For each question that is still missed, its lesson's title and the start of its explanation, in plain text. */
-  readonly takeaways: readonly string[];
+  readonly takeaways: readonly { readonly title: string; readonly text: string }[];
   readonly bugs: readonly WeakSubject[];
   /** A sentence on how much the learner remembers, once they have been asked anything. */
   readonly memory?: string;

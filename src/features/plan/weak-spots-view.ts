@@ -1,7 +1,7 @@
 /** Presents Weak spots in chat: the three things that matter most, and then one page at a time. */
 
 import { truncateAtWord } from '@quorum/util';
-import { compact } from 'es-toolkit/array';
+import { chunk, compact } from 'es-toolkit/array';
 import { upperFirst } from 'es-toolkit/string';
 import { canSender } from '../../bot/assistant-policy.ts';
 import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
@@ -17,6 +17,7 @@ import { buildMenu, MAX_MENU_OPTIONS } from './views.ts';
 
 /** In characters. The browser shows all of a longer text. */
 const MAX_LENGTHS = { advice: 3000, notes: 1500 };
+const TAKEAWAYS_PER_PAGE = 5;
 
 interface Page {
   readonly id: string;
@@ -97,13 +98,13 @@ const buildProblemPage = ({ id, title, result, missedPoints, summary, notes }: W
   ],
 });
 
-const buildQuestionsPage = ({ takeaways }: WeakSpots): Page | false =>
-  takeaways.length > 0 && {
-    id: 'questions',
-    title: 'Missed questions',
-    blocks: takeaways.map((takeaway) => text(escapeMemberText(takeaway))),
+const buildQuestionPages = ({ takeaways }: WeakSpots): Page[] =>
+  chunk(takeaways, TAKEAWAYS_PER_PAGE).map((part, index) => ({
+    id: `questions-${index}`,
+    title: index === 0 ? 'Missed questions' : 'More missed questions',
+    blocks: part.map((one) => text(`**${one.title}.** ${escapeMemberText(one.text)}`)),
     actions: [TOPICS_BUTTON],
-  };
+  }));
 
 function buildLastPage({ topics, bugs, memory, principles }: WeakSpots, { learner, now }: PlanContext): Page {
   const buildList = (title: string, rows: WeakSpots['topics']) =>
@@ -136,7 +137,7 @@ export async function buildWeakSpotBlocks(
   const [first, last] = [buildFirstPage(spots), buildLastPage(spots, context)];
   const middle = compact([
     await buildAdvicePage(spots, context),
-    buildQuestionsPage(spots),
+    ...buildQuestionPages(spots),
     ...spots.problems.map(buildProblemPage),
   ]);
   const pages = [first, ...middle, last];

@@ -27,6 +27,7 @@ import type { PlanContext } from './services.ts';
 /** A topic is weak if the learner would recall less than this share of what they were asked about it. */
 const WEAK_RECALL = 0.7;
 const MAX_TOPICS = 5;
+const MAX_TAKEAWAYS = 10;
 const PRIORITY_COUNT = 3;
 /** A priority names this many points, topics or principles, so that three of them fit a phone's screen. */
 const MAX_NAMES = 3;
@@ -91,20 +92,22 @@ function listWeakTopics({ topics }: LearnerProgress): WeakSpots['topics'] {
     .map(({ topic, recalledCount, seenCount }) => ({
       name: topic.title,
       detail: `You would remember ${Math.round(recalledCount)} of ${formatCountWithNoun(seenCount, 'question')}.`,
-      path: '/quiz?mode=weak',
+      path: `/quiz?mode=weak&topic=${topic.id}`,
     }));
 }
 
 /** There are none during an exam, which could ask the same questions. */
-async function loadTakeaways({ weakestQuestions }: LearnerProgress, context: PlanContext): Promise<string[]> {
+async function loadTakeaways({ weakestQuestions }: LearnerProgress, context: PlanContext) {
   if (await context.store.exams.isTakingExam(context.learner.id, context.now())) return [];
   const findLesson = createLessonFinder(context);
   return weakestQuestions
     .filter(({ isMissed }) => isMissed)
-    .map(({ question: { id, topic, explanation } }) => {
-      const excerpt = toExcerpt(stripMarkdown(explanation), MAX_TAKEAWAY_LENGTH);
-      return `${findLesson(id)?.title ?? topic}: ${excerpt}`;
-    });
+    .slice(0, MAX_TAKEAWAYS)
+    .map(({ question: { id, topic, explanation } }) => ({
+      title: findLesson(id)?.title ?? topic,
+      // A sentence that doesn't fit is left out, unless it is the first.
+      text: toExcerpt(stripMarkdown(explanation), MAX_TAKEAWAY_LENGTH).replace(/^(.+\.) [A-Z].*…$/, '$1'),
+    }));
 }
 
 function describeMemory({ topics, seenCount }: LearnerProgress): string | undefined {
@@ -156,7 +159,7 @@ function choosePriorities(
 /** Loads all but the takeaways and each problem's notes and summary, which Today doesn't show. */
 async function loadOutline(history: StudyHistory, context: PlanContext) {
   const { learner, learning, channelRef, now } = context;
-  const [memory, results, latestAdvice] = await Promise.all([
+  const [progress, results, latestAdvice] = await Promise.all([
     learning.getProgress(learner, getWorkspaceScope(channelRef), now()),
     loadTriedProblems(history, context),
     loadLatestAdvice(learner.id, context),
@@ -164,12 +167,12 @@ async function loadOutline(history: StudyHistory, context: PlanContext) {
   const rest = {
     focus: canSender('use-focus', context) ? learner.preferences?.focus : undefined,
     latestAdvice,
-    topics: listWeakTopics(memory),
+    topics: listWeakTopics(progress),
     bugs: describeWeakBugs(history),
-    memory: describeMemory(memory),
+    memory: describeMemory(progress),
     principles: buildStoryInventory(history.savedStories, history.behavioralRounds).missing,
   };
-  return { ...rest, results, progress: memory, priorities: choosePriorities(rest, results) };
+  return { ...rest, results, progress, priorities: choosePriorities(rest, results) };
 }
 
 export const loadPriorities = async (context: PlanContext): Promise<WeakSpot[]> =>
@@ -199,22 +202,5 @@ export async function practiceProblem(problemId: string, context: PlanContext): 
     throw new UserError(
       'That problem has no missed points to practice right now. Open Weak spots again with `/progress weak`.',
     );
-  return item;
-}
-
-/** @throws UserError if the learner is unlikely to forget any question. */
-export async function practiceMissedQuestions({
-  learning,
-  learner,
-  channelRef,
-  now,
-}: PlanContext): Promise<QuizItem> {
-  const { weakestQuestions } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
-  const item = await learning.startDrill(
-    learner,
-    weakestQuestions.map(({ question }) => question.id),
-    now(),
-  );
-  if (!item) throw new UserError('You have no missed questions right now. Use `/quiz` for new ones.');
   return item;
 }

@@ -82,6 +82,7 @@ export {
   renderQuizItem,
   renderRunUpToQuestionMoment,
 } from './show.ts';
+export { startWeakDrill } from './start.ts';
 export type { AnswerRepository, AnswerSummary } from './store/answers.ts';
 export type { CardRepository } from './store/cards.ts';
 export type { QuestionReport, QuestionReportRepository } from './store/question-reports.ts';

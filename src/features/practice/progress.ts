@@ -19,12 +19,10 @@ export interface LearnerProgress {
   readonly streak: StudyStreak;
   /** The learner's local date of their latest practice. */
   readonly lastPracticedOn?: string;
-  /** The questions that the learner is most likely to forget. A missed one hasn't been recalled since. */
+  /** The questions that the learner may forget, the most likely first. A missed one hasn't been recalled since. */
   readonly weakestQuestions: readonly { readonly question: Question; readonly isMissed: boolean }[];
   readonly points: { readonly week: number; readonly all: number };
 }
-
-const MAX_WEAK_QUESTIONS = 10;
 
 export async function computeLearnerProgress(
   learner: Learner,
@@ -68,8 +66,7 @@ export async function computeLearnerProgress(
   });
   const weakestQuestions = seen
     .filter(({ card, recall }) => (recall < 0.9 || card.lapses > 0) && isKnownQuestion(card.question))
-    .sort((a, b) => a.recall - b.recall)
-    .slice(0, MAX_WEAK_QUESTIONS);
+    .sort((a, b) => a.recall - b.recall);
   return {
     topics,
     seenCount: seen.length,

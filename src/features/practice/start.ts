@@ -4,6 +4,7 @@ import { formatTimeUntil } from '@quorum/util';
 import * as z from 'zod';
 import { UserError } from '../../bot/command.ts';
 import type { Subject } from '../../bot/subjects.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { loadExposure } from '../season/index.ts';
 import type { QuizItem } from './learning.ts';
 import type { PracticeContext, PracticeServices } from './services.ts';
@@ -53,6 +54,25 @@ export function listQuizCandidates(
     ...(from === 'runs' ? [] : learning.bank.filter({ topic })),
     ...(from === 'bank' ? [] : learning.generators.filter({ topic })),
   ].filter(({ id }) => quiz?.isPreferred(id) ?? true);
+}
+
+const WEAK_DRILL_LENGTH = 10;
+
+/** Asks the questions that the learner is most likely to forget, in one topic or in all. Returns nothing if there are none. */
+export async function startWeakDrill(
+  {
+    learning,
+    learner,
+    channelRef,
+    now,
+  }: Pick<PracticeContext, 'learning' | 'learner' | 'channelRef' | 'now'>,
+  topicId?: string,
+): Promise<QuizItem | undefined> {
+  const { weakestQuestions } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
+  const ids = weakestQuestions.flatMap(({ question: { id, topic } }) =>
+    !topicId || topic === topicId ? id : [],
+  );
+  return learning.startDrill(learner, ids.slice(0, WEAK_DRILL_LENGTH), now());
 }
 
 /**

@@ -3,7 +3,7 @@
 import sharp from 'sharp';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { EXAMPLE_IDLE_TIMEOUT_MS } from '../../../../adapters/web/limits.ts';
-import type { ExampleBrowser } from '../../../../adapters/web/options.ts';
+import type { BrowserSettings } from '../../../../adapters/web/options.ts';
 import type {
   ConversationRef,
   ExampleStatus,
@@ -29,7 +29,7 @@ const NOW_MS = Date.parse('2027-03-24T03:00Z');
 let core: Awaited<ReturnType<typeof createTestCore>>;
 let app: Awaited<ReturnType<typeof startTestWebApp>>;
 const usedServices = new Set<PropertyKey>();
-const openExample = vi.fn((browser: ExampleBrowser) => {
+const openExample = vi.fn((browser: BrowserSettings) => {
   const services = new Proxy(core.services, {
     get(target, name) {
       usedServices.add(name);

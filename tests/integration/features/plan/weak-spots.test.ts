@@ -128,9 +128,23 @@ describe('Weak spots', () => {
 
   it('has the point of each missed question, except during an exam', async () => {
     await play(ana, '/quiz sqs count=1', 'I don’t know');
-    expect((await loadSpots()).takeaways).toEqual([expect.stringMatching(/SQS.*: \w/)]);
+    expect((await loadSpots()).takeaways).toEqual([
+      { title: 'Amazon SQS', text: expect.stringMatching(/^\w.*\.$/) },
+    ]);
     await play(ana, '/assess start', 'Start exam');
     expect((await loadSpots()).takeaways).toEqual([]);
+  });
+
+  it('leads from a weak topic to the missed questions in that topic', async () => {
+    await play(ana, '/quiz sqs count=1', 'I don’t know');
+    await play(ana, '/quiz raft count=1', 'I don’t know');
+    const { topics } = await loadSpots();
+    expect(topics).toHaveLength(2);
+    for (const { name, path } of topics) {
+      const request = Object.fromEntries(new URLSearchParams(path.split('?')[1]));
+      const { item } = await ana.callEndpoint<{ item: QuizItemRef }>('quiz/start', request);
+      expect(await ana.callEndpoint('quiz/question', item)).toMatchObject({ topic: name, outcomes: [null] });
+    }
   });
 
   it('has what a debrief calls missed, but not what a partner left unticked, or a running interview’s answer', async () => {

@@ -22,7 +22,7 @@ describe('/progress', () => {
     expect(ana.replyText.match(/^[✅🔶➖]{5} /gmu)).toHaveLength(listUnits().length);
     expect(ana.buttons.length).toBeLessThanOrEqual(5);
     expect(await play(ana, 'Weak spots', 'Next: Missed questions')).toMatch(
-      /^Missed questions\n.*[Cc]locks.*: \w/,
+      /^Missed questions\n.*[Cc]locks.*\.\*\* \w/,
     );
     expect(await ana.press(/^Next/)).toMatch(
       inOrder('1 of the 2 questions', 'Weak topics', 'Clocks:** You would remember 0 of 1'),

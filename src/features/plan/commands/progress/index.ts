@@ -14,7 +14,7 @@ import {
 import { buttons, heading, privateReply, type Reply, text } from '../../../../chat/index.ts';
 import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
 import { showTurnout, TURNOUT_BUTTON } from '../../../daily/index.ts';
-import { type LearnerProgress, renderQuizItem } from '../../../practice/index.ts';
+import { type LearnerProgress, renderQuizItem, startWeakDrill } from '../../../practice/index.ts';
 import { progressActions, WEAK_SPOTS_BUTTON } from '../../actions.ts';
 import type { ProgressApi, WeakSpots } from '../../api.ts';
 import { buildNextTaskBlocks } from '../../card.ts';
@@ -25,7 +25,7 @@ import { chooseNextTask } from '../../next-task.ts';
 import { loadProgress } from '../../progress.ts';
 import { buildMarkGrid } from '../../progress-view.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
-import { loadPriorities, loadWeakSpots, practiceMissedQuestions, practiceProblem } from '../../weak-spots.ts';
+import { loadPriorities, loadWeakSpots, practiceProblem } from '../../weak-spots.ts';
 import { buildWeakSpotBlocks } from '../../weak-spots-view.ts';
 
 const progressCommand: Command<PlanServices> = defineCommandGroup({
@@ -76,8 +76,11 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
     drill: {
       policy: allowAll,
       ackMode: 'private',
-      run: async (_interaction, context) =>
-        privateReply(...(await renderQuizItem(await practiceMissedQuestions(context), context))),
+      async run(_interaction, context) {
+        const item = await startWeakDrill(context);
+        if (!item) throw new UserError('You have no missed questions right now. Use `/quiz` for new ones.');
+        return privateReply(...(await renderQuizItem(item, context)));
+      },
     },
   }),
   subcommands: {

@@ -10,7 +10,6 @@ import {
   getQuestionKindHandler,
   type LearnerResponse,
 } from '../../../../content/questions/index.ts';
-import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import type { QuizApi, QuizItemRef, QuizRequest, QuizResponse } from '../../api.ts';
 import { MAX_REPORT_NOTE_LENGTH } from '../../browser.ts';
 import { findDuePuzzle } from '../../bug-cards.ts';
@@ -30,6 +29,7 @@ import {
   quizOptionsSchema,
   REVIEW_LENGTHS,
   startQuizOrThrow,
+  startWeakDrill,
 } from '../../start.ts';
 import { requireStrongAnswer } from '../../strong-answer.ts';
 import {
@@ -193,19 +193,14 @@ async function startSession(
   { mode = 'quiz', ...options }: QuizRequest,
   context: PracticeContext,
 ): Promise<QuizApi['quiz/start']['output']> {
-  const { learning, learner, now, channelRef } = context;
+  const { learning, learner, now } = context;
   if (mode === 'quiz') {
     const { topic, ...rest } = quizOptionsSchema.parse(options);
     const subject = topic === undefined ? undefined : { topic: learning.bank.resolveTopic(topic) };
     return { item: toQuizItemArgs(await startQuizOrThrow(subject, rest, context)) };
   }
   if (mode === 'weak') {
-    const { weakestQuestions } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
-    const item = await learning.startDrill(
-      learner,
-      weakestQuestions.map(({ question }) => question.id),
-      now(),
-    );
+    const item = await startWeakDrill(context, options.topic && learning.bank.resolveTopic(options.topic).id);
     return item ? { item: toQuizItemArgs(item) } : { message: 'You have no missed questions right now.' };
   }
   const isExtra = mode === 'extra';
