@@ -221,7 +221,7 @@ export const INTERVIEW_TURN = createMatcher(
 export async function startInterview(episode: Episode, problem: string): Promise<PostedBotMessage> {
   const [user] = episode.people;
   const lobby = createMatcher('a lobby', /is setting up a mock interview/);
-  const started = createMatcher('an interview', /started a mock interview:/);
+  const started = createMatcher('an interview', /(?:started|had) a mock interview:/);
   const refusal = createMatcher(
     'one at a time',
     /already have an interview in progress|interview has already started/,
@@ -304,8 +304,6 @@ export const interview: UserFlow = async (episode, rng) => {
     (client) => client.mention('hint', opening.thread),
     matchTurn('a hint', /Hint:|That’s all I can tell you/),
   );
-  // A copy that the platform delivers after the end is taken for a question about the course.
-  episode.expect(createMatcher('a late request for a hint', /hinted handoff/), 0, hint.tries - 1);
   const burst = [generateSentence(), generateSentence()];
   const sendBurst: UserAction = async (client) => {
     for (const content of burst) await client.mention(content, opening.thread);
@@ -319,7 +317,8 @@ export const interview: UserFlow = async (episode, rng) => {
     name: 'a reply to a message after the end',
     matches: ({ text }) => tooLatePattern.test(text),
   };
-  episode.expect(tooLate, 0, burst.length * second.tries - 1);
+  // Every request for a hint but the one that was answered can arrive that late too.
+  episode.expect(tooLate, 0, burst.length * second.tries - 1 + (hint.tries - 1));
   // One message can be refused while the other is answered.
   episode.expectStored(
     user,

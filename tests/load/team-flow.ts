@@ -49,7 +49,7 @@ export const teamInterview: UserFlow = async (episode) => {
   // The delivery guarantees let a private copy stand in for a card that a full disk interrupted.
   episode.expect(createMatcher('a copy of the opening', /couldn’t post its opening/, candidate), 0, 1);
   const first = await episode.waitFor('the first card', () => findPublic(/This is question 1/));
-  episode.expect(createMatcher('the channel’s card', /started a mock interview/), 1);
+  episode.expect(createMatcher('the channel’s card', /started a mock interview|\* interviewed \*/), 1);
   episode.expect(createMatcher('the first card', /interview takes/), 1);
   await episode.options.halfway();
 
