@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect } from 'react';
+import { Redirect, type RedirectProps } from 'wouter';
 import { ErrorMessage } from './ErrorMessage.tsx';
 
 /** Sets the title of the browser tab. */
@@ -50,5 +51,15 @@ export function PendingPage({ query }: { readonly query: { readonly error?: unkn
     <Page title="Can’t open this page">
       <ErrorMessage error={query.error} onRetry={() => query.mutate()} />
     </Page>
+  );
+}
+
+/** Goes to another address. `Redirect` alone would leave the page blank until the next one has rendered. */
+export function RedirectPage(props: RedirectProps) {
+  return (
+    <>
+      <Redirect {...props} />
+      <Loading />
+    </>
   );
 }

@@ -1,10 +1,10 @@
 import './lesson.css';
 import { ArrowLeft, ArrowRight, Code, PencilRuler, Play } from 'lucide-react';
 import { lazy, Suspense, useMemo, useRef } from 'react';
-import { Link, Redirect, useParams } from 'wouter';
+import { Link, useParams } from 'wouter';
 import type { LessonArticle } from '../../src/features/course/api.ts';
 import { reloadNextTask } from '../components/NextTask.tsx';
-import { Loading, PendingPage, useDocumentTitle } from '../components/Page.tsx';
+import { Loading, PendingPage, RedirectPage, useDocumentTitle } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { courseApi, useReadingProgress } from './course-api.ts';
@@ -20,7 +20,7 @@ export default function LessonPage() {
   const { lesson: id = '' } = useParams();
   const query = courseApi.useQuery('learn/lesson', { id }, LOAD_ONCE);
   if (!query.data) return <PendingPage query={query} />;
-  if (query.data.id !== id) return <Redirect replace href={`/learn/${query.data.id}${location.hash}`} />;
+  if (query.data.id !== id) return <RedirectPage replace href={`/learn/${query.data.id}${location.hash}`} />;
   return <Lesson key={id} article={query.data} />;
 }
 

@@ -4,11 +4,11 @@ import { noop } from 'es-toolkit/function';
 import { ArrowLeftRight } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
-import { Link, Redirect, useLocation, useRoute, useRouter } from 'wouter';
+import { Link, useLocation, useRoute, useRouter } from 'wouter';
 import type { ExampleStatus } from '../../adapters/web/wire.ts';
 import { sendChatMessage, useOutbox } from '../chat/outbox.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Page } from '../components/Page.tsx';
+import { Page, RedirectPage } from '../components/Page.tsx';
 import { interviewApi } from '../interviews/api.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError, requestJson } from '../lib/http.ts';
@@ -49,7 +49,7 @@ export default function ExampleShell() {
   );
   useFirstSimulation(path === SIMULATION_PATH);
   useThemedPictures();
-  if (path === '/') return <Redirect replace href={QUESTION_PATH} />;
+  if (path === '/') return <RedirectPage replace href={QUESTION_PATH} />;
 
   const failure = error !== undefined && <ErrorMessage error={error} />;
   // Another tab may have left the example or started it over.

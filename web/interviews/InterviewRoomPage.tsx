@@ -1,13 +1,13 @@
 import './room.css';
 import { type ReactNode, useEffect, useState } from 'react';
 import useSWR from 'swr';
-import { Redirect, useParams, useSearchParams } from 'wouter';
+import { useParams, useSearchParams } from 'wouter';
 import type { ConversationRef } from '../../adapters/web/wire.ts';
 import type { DebriefRef, InterviewRoom } from '../../src/features/interview/api.ts';
 import { listMessages, useChatStore } from '../chat/store.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
-import { PendingPage } from '../components/Page.tsx';
+import { PendingPage, RedirectPage } from '../components/Page.tsx';
 import { Tabs } from '../components/Tabs.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { ApiResponseError, isTransientError } from '../lib/http.ts';
@@ -234,7 +234,7 @@ function BehavioralRoom({ id }: { readonly id: number }) {
   if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
   const { venue, title, timeText, interviewId, role, lacksModel, ...progress } = query.data;
   const seat: Seat = { role, lacksModel, status: progress.isOver ? 'over' : 'running' };
-  if (interviewId !== undefined) return <Redirect href={`/interviews/${interviewId}`} replace />;
+  if (interviewId !== undefined) return <RedirectPage href={`/interviews/${interviewId}`} replace />;
   return (
     <div className="interview-room behavioral">
       <RoomHeader title={title} details={progress.isOver ? 'Ended' : timeText}>

@@ -1,6 +1,6 @@
 import { Lock, Play, Users } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
-import { Link, Redirect, useLocation, useSearchParams } from 'wouter';
+import { Link, useLocation, useSearchParams } from 'wouter';
 import type { InterviewApi, InterviewSummary, ProblemSummary } from '../../src/features/interview/api.ts';
 import {
   findRoundKind,
@@ -12,6 +12,7 @@ import { sendEvent } from '../chat/outbox.ts';
 import { useChatStore } from '../chat/store.ts';
 import { useMessages } from '../chat/useMessages.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { RedirectPage } from '../components/Page.tsx';
 import { RichText } from '../components/RichText.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { createRequestId } from '../lib/http.ts';
@@ -228,7 +229,7 @@ function StartResult({ id, channel }: InterviewStartRequest) {
     conversation: { channel, thread: reply?.id },
     ...pollEvery(ROOM_POLL_INTERVAL_MS),
   });
-  if (data?.roomId) return <Redirect href={`/interviews/${data.roomId}`} replace={false} />;
+  if (data?.roomId) return <RedirectPage href={`/interviews/${data.roomId}`} replace={false} />;
   if (!reply || hasThread) return null;
   return (
     <div className="callout warning prose" role="alert">

@@ -1,13 +1,13 @@
 import './lobby.css';
 import { useState } from 'react';
-import { Link, Redirect, useLocation, useParams } from 'wouter';
+import { Link, useLocation, useParams } from 'wouter';
 import type { WaitingRoom } from '../../src/features/interview/api.ts';
 import { getConversationPath, isPrivateChannel } from '../chat/store.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { CopyField } from '../components/CopyField.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
-import { PendingPage } from '../components/Page.tsx';
+import { PendingPage, RedirectPage } from '../components/Page.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { isTransientError } from '../lib/http.ts';
@@ -44,7 +44,7 @@ export default function WaitingRoomPage() {
     return <Closed reason="It was canceled, has expired or is private." />;
   // A pair's second turn reuses the lobby, so a cached answer may name the room of their first.
   if (!room || !isFresh) return <PendingPage query={query} />;
-  if (room.roomId) return <Redirect replace href={`/interviews/${room.roomId}`} />;
+  if (room.roomId) return <RedirectPage replace href={`/interviews/${room.roomId}`} />;
   if (room.hasStarted) return <Closed reason={`${room.candidate} started with Quorum as the interviewer.`} />;
   const { title, details, question, role, startsAt, conversation } = room;
   return (

@@ -1,10 +1,10 @@
 import './problems.css';
-import { Redirect, useParams, useSearchParams } from 'wouter';
+import { useParams, useSearchParams } from 'wouter';
 import type { JudgeTarget } from '../../src/features/design/api.ts';
 import { findSolution, isOwnProblemId, isSolved } from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Page, PendingPage, useDocumentTitle } from '../components/Page.tsx';
+import { Page, PendingPage, RedirectPage, useDocumentTitle } from '../components/Page.tsx';
 import { WithoutLinks } from '../components/RichText.tsx';
 import { designApi } from '../design/api.ts';
 import { interviewApi } from '../interviews/api.ts';
@@ -50,7 +50,7 @@ function Problem({ name, wantedFollowUp }: { readonly name: string; readonly wan
   if (!isTutorial) {
     if (!catalog.data) return <PendingPage query={catalog} />;
     if (catalog.data.id !== name)
-      return <Redirect replace href={`/problems/${catalog.data.id}${location.search}`} />;
+      return <RedirectPage replace href={`/problems/${catalog.data.id}${location.search}`} />;
     if (!isAvailable) return <UnjudgedProblem problem={catalog.data} />;
   }
   const query = isFollowUp ? followUp : original;

@@ -1,12 +1,12 @@
 import './problems.css';
 import { useState } from 'react';
 import useSWRImmutable from 'swr/immutable';
-import { Link, Redirect } from 'wouter';
+import { Link } from 'wouter';
 import { useLocationProperty } from 'wouter/use-browser-location';
 import type { JudgeApi, JudgedProblemSummary, SharedDesign } from '../../src/features/design/api.ts';
 import { formatTargetTitle, getTargetPath, isSolved } from '../../src/features/design/browser.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Loading, Page, PendingPage } from '../components/Page.tsx';
+import { Loading, Page, PendingPage, RedirectPage } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { decodeDesignLink } from './design-link.ts';
@@ -69,7 +69,7 @@ function Invitation({
   const path = `/${getTargetPath(design)}`;
   if (result)
     return (
-      <Redirect
+      <RedirectPage
         href={`${path}${design.followUp > 0 ? '&' : '?'}tab=verdict`}
         state={{ openedDesign: { title: 'Shared design', text: design.text, ...result } }}
       />

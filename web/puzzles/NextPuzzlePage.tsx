@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
-import { Redirect } from 'wouter';
-import { PendingPage } from '../components/Page.tsx';
+import { PendingPage, RedirectPage } from '../components/Page.tsx';
 import { puzzlesApi } from './api.ts';
 
 /** Opens whichever puzzle is next when the link is followed. A cached list could name the one that was just played. */
@@ -14,7 +13,7 @@ export default function NextPuzzlePage() {
       .then(({ nextId }) => setPath(nextId ? `/puzzles/${nextId}` : '/practice?kind=puzzle'), setError);
   }, [error]);
   return path ? (
-    <Redirect to={path} replace />
+    <RedirectPage to={path} replace />
   ) : (
     <PendingPage query={{ error, mutate: () => setError(undefined) }} />
   );

@@ -4,11 +4,11 @@
  */
 
 import { useEffect, useState } from 'react';
-import { Link, Redirect, useSearchParams } from 'wouter';
+import { Link, useSearchParams } from 'wouter';
 import type { QuizApi } from '../../src/features/practice/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
-import { Loading, Page } from '../components/Page.tsx';
+import { Loading, Page, RedirectPage } from '../components/Page.tsx';
 import { startQuiz } from './api.ts';
 import { QuestionCard } from './QuestionCard.tsx';
 import { QuizResults } from './QuizResults.tsx';
@@ -26,7 +26,7 @@ export default function QuizPage() {
   const request = new URLSearchParams(
     [...params].filter(([name, value]) => value && REQUEST_PARAMS.includes(name)),
   ).toString();
-  if (!request && !params.has('session')) return <Redirect href="/practice?kind=quiz" replace />;
+  if (!request && !params.has('session')) return <RedirectPage href="/practice?kind=quiz" replace />;
 
   const sessionId = Number(params.get('session'));
   const position = Number(params.get('question')) - 1;

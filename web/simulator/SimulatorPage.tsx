@@ -10,13 +10,13 @@ import {
   SlidersHorizontal,
 } from 'lucide-react';
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
-import { Link, Redirect, useLocation, useParams } from 'wouter';
+import { Link, useLocation, useParams } from 'wouter';
 import { useHistoryState, useSearch } from 'wouter/use-browser-location';
 import type { RecordingSummary } from '../../src/content/recordings/api.ts';
 import { findMatchingRecordings, formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
 import type { QuizItemRef } from '../../src/features/practice/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Loading, useDocumentTitle } from '../components/Page.tsx';
+import { Loading, RedirectPage, useDocumentTitle } from '../components/Page.tsx';
 import { useMediaQuery } from '../lib/media-query.ts';
 import { ContrastDialog } from './ContrastDialog.tsx';
 import { findCatalogEntry } from './catalog.ts';
@@ -42,7 +42,7 @@ export default function SimulatorPage() {
   const [defaultPreset] = findCatalogEntry(scenario)?.featuredPresets ?? [];
   // Naming the preset keeps a copied address on this run, even if another is featured later.
   if (defaultPreset && !search)
-    return <Redirect replace to={`/simulate/${scenario}?preset=${defaultPreset}`} />;
+    return <RedirectPage replace to={`/simulate/${scenario}?preset=${defaultPreset}`} />;
   return <Simulator key={scenario} id={scenario} />;
 }
 
