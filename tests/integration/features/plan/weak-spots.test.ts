@@ -145,6 +145,9 @@ describe('Weak spots', () => {
       const { item } = await ana.callEndpoint<{ item: QuizItemRef }>('quiz/start', request);
       expect(await ana.callEndpoint('quiz/question', item)).toMatchObject({ topic: name, outcomes: [null] });
     }
+    expect(await ana.callEndpoint('quiz/start', { mode: 'weak', topic: 'networking' })).toEqual({
+      message: 'You have no missed questions in this topic right now.',
+    });
   });
 
   it('has what a debrief calls missed, but not what a partner left unticked, or a running interview’s answer', async () => {

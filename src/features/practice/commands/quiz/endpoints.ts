@@ -201,7 +201,8 @@ async function startSession(
   }
   if (mode === 'weak') {
     const item = await startWeakDrill(context, options.topic && learning.bank.resolveTopic(options.topic).id);
-    return item ? { item: toQuizItemArgs(item) } : { message: 'You have no missed questions right now.' };
+    if (item) return { item: toQuizItemArgs(item) };
+    return { message: `You have no missed questions${options.topic ? ' in this topic' : ''} right now.` };
   }
   const isExtra = mode === 'extra';
   const count = options.count ?? REVIEW_LENGTHS[isExtra ? 'extra' : 'standard'];
