@@ -103,7 +103,9 @@ export async function openLobby(
     choices.round !== 'behavioral' &&
     !choices.isMutual &&
     candidate.id === learner.id &&
-    (await store.interviews.findActive(learner.id))
+    (await store.interviews.findActive(learner.id)) &&
+    // A request that is repeated after a crash may find the interview that was started from its own card.
+    !(await store.lobbies.listUnfinished(learner.id)).some(({ openEvent }) => openEvent === eventKey)
   )
     return buildAlreadyRunningReply(context);
   const setup = await completeSetup(choices, candidate, context, preferredId);

@@ -148,6 +148,15 @@ it.each(['payments', 'behavioral'])(
   },
 );
 
+it('gives a recovered command its receipt, although its card has started the interview by then', async () => {
+  const { group, ana } = await openGroup();
+  await ana.run('/mock start');
+  const open = ana.lastEvent!;
+  await ana.press('Start');
+  expect(formatReply(await recover(group.bot, open))).toContain('I’ve posted your card');
+  expect(await ana.run('/mock start')).toContain('You already have an interview in progress');
+});
+
 it('waits for the database when it restarts while the thread is being opened', async () => {
   const { group, ana } = await openGroup();
   const outage = Object.assign(new Error('The database is restarting.'), { code: POSTGRES_UNREACHABLE_CODE });
