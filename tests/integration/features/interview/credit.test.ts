@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { WEEK_MS } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
 import { listUnits } from '../../../../src/content/syllabus.ts';

@@ -1,3 +1,5 @@
+// @module-tag slow
+
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { createChoiceBank } from '../../../support/app/test-app.ts';

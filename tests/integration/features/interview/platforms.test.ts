@@ -1,3 +1,5 @@
+// @module-tag slow
+
 /** Tests what an interview promises against the real Discord and Slack clients. */
 
 import { ChannelType, PermissionFlagsBits } from 'discord.js';
@@ -171,9 +173,7 @@ describe.each([
   ['Discord', () => startOnDiscord()],
   ['Slack', () => startOnSlack()],
 ] as const)('on %s', (_, start) => {
-  it('keeps listening after a second start in the thread, and says that it skips attachments and edits', {
-    tags: 'slow',
-  }, async () => {
+  it('keeps listening after a second start in the thread, and says that it skips attachments and edits', async () => {
     const platform = await start();
     const [ada, bo] = [platform.person('Ada'), platform.person('Bo')];
     await ada.command(START);
@@ -197,7 +197,7 @@ describe.each([
     expect(await loadCandidateMessages(platform)).toEqual([requirement.question, 'Here is my design.']);
   });
 
-  it('shows that a model is taking its turn, and leaves no trace of that', { tags: 'slow' }, async () => {
+  it('shows that a model is taking its turn, and leaves no trace of that', async () => {
     const { group, person, isShownWorking } = await start();
     const silentModel = await connectScriptedModel(group, () => undefined);
     const ada = person('Ada');
@@ -261,9 +261,7 @@ describe.each([
     expect(await platform.group.store.lobbies.listOpen()).toEqual([]);
   });
 
-  it('asks the channel’s recent players for a partner, and answers their presses in the thread', {
-    tags: 'slow',
-  }, async () => {
+  it('asks the channel’s recent players for a partner, and answers their presses in the thread', async () => {
     const platform = await start();
     const { group, organizer, getId, person } = platform;
     const [ada, bo, cy, di] = [person('Ada'), person('Bo'), person('Cy'), person('Di')];
@@ -301,7 +299,7 @@ describe.each([
     expect(await press(ada, news, 'Start', OPENING)).toMatchObject({ thread });
   });
 
-  it('warns the organizer and the pair if members can’t write in threads', { tags: 'slow' }, async () => {
+  it('warns the organizer and the pair if members can’t write in threads', async () => {
     const platform = await start();
     const { organizer, threadRemedy } = platform;
     const [ada, bo] = [platform.person('Ada'), platform.person('Bo')];
@@ -358,9 +356,7 @@ describe.each([
     await bo.waitForMessages((all) => all.every(({ buttons }) => !buttons.includes('End now')));
   });
 
-  it('shows an interview in a private thread or channel only to those who are in it now [AUTH-4]', {
-    tags: 'slow',
-  }, async () => {
+  it('shows an interview in a private thread or channel only to those who are in it now [AUTH-4]', async () => {
     const platform = await start();
     const { group, main, getId } = platform;
     const { interviews, savedReplies, behavioralRounds } = group.store;
@@ -445,7 +441,6 @@ describe.each([
   ['Slack', () => startOnSlack(), true],
 ] as const)('a team on %s', (_, start, canRead) => {
   it('gets at most 800 public words and 5 buttons in a panel, and misses nothing that was not read', {
-    tags: 'slow',
     timeout: 240_000,
   }, async () => {
     const platform = await start();
@@ -516,7 +511,7 @@ describe.each([
     expect(seen).not.toMatch(/missed|Assessed by/);
   });
 
-  it('seats and mentions the people who are named at the start', { tags: 'slow' }, async () => {
+  it('seats and mentions the people who are named at the start', async () => {
     const platform = await start();
     const [ada, bo] = [platform.person('Ada'), platform.person('Bo')];
     const ids = ['Bo', 'Cy'].map(platform.getId);
@@ -587,9 +582,7 @@ it('holds a pair’s interview in a voice channel’s chat, with one opening and
   expect(channel).not.toMatch(/Answer|Mermaid/);
 });
 
-it('recovers what was said since Start after Discord drops its session, but not earlier talk', {
-  tags: 'slow',
-}, async () => {
+it('recovers what was said since Start after Discord drops its session, but not earlier talk', async () => {
   const { group, log, connect } = await startBot('discord');
   const server = await startFakeDiscord({ messageContent: true });
   const { apiUrl, token, guildId } = server;

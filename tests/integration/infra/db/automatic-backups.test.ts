@@ -39,7 +39,9 @@ function createInstallation() {
   };
 }
 
-it('keeps a week of backups and those of people, through restarts, a kill and a wrong clock', async () => {
+it('keeps a week of backups and those of people, through restarts, a kill and a wrong clock', {
+  tags: 'slow',
+}, async () => {
   const { file, folder, backUp, listDays } = createInstallation();
   await createBackup(createDeploymentStorage(`file:${file}`, {}), join(folder, 'manual'), 0);
   cpSync((await backUp(30))!, join(folder, 'copied'), { recursive: true });
