@@ -9,7 +9,6 @@ import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../../bot/command.ts';
 import { closeConfirmation, getConfirmationToken, offerConfirmation } from '../../../../bot/confirmation.ts';
-import { clearFormDrafts } from '../../../../bot/form-drafts.ts';
 import { getLearnerTimezone } from '../../../../bot/learner-days.ts';
 import {
   buttons,
@@ -21,12 +20,12 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { refreshThreadAnswers } from '../../../daily/index.ts';
-import { evictDesigns } from '../../../design/index.ts';
-import { type InterviewServices, withdrawFromInterviews } from '../../../interview/index.ts';
+import type { InterviewServices } from '../../../interview/index.ts';
 import { formatAnkiExport } from '../../../practice/index.ts';
 import { privacyActions } from '../../actions.ts';
+import { eraseAccount } from '../../erasure.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';
+import { listWebUserIds } from '../../web-users.ts';
 
 /** The `/privacy` command, which exports or erases all of a learner's data. */
 const privacyCommand: Command<AccountServices & InterviewServices> = defineCommandGroup({
@@ -139,7 +138,7 @@ async function exportPersonalData(context: AccountContext): Promise<Reply> {
   const [tables, cards, webUserIds] = await Promise.all([
     store.learners.exportData(learner.id),
     store.cards.listByLearner(learner.id),
-    listWebUserIds(context),
+    listWebUserIds(learner.id, store),
   ]);
   const webRecords = await Promise.all(
     webUserIds.map(async (id) =>
@@ -211,34 +210,11 @@ const BROWSER_DRAFTS_NOTICE =
 
 async function erasePersonalData(context: AccountContext & InterviewServices): Promise<Reply> {
   assertFullAccountAccess(context);
-  const { store, learner } = context;
-  await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
-  const identities = await store.learners.listIdentities(learner.id);
-  const webUserIds = await listWebUserIds(context);
-  const designIds = await store.designs.listIds(learner.id);
-  const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id]);
-  await withdrawFromInterviews(learner.id, context);
-  // The web app's data is erased first. If the process stops between the two steps, the learner still exists
-  // and can ask again.
-  for (const id of webUserIds) await store.webChat.deleteUserData(id);
-  await store.learners.erase(learner.id, context.eventKey);
-  // A request may have started in the meantime.
-  await context.cancelOtherRequests([]);
-  await clearFormDrafts(identities, context);
-  evictDesigns(designIds, context);
-  const warning = await refreshThreadAnswers(answerMessageIds, context);
+  const webUserIds = await listWebUserIds(context.learner.id, context.store);
+  const warning = await eraseAccount(context);
   return privateReply(
     text('Your data has been erased. If you use Quorum again, you will start as a new user.'),
     ...(warning ? [text(warning)] : []),
     ...(webUserIds.length > 0 ? [footnote(BROWSER_DRAFTS_NOTICE)] : []),
   );
-}
-
-/**
- * Returns the learner's user ids in the web app. They come from the database because an MCP server process
- * does not run the web app.
- */
-async function listWebUserIds({ store, learner }: AccountContext): Promise<readonly string[]> {
-  const identities = await store.learners.listIdentities(learner.id);
-  return identities.filter(({ platform }) => platform === 'page').map(({ userId }) => userId);
 }

@@ -1,0 +1,30 @@
+import { clearFormDrafts } from '../../bot/form-drafts.ts';
+import { refreshThreadAnswers } from '../daily/index.ts';
+import { evictDesigns } from '../design/index.ts';
+import { type InterviewServices, withdrawFromInterviews } from '../interview/index.ts';
+import type { AccountContext } from './services.ts';
+import { listWebUserIds } from './web-users.ts';
+
+/**
+ * Erases all of the requester's data, and cancels their other requests.
+ *
+ * @returns A warning for the requester, if one of their answers is still in its thread.
+ */
+export async function eraseAccount(context: AccountContext & InterviewServices): Promise<string | undefined> {
+  const { store, learner } = context;
+  await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
+  const identities = await store.learners.listIdentities(learner.id);
+  const webUserIds = await listWebUserIds(learner.id, store);
+  const designIds = await store.designs.listIds(learner.id);
+  const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id]);
+  await withdrawFromInterviews(learner.id, context);
+  // The web app's data is erased first. If the process stops between the two steps, the learner still exists
+  // and can ask again.
+  for (const id of webUserIds) await store.webChat.deleteUserData(id);
+  await store.learners.erase(learner.id, context.eventKey);
+  // A request may have started in the meantime.
+  await context.cancelOtherRequests([]);
+  await clearFormDrafts(identities, context);
+  evictDesigns(designIds, context);
+  return refreshThreadAnswers(answerMessageIds, context);
+}
