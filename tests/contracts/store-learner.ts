@@ -219,8 +219,11 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
         'sessionItems',
       ]);
       expect(JSON.stringify(exported)).not.toContain('secret');
+      expect(await store.erasures.has(createChatUser('Ana'))).toBe(false);
       await store.learners.erase(ana);
       const reopened = await getFixture().reopen();
+      expect(await reopened.erasures.has(createChatUser('Ana'))).toBe(true);
+      expect(await reopened.erasures.has(createChatUser('Ben'))).toBe(false);
       expect(await reopened.learners.exportData(ana)).toEqual({});
       expect(await reopened.learners.find(createChatUser('Ana'))).toBeUndefined();
       expect(await reopened.learners.exportData(ben)).toEqual(exported);

@@ -2,6 +2,7 @@
 
 import { createAccountLinkRepository } from '../../features/account/store/account-links.ts';
 import { createAssistantTokenRepository } from '../../features/account/store/assistant-tokens.ts';
+import { createErasureRepository } from '../../features/account/store/erasures.ts';
 import { createGuestSessionRepository } from '../../features/account/store/guest-sessions.ts';
 import { createPrivacyRepository } from '../../features/account/store/privacy.ts';
 import { recomputeAnswerDates } from '../../features/account/store/recount.ts';
@@ -75,6 +76,7 @@ export function createStore(opened: Database) {
       return transaction(work);
     },
     learners: { ...createLearnerRepository(database), ...privacy },
+    erasures: createErasureRepository(database),
     workspaces: {
       ...createWorkspaceMembershipRepository(database),
       ...createWorkspaceExpiryRepository(database, allTables, privacy, webChat),

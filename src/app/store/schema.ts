@@ -1,5 +1,6 @@
 import { accountLinkTables } from '../../features/account/store/account-links.ts';
 import { assistantTokenTables } from '../../features/account/store/assistant-tokens.ts';
+import { erasureTables } from '../../features/account/store/erasures.ts';
 import { guestSessionTables } from '../../features/account/store/guest-sessions.ts';
 import { pageViewTables } from '../../features/course/store/page-views.ts';
 import { designTables } from '../../features/design/store/designs.ts';
@@ -76,6 +77,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   slackInstallationTables,
   interviewTables,
   learnerTables,
+  erasureTables,
   accountLinkTables,
   guestSessionTables,
   assistantTokenTables,

@@ -21,7 +21,7 @@ export async function eraseAccount(context: AccountContext & InterviewServices):
   // The web app's data is erased first. If the process stops between the two steps, the learner still exists
   // and can ask again.
   for (const id of webUserIds) await store.webChat.deleteUserData(id);
-  await store.learners.erase(learner.id, context.eventKey);
+  await store.learners.erase(learner.id, context.now(), context.eventKey);
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);
   await clearFormDrafts(identities, context);

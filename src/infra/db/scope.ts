@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import type { ChannelRef, ChatUser } from '../../chat/index.ts';
 
 /**
@@ -33,3 +34,9 @@ export const toPlatformIdentity = (
   userIdScope: user.platform === 'discord' ? '' : user.workspaceId,
   userId: user.id,
 });
+
+/** Returns the SHA-256 hash by which an erased account is recognized. Hashes are stored, so the input must not change. */
+export const hashIdentity = ({ platform, userIdScope, userId }: PlatformIdentity): string =>
+  createHash('sha256')
+    .update(JSON.stringify([platform, userIdScope, userId]))
+    .digest('hex');

@@ -16,6 +16,7 @@ import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
+import { recordErasure } from './erasures.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
 import { deleteRepliesThatMayName } from './saved-replies.ts';
 
@@ -48,12 +49,12 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
     listUnansweredEventKeys: (id: number): Promise<readonly string[]> =>
       database.read(async (db) => (await selectLearnerUnansweredEvents(db, id)).map(({ key }) => key)),
     /**
-     * Deletes all of the learner's rows and the saved replies that may name them, and marks posts that name them for an
-     * update.
+     * Deletes all of the learner's rows and the saved replies that may name them, marks posts that name them for an
+     * update, and records the erasure.
      * @param requestEventKey The event that requested the erasure. It stays in the inbox until it has been
      *   answered.
      */
-    erase: (id: number, requestEventKey?: string): Promise<void> =>
+    erase: (id: number, now = Date.now(), requestEventKey?: string): Promise<void> =>
       database.transaction(async (tx) => {
         await lockRowsForDelete(tx, learners.id, [id]);
         await markLearnerPostsStale(tx, id);
@@ -62,6 +63,7 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
           if (key !== requestEventKey) await tx.delete(inbox).where(eq(inbox.key, key));
         await deleteRepliesThatMayName(tx, id, ['share', 'details']);
         await holdExamWaitingPeriod(tx, id);
+        await recordErasure(tx, id, now);
         await tx.delete(learners).where(eq(learners.id, id));
       }),
   };

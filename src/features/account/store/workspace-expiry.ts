@@ -62,7 +62,7 @@ export function createWorkspaceExpiryRepository(
       );
     },
     /** Does nothing if the workspace is no longer expired. It is safe to repeat after an interruption. */
-    async deleteExpired(workspace: WorkspaceIdentity, cutoff: number): Promise<void> {
+    async deleteExpired(workspace: WorkspaceIdentity, cutoff: number, now = Date.now()): Promise<void> {
       const { platform, workspaceId } = workspace;
       const isExpired = and(
         eq(workspaces.platform, platform),
@@ -89,7 +89,7 @@ export function createWorkspaceExpiryRepository(
         );
         for (const account of accounts)
           if (account.platform === 'page') await webChat.deleteUserData(account.userId);
-        await privacy.erase(id);
+        await privacy.erase(id, now);
       }
       await database.transaction(
         async (tx) => {

@@ -3,7 +3,6 @@
  * identifies a server or workspace.
  */
 
-import { createHash } from 'node:crypto';
 import type { Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
 import {
@@ -21,6 +20,7 @@ import {
   type SQL,
   sql,
 } from 'drizzle-orm';
+import { hashIdentity } from '../../../infra/db/index.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -468,11 +468,7 @@ function selectRevealingPosts(db: DatabaseConnection, learner: number, puzzle: s
 async function hashAccounts(db: DatabaseConnection, learner: number): Promise<string[]> {
   const { identities } = learnerTables(db);
   const rows = await db.select().from(identities).where(eq(identities.learner, learner));
-  return rows.map(({ platform, userIdScope, userId }) =>
-    createHash('sha256')
-      .update(JSON.stringify([platform, userIdScope, userId]))
-      .digest('hex'),
-  );
+  return rows.map(hashIdentity);
 }
 
 /** Selects the holds on any of the learner's accounts. */

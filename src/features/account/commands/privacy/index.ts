@@ -82,7 +82,7 @@ const REMOVED_WORKSPACE_RETENTION_MS = 30 * 86_400_000;
 async function deleteExpiredWorkspaces({ store, messenger, now }: AccountServices): Promise<void> {
   const cutoff = now() - REMOVED_WORKSPACE_RETENTION_MS;
   for (const workspace of await store.workspaces.listExpired(cutoff, now()))
-    if (messenger(workspace.platform)) await store.workspaces.deleteExpired(workspace, cutoff);
+    if (messenger(workspace.platform)) await store.workspaces.deleteExpired(workspace, cutoff, now());
 }
 
 const gzipAsync = promisify(gzip);
