@@ -1,0 +1,4 @@
+CREATE TABLE "erasures" (
+	"identityHash" text collate "C" PRIMARY KEY NOT NULL,
+	"at" bigint NOT NULL
+);

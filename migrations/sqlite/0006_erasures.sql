@@ -1,0 +1,4 @@
+CREATE TABLE `erasures` (
+	`identityHash` text PRIMARY KEY NOT NULL,
+	`at` integer NOT NULL
+);
