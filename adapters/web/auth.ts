@@ -1,35 +1,20 @@
-/**
- * Users are identified by an id in a signed cookie, without a password. The store holds their names and
- * permissions. `guests.ts` signs in those who arrive with a link from chat.
- */
+/** The checks that don't depend on who a member is: the access token, form seals, rate limits and who sees a message. */
 
-import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 import { BlockList, isIPv6 } from 'node:net';
 import { getConnInfo } from '@hono/node-server/conninfo';
 import type { Context } from 'hono';
-import { deleteCookie, getSignedCookie, setSignedCookie } from 'hono/cookie';
 import { LRUCache } from 'lru-cache';
-import { isReservedName } from '../../src/chat/display-names.ts';
-import { isGuestId, toGuestUser } from '../../src/chat/guest-sessions.ts';
-import { type ChatUser, getDatabaseUnwritableReason, type NamedUser } from '../../src/chat/index.ts';
+import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import { isDirectChannel } from '../../src/chat/web-store.ts';
 import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
-import {
-  GLOBAL_WRONG_TOKEN_LIMIT,
-  MAX_EVENT_STREAMS,
-  MAX_RATE_LIMIT_KEYS,
-  MAX_USER_NAME_LENGTH,
-  NETWORK_WRONG_TOKEN_LIMIT,
-  SESSION_MAX_AGE_SECONDS,
-} from './limits.ts';
+import { deleteSignedCookie, isBehindTlsProxy, readSignedCookie, writeSignedCookie } from './cookies.ts';
+import { GLOBAL_WRONG_TOKEN_LIMIT, MAX_RATE_LIMIT_KEYS, NETWORK_WRONG_TOKEN_LIMIT } from './limits.ts';
 import type { WebServices } from './options.ts';
 import { createBroadcastTopic } from './topic.ts';
 import type { ConversationRef } from './wire.ts';
 
 export const BOT_SENDER = { id: 'quorum', name: 'Quorum', bot: true } as const;
-
-const USER_COOKIE = 'quorum_person';
-const ACCESS_COOKIE = 'quorum_gate';
 
 export const MISSING_WEB_TOKEN_MESSAGE =
   'The web app and its metrics are turned off, because PUBLIC_URL is set without WEB_TOKEN. Set WEB_TOKEN to turn them on.';
@@ -41,101 +26,6 @@ export const isReachableFromOtherMachines = ({
 }: Pick<WebServices, 'token' | 'publicUrl'>): boolean =>
   Boolean(token) || (publicUrl !== undefined && !matchesLoopbackHost(new URL(publicUrl).hostname));
 
-/**
- * Loads a user. The name in the cookie applies only if the store has none, so that an old cookie cannot
- * restore an abandoned name.
- */
-export async function loadOrRegisterChatUser(user: NamedUser, services: WebServices): Promise<ChatUser> {
-  if (isGuestId(user.id)) return toGuestUser(user);
-  const { id, name, isAdministrator } =
-    (await services.store.getMember(user.id)) ?? (await assignName(user, services));
-  return {
-    platform: 'page',
-    workspaceId: 'page',
-    id,
-    name,
-    isManager: isAdministrator || !isReachableFromOtherMachines(services),
-  };
-}
-
-/**
- * Stores the user's name. If the disk is full, users can still join and read, and the name is stored before
- * they post.
- */
-const assignName = ({ id, name }: NamedUser, { store }: WebServices) =>
-  store.assignName(id, name).catch(async (error) => {
-    if (!getDatabaseUnwritableReason(error) || (await store.getMember(id))) throw error;
-    return { id, name, isAdministrator: false };
-  });
-
-export const isWebUserId = (id: string) => /^[0-9a-f]{16}$/.test(id);
-
-/**
- * Removes invisible and direction-changing characters from a name. It returns undefined if the result is
- * empty, too long or reserved.
- */
-export function normalizeUserName(typed: string): string | undefined {
-  const name = typed
-    .normalize('NFC')
-    // U+200D is preserved because it joins emoji.
-    .replace(/\p{Cc}|(?!\u200d)\p{Cf}|\p{Zl}|\p{Zp}/gu, ' ')
-    .replace(/\s+/g, ' ')
-    .trim();
-  if (!/[\p{L}\p{N}\p{S}]/u.test(name) || [...name].length > MAX_USER_NAME_LENGTH) return undefined;
-  return isReservedName(name) ? undefined : name;
-}
-
-/**
- * Verified cookies are cached because Web Crypto checks signatures on another thread, which is slower than
- * storing a message.
- */
-const verifiedCookies = new LRUCache<string, NamedUser>({ max: MAX_EVENT_STREAMS });
-
-export async function getSignedInUser(c: Context, secret: string): Promise<NamedUser | undefined> {
-  const key = sha256(`${secret}\n${c.req.header('cookie')}`).toString('base64');
-  const user = verifiedCookies.get(key) ?? (await readUserCookie(c, secret));
-  if (user) verifiedCookies.set(key, user);
-  return user;
-}
-
-async function readUserCookie(c: Context, secret: string): Promise<NamedUser | undefined> {
-  const cookie = await getSignedCookie(c, secret, USER_COOKIE);
-  if (!cookie) return undefined;
-  const [id = '', encoded = ''] = cookie.split('.');
-  const name = Buffer.from(encoded, 'base64url').toString();
-  return isWebUserId(id) && name ? { id, name } : undefined;
-}
-
-/**
- * Signs in with the requested name, adding a number if it is taken. A user who is already signed in keeps
- * their id.
- */
-export async function signIn(c: Context, services: WebServices, requestedName: string): Promise<NamedUser> {
-  const { secret } = services;
-  const id = (await getSignedInUser(c, secret))?.id ?? randomBytes(8).toString('hex');
-  const { name } = await assignName({ id, name: requestedName }, services);
-  await setSignedCookie(
-    c,
-    USER_COOKIE,
-    `${id}.${Buffer.from(requestedName).toString('base64url')}`,
-    secret,
-    getCookieOptions(c, services),
-  );
-  return { id, name };
-}
-
-/** The web app does not terminate TLS, so an HTTPS public URL implies a proxy. */
-const isBehindTlsProxy = ({ publicUrl }: WebServices) => publicUrl?.startsWith('https:') === true;
-
-export const getCookieOptions = (c: Context, services: WebServices) => ({
-  path: '/',
-  httpOnly: true,
-  sameSite: 'Lax' as const,
-  secure:
-    c.req.header('x-forwarded-proto') === 'https' || (isBehindTlsProxy(services) && Boolean(services.token)),
-  maxAge: SESSION_MAX_AGE_SECONDS,
-});
-
 const sha256 = (text: string) => createHash('sha256').update(text).digest();
 
 /** The cookie's value depends on the token, so changing the token signs everyone out. */
@@ -144,8 +34,8 @@ const getAccessProof = (token: string) => sha256(`gate\n${token}`).toString('bas
 const isCorrectToken = (candidate: string, token: string) =>
   timingSafeEqual(sha256(candidate), sha256(token));
 
-export const setAccessCookie = (c: Context, services: WebServices, token: string) =>
-  setSignedCookie(c, ACCESS_COOKIE, getAccessProof(token), services.secret, getCookieOptions(c, services));
+export const setAccessCookie = (c: Context, services: WebServices, token: string): Promise<void> =>
+  writeSignedCookie(c, services, 'gate', getAccessProof(token));
 
 /**
  * Resolves to undefined if there is no access cookie. A forged or outdated cookie is deleted, and the result
@@ -153,13 +43,13 @@ export const setAccessCookie = (c: Context, services: WebServices, token: string
  */
 export async function checkAccessCookie(
   c: Context,
-  secret: string,
+  services: WebServices,
   token: string,
 ): Promise<boolean | undefined> {
-  const cookieValue = await getSignedCookie(c, secret, ACCESS_COOKIE);
+  const cookieValue = await readSignedCookie(c, services, 'gate');
   if (cookieValue === undefined) return undefined;
   if (cookieValue !== false && isSignatureValid(getAccessProof(token), cookieValue)) return true;
-  deleteCookie(c, ACCESS_COOKIE);
+  await deleteSignedCookie(c, services, 'gate');
   return false;
 }
 

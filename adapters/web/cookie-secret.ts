@@ -28,7 +28,7 @@ export function decodeCookieSecret(stored: string, keys: SecretKeys): { keyId?: 
   const secret = keyId === undefined ? stored : keyring?.decrypt({ keyId, ciphertext }, OWNER);
   if (secret === undefined && keys.fallbackKey !== LOST_KEY)
     throw new ConfigError(
-      `SECRET_KEY is ${keyring ? 'not the key that encrypted' : 'missing, and it is needed to decrypt'} the web app's cookie secret. Restore the original key, or set it as SECRET_KEY_FALLBACK to rotate to a new one. If the key is lost, start with SECRET_KEY_FALLBACK=lost, and everyone in the web app will have to join as a new user.`,
+      `SECRET_KEY is ${keyring ? 'not the key that encrypted' : 'missing, and it is needed to decrypt'} the web app's cookie secret. Restore the original key, or set it as SECRET_KEY_FALLBACK to rotate to a new one. If the key is lost, start with SECRET_KEY_FALLBACK=lost, and everyone in the web app will need a link from \`quorum sign-in\`.`,
     );
   return { keyId, secret };
 }

@@ -31,13 +31,15 @@ const STATUS_BY_FAILURE = {
 export async function serveEndpointCall(
   c: Context<WebHonoEnv>,
   services: WebServices,
-  sender: Pick<EndpointRequest, 'user' | 'networkId' | 'timezone' | 'theme'>,
+  loadSender: () => Promise<Pick<EndpointRequest, 'user' | 'networkId' | 'timezone' | 'theme'>>,
 ): Promise<Response> {
   const endpoint = `${c.req.param('command')}/${c.req.param('name')}`;
   const maxValues = endpoint === 'settings/save-draft' ? MAX_DRAFT_JSON_VALUES : undefined;
   const call = endpointCallSchema.safeParse(await readJsonBody(c, maxValues));
   if (!call.success)
     throw new HttpRequestError(400, 'Invalid request: the body must have an `id` and an `input`.');
+  // The account may have been erased while the body was arriving.
+  const sender = await loadSender();
   const userId = sender.user.id;
   const { id, input, conversation = { channel: getDirectMessageChannelName(userId) } } = call.data;
   const request: EndpointRequest = {

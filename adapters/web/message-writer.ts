@@ -13,7 +13,7 @@ import type { ClientEvent, WebChatMessage, WebMessageBlock } from './wire.ts';
 
 export const createWebChannelRef = (channel: string, thread?: string): ChannelRef => ({
   platform: 'page',
-  // See `toGuestUser`.
+  // See `toWebAccount`.
   workspaceId: isDirectChannel(channel) && isGuestId(channel.slice(1)) ? channel : 'page',
   channel,
   ...(thread !== undefined && { thread }),

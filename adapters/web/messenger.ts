@@ -2,7 +2,7 @@ import { MessageNotFoundError, type Messenger, type PostedMessage } from '../../
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import type { ChannelRef } from '../../src/chat/index.ts';
 import { getDirectMessageChannelName, isDirectChannel } from '../../src/chat/web-store.ts';
-import { isWebUserId } from './auth.ts';
+import { isWebUserId } from './members.ts';
 import { createWebChannelRef, type WebMessageWriter } from './message-writer.ts';
 import type { WebServices } from './options.ts';
 import { hasChannel } from './register.ts';
@@ -46,7 +46,10 @@ export function createWebMessenger(store: WebServices['store'], messages: WebMes
     delete: ({ messageId }) => messages.delete(messageId),
     async sendDirect(user, reply, isRetry = false) {
       if (user.platform !== 'page' || !isRecipientId(user.id)) return undefined;
-      const channelRef = createWebChannelRef(getDirectMessageChannelName(user.id));
+      // The user may be one of two that have since been linked.
+      const account = await store.findAccount(user.id);
+      const { id } = typeof account === 'object' ? account : user;
+      const channelRef = createWebChannelRef(getDirectMessageChannelName(id));
       const existing =
         isRetry && reply.dedupeKey !== undefined
           ? await findByDedupeKey(channelRef, reply.dedupeKey)

@@ -20,12 +20,13 @@ export const isGuest = ({ platform, id }: Pick<ChatUser, 'platform' | 'id'>): bo
  * A guest's private channel is a workspace of its own, like a direct message on Discord. That keeps them apart from the
  * leaderboards and everything else that the web app's members share.
  */
-export const toGuestUser = ({ id, name }: NamedUser): ChatUser => ({
+export const toWebAccount = (id: string): Pick<ChatUser, 'platform' | 'workspaceId' | 'id'> => ({
   platform: 'page',
-  workspaceId: `@${id}`,
+  workspaceId: isGuestId(id) ? `@${id}` : 'page',
   id,
-  name,
 });
+
+export const toGuestUser = ({ id, name }: NamedUser): ChatUser => ({ ...toWebAccount(id), name });
 
 /** Each method resolves to undefined for a token that is forged, expired, used or revoked, without saying which. */
 export interface GuestSessions {

@@ -299,6 +299,8 @@ export type BlockRole =
   | 'strong-answer'
   /** This heading starts a debrief, which has a view of its own. */
   | 'debrief'
+  /** It stays on the screen after an erasure has cleared everything else. */
+  | 'erasure-warning'
   /** This menu stays a dropdown, however few its options are. */
   | 'compact-menu';
 

@@ -43,11 +43,24 @@ export interface WebChatStore<Block = unknown> {
   getFile(key: string): Promise<StoredWebFile | undefined>;
 
   getMember(id: string): Promise<WebChatMember | undefined>;
+  /**
+   * Says what has become of a user id. Linking two browsers keeps one member, who is then found under both ids. It
+   * resolves to undefined for an id that is unknown, as after the restore of a backup that predates it.
+   */
+  findAccount(id: string): Promise<WebChatMember | 'erased' | undefined>;
+  /** Finds the member who has this name, or one that resembles it. */
+  findMemberByName(name: string): Promise<WebChatMember | undefined>;
   /** Assigns a name to a user. If it resembles another user's name, a number is appended, as in `Ada (2)`. */
   assignName(id: string, requestedName: string): Promise<WebChatMember>;
   /** Lists all members, sorted by name. */
   listMembers(): Promise<readonly WebChatMember[]>;
   setAdministrator(id: string, manages: boolean): Promise<void>;
+  /** Returns the token of a link that signs a member in, once. It replaces their earlier link. Only its hash is stored. */
+  createSignInLink(id: string, expiresAt: number): Promise<string>;
+  /** Says whom a link signs in, without using it up. */
+  previewSignInLink(token: string, now: number): Promise<WebChatMember | undefined>;
+  /** Uses up a link. Of several concurrent calls in any processes, one gets the member. */
+  redeemSignInLink(token: string, now: number): Promise<WebChatMember | undefined>;
   getSecret(): Promise<string | undefined>;
   /** Stores the candidate if there is no secret yet, and returns the stored secret. */
   getOrCreateSecret(candidate: string): Promise<string>;

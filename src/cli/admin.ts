@@ -1,13 +1,11 @@
 import type { Command } from '@commander-js/extra-typings';
-import type { WebChatMember } from '../chat/web-store.ts';
-import { UsageError, writeOutput } from './command-line.ts';
+import { writeOutput } from './command-line.ts';
 import { withConfiguredStore } from './configured-store.ts';
+import { formatWebMember, formatWebMembers, NAME_DESCRIPTION, requireWebMember } from './web-members.ts';
 
 const DETAILS = `
 On a shared web app, administrators can schedule a channel's daily question, read ratings and flags, and
 revoke certificates. A change is written to DATABASE_URL and applies immediately in every running process.`;
-
-const NAME_DESCRIPTION = "the member's display name, or the ID that `list` prints";
 
 export function configureCliCommand(command: Command): void {
   command.addHelpText('after', DETAILS);
@@ -16,7 +14,7 @@ export function configureCliCommand(command: Command): void {
     .description('List the members of the web app (the default)')
     .action(async () => {
       const members = await withConfiguredStore((store) => store.webChat.listMembers());
-      writeOutput(members.map(formatMember).join('\n') || 'No one has joined the web app yet.');
+      writeOutput(formatWebMembers(members));
     });
   command
     .command('add')
@@ -31,20 +29,9 @@ export function configureCliCommand(command: Command): void {
 }
 
 function setAdministrator(nameOrId: string, isAdministrator: boolean): Promise<void> {
-  const wanted = nameOrId.normalize('NFC');
   return withConfiguredStore(async (store) => {
-    const members = await store.webChat.listMembers();
-    // IDs take precedence, because anyone can choose another member's ID as a display name.
-    const member = members.find(({ id }) => id === wanted) ?? members.find(({ name }) => name === wanted);
-    if (!member)
-      throw new UsageError(
-        `No member is named “${wanted}”. They need to join the web app first. Run \`quorum admin list\` to see the members.`,
-      );
+    const member = await requireWebMember(store.webChat, nameOrId, 'admin list');
     await store.webChat.setAdministrator(member.id, isAdministrator);
-    writeOutput(formatMember({ ...member, isAdministrator }));
+    writeOutput(formatWebMember({ ...member, isAdministrator }));
   });
-}
-
-function formatMember(member: WebChatMember): string {
-  return `${member.id}  ${member.isAdministrator ? 'administrator' : 'member       '}  ${member.name}`;
 }

@@ -59,6 +59,12 @@ const SUBCOMMANDS_BY_GROUP: Readonly<Record<string, readonly Subcommand[]>> = {
     },
     { name: 'admin', summary: "Manage the web app's administrators", load: () => import('./admin.ts') },
     {
+      name: 'sign-in',
+      summary: 'Print a link that signs a member in to the web app',
+      load: () => import('./sign-in.ts'),
+    },
+    { name: 'export', summary: "Write a member's data to files", load: () => import('./export.ts') },
+    {
       name: 'queue',
       summary: 'Inspect the job queue and its dead letters',
       load: () => import('./queue.ts'),

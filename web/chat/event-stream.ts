@@ -1,5 +1,6 @@
 /** Keeps the chat's state current with server-sent events, and resumes where a connection broke off. */
 import type { ServerSentEventPayloads, WebChatMessage } from '../../adapters/web/wire.ts';
+import { checkOpenAccount } from '../lib/account-changes.ts';
 import { flushOutbox, removeFromOutbox } from './outbox.ts';
 import { addChannel, getConversationKey, setUnreadCount, updateMessages, useChatStore } from './store.ts';
 
@@ -33,7 +34,12 @@ const HANDLERS: { [Name in keyof ServerSentEventPayloads]: (data: ServerSentEven
   message: receiveMessage,
   gone: ({ ids }) => updateMessages([], ids),
   busy: (reply) => setState({ repliesInProgress: [...listOtherReplies(reply.id), reply] }),
-  idle: ({ id }) => setState({ repliesInProgress: listOtherReplies(id) }),
+  idle({ id }) {
+    const person = getState().repliesInProgress.find((reply) => reply.id === id)?.person;
+    // The request may have erased or linked the account.
+    if (person && person === userId) void checkOpenAccount(person);
+    setState({ repliesInProgress: listOtherReplies(id) });
+  },
   channel: ({ name }) => addChannel(name),
   // A browser that reports being offline can still reach a server on the same machine.
   beat: () => setState({ isOnline: true }),

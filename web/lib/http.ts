@@ -27,11 +27,15 @@ const REQUEST_TIMEOUT_MS = 20_000;
 /** Behind a load balancer, a retry may reach a healthy process. */
 export const RETRY_DELAYS_MS = [200, 1000, 3000];
 
-let expectedUserId: string | undefined;
+let expectedUser: { readonly id: string; onForbidden(): void } | undefined;
 
-/** Makes the server refuse this tab's requests once another tab has signed in to a different account. */
-export function setExpectedUser(id: string): void {
-  expectedUserId = id;
+/**
+ * Makes the server refuse this tab's requests once another tab has signed in to a different account.
+ *
+ * @param onForbidden Called when an endpoint responds with the status 403, which may mean that the account is gone.
+ */
+export function setExpectedUser(id: string, onForbidden: () => void): void {
+  expectedUser = { id, onForbidden };
 }
 
 /**
@@ -50,13 +54,14 @@ export async function sendRequest(
     headers: {
       'x-timezone': Intl.DateTimeFormat().resolvedOptions().timeZone ?? '',
       'x-theme': getTheme(),
-      ...(expectedUserId && { 'x-user-id': expectedUserId }),
+      ...(expectedUser && { 'x-user-id': expectedUser.id }),
       ...(isJson && { 'content-type': 'application/json' }),
     },
     body: isJson ? JSON.stringify(body) : (body as FormData | undefined),
     signal,
   }).catch(throwConnectionError);
   if (response.ok) return response;
+  if (response.status === 403 && path.startsWith('api/call/')) expectedUser?.onForbidden();
   const rejection: Partial<ApiErrorResponse> = await response.json().catch(throwConnectionError);
   if (typeof rejection.error !== 'string') throwConnectionError();
   throw new ApiResponseError(response.status, { ...rejection, error: rejection.error });

@@ -3,6 +3,8 @@ import { useCallback, useSyncExternalStore } from 'react';
 
 /** Holds the values that the browser refused to store, because storage is full or turned off. */
 const unsavedValues = new Map<string, string | undefined>();
+/** The users whose keys are refused, because a request that was under way could otherwise store one again. */
+const forgottenUserIds = new Set<string>();
 const listeners = new Set<() => void>();
 
 export function readStoredText(key: string): string | undefined {
@@ -16,6 +18,7 @@ export function readStoredText(key: string): string | undefined {
 
 /** Stores a value, or deletes it if it is undefined. Returns false if the change would not survive a reload. */
 export function writeStoredText(key: string, value: string | undefined): boolean {
+  if (value !== undefined && [...forgottenUserIds].some((id) => key.includes(id))) return false;
   try {
     if (value === undefined) localStorage.removeItem(key);
     else localStorage.setItem(key, value);
@@ -40,6 +43,21 @@ export function listStoredKeys(prefix: string): string[] {
 /** Deletes every value whose key starts with `prefix`. */
 export function deleteStoredTexts(prefix: string): void {
   for (const key of listStoredKeys(prefix)) writeStoredText(key, undefined);
+}
+
+/** Deletes every value whose key has a user's id in it, and stores no more of those. */
+export function forgetUser(id: string): void {
+  forgottenUserIds.add(id);
+  for (const key of listStoredKeys('')) if (key.includes(id)) writeStoredText(key, undefined);
+}
+
+/** Gives one user's values to another. Where both have one, each keeps its own. */
+export function moveStoredTexts(fromUserId: string, toUserId: string): void {
+  for (const key of listStoredKeys('')) {
+    const newKey = key.replaceAll(fromUserId, toUserId);
+    if (readStoredText(newKey) === undefined && writeStoredText(newKey, readStoredText(key)))
+      writeStoredText(key, undefined);
+  }
 }
 
 /** Calls the listener after a change in this tab or another one, and returns a function that unsubscribes. */

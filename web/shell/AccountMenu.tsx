@@ -1,5 +1,6 @@
 import { UserRound } from 'lucide-react';
 import { useState } from 'react';
+import { useLocation } from 'wouter';
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { Dialog } from '../components/Dialog.tsx';
@@ -18,11 +19,19 @@ const signOut = () =>
     (error) => showToast(`You are still signed in. ${getErrorText(error)}`),
   );
 
-/** Shows the user's name, and lets them link accounts, connect an assistant or delete their drafts. A member can change the name, and a guest can sign out. */
+/** Shows the user's name, and opens everything that concerns their account. A member can change the name, and a guest can sign out. */
 export function AccountMenu() {
   const { me, limits, rename } = useSession();
   const [dialog, setDialog] = useState<'account' | 'link' | 'assistant' | 'delete-drafts'>();
+  const [, navigate] = useLocation();
   const close = () => setDialog(undefined);
+  /** The command's reply has the form, the files or the confirmation. */
+  const runInChat = async (command: string) => {
+    close();
+    navigate('/chat/@');
+    const { sendChatMessage } = await import('../chat/outbox.ts');
+    await sendChatMessage({ channel: `@${me.id}` }, command);
+  };
   return (
     <>
       <button
@@ -54,28 +63,46 @@ export function AccountMenu() {
               onSubmit={(name) => rename(name).then(close)}
             />
           )}
-          {!isGuestId(me.id) && (
-            <section className="account-section">
-              <p>Use one account in several browsers, or in Discord and Slack.</p>
-              <button type="button" onClick={() => setDialog('link')}>
-                Link accounts
-              </button>
-            </section>
-          )}
           <section className="account-section">
-            <p>Practice with your own AI assistant, and see the results here.</p>
-            <button type="button" onClick={() => setDialog('assistant')}>
-              Connect an assistant
-            </button>
+            <p>
+              Set your time zone and reminders, add another browser or chat, or practice with your own AI
+              assistant.
+            </p>
+            <div className="toolbar">
+              <button type="button" onClick={() => runInChat('/settings')}>
+                Settings
+              </button>
+              {!isGuestId(me.id) && (
+                <button type="button" onClick={() => setDialog('link')}>
+                  Link accounts
+                </button>
+              )}
+              <button type="button" onClick={() => setDialog('assistant')}>
+                Connect an assistant
+              </button>
+            </div>
           </section>
           <section className="account-section">
             <p>
-              Your code and designs are saved to your account. This browser keeps a copy, along with your
-              unsent text and latest results, which erasing your account doesn’t delete.
+              Your work is saved to your account, and this browser keeps a copy of your drafts.
+              {isGuestId(me.id) &&
+                ' To export or erase your data, use the privacy command in Discord or Slack.'}
             </p>
-            <button type="button" onClick={() => setDialog('delete-drafts')}>
-              Delete all drafts
-            </button>
+            <div className="toolbar">
+              {!isGuestId(me.id) && (
+                <button type="button" onClick={() => runInChat('/privacy export')}>
+                  Export my data
+                </button>
+              )}
+              <button type="button" onClick={() => setDialog('delete-drafts')}>
+                Delete all drafts
+              </button>
+              {!isGuestId(me.id) && (
+                <button type="button" onClick={() => runInChat('/privacy erase')}>
+                  Erase my data
+                </button>
+              )}
+            </div>
           </section>
         </Dialog>
       )}

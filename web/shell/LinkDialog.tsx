@@ -8,14 +8,8 @@ import { createApiClient } from '../lib/api.ts';
 
 const accountApi = createApiClient<AccountApi>();
 
-interface LinkDialogProps {
-  /** The name that the user asked for, if someone already has it. */
-  readonly takenName?: string;
-  onClose(): void;
-}
-
 /** Links this browser to an account with a code from that account. A name alone never opens one. */
-export function LinkDialog({ takenName, onClose }: LinkDialogProps) {
+export function LinkDialog({ onClose }: { onClose(): void }) {
   const [owner, setOwner] = useState<LinkPreview>();
   const [ownCode, setOwnCode] = useState<string>();
   const [error, setError] = useState<unknown>();
@@ -53,11 +47,6 @@ export function LinkDialog({ takenName, onClose }: LinkDialogProps) {
       ) : (
         <div className="stack">
           <p>
-            {takenName && (
-              <>
-                <bdi>{takenName}</bdi> already has an account here. Close this if that isn’t you.{' '}
-              </>
-            )}
             To continue with an existing account, get a code where you are signed in to it. In a browser,
             press your name and then <strong>Link accounts</strong>. In Discord or Slack, it is in your
             settings.

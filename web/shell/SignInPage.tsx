@@ -14,7 +14,7 @@ async function signIn([, token]: readonly [string, string]): Promise<void> {
 }
 
 /**
- * The page that a link from Discord or Slack opens. It waits for a click unless the browser is already signed in as the
+ * The page that a sign-in link opens. It waits for a click unless the browser is already signed in as the
  * link's owner, so that a scanner can't use up the link, and nobody is signed in to someone else's account unawares.
  */
 export function SignInPage() {
@@ -41,20 +41,27 @@ export function SignInPage() {
         {link && (
           <>
             <p>
-              This link signs you in to the {link.platformName} account of <bdi>{link.name}</bdi>. Continue
-              only if you asked for it yourself, because your work here is saved to that account.
+              This link signs you in to the {link.platformName ?? 'Quorum'} account of <bdi>{link.name}</bdi>.
+              Continue only if you asked for it yourself, because your work here is saved to that account.
             </p>
             {link.otherName !== undefined && (
               <p>
                 This browser is signed in to another account, as <bdi>{link.otherName}</bdi>. That account’s
-                work is kept, and nothing is merged. If it was created in the web app, signing out takes you
-                back to it.
+                work is kept, and nothing is merged.{' '}
+                {link.platformName
+                  ? 'If it was created in the web app, signing out takes you back to it.'
+                  : 'Continuing signs you out of it, and getting back in takes another sign-in link.'}
               </p>
             )}
             <div className="toolbar">
               <button type="button" className="primary" disabled={isMutating} onClick={() => trigger()}>
                 Continue as {link.name}
               </button>
+              {link.otherName !== undefined && (
+                <a className="button" href={document.baseURI}>
+                  Stay signed in as {link.otherName}
+                </a>
+              )}
             </div>
           </>
         )}

@@ -1,5 +1,6 @@
 /** Assembles the store from the shared repositories and those of each feature, on either database engine. */
 
+import { toWebAccount } from '../../chat/guest-sessions.ts';
 import { createAccountLinkRepository } from '../../features/account/store/account-links.ts';
 import { createAssistantTokenRepository } from '../../features/account/store/assistant-tokens.ts';
 import { createErasureRepository } from '../../features/account/store/erasures.ts';
@@ -67,7 +68,8 @@ export function createStore(opened: Database) {
   const answerQueue = createGroupCommit(database, recordAnswers);
   const { deliveries, flush: flushDeliveries } = createDeliveryRepository(database);
   const privacy = createPrivacyRepository(database, allTables);
-  const webChat = createWebChatRepository(database);
+  const erasures = createErasureRepository(database);
+  const webChat = createWebChatRepository(database, (id) => erasures.has(toWebAccount(id)));
   return {
     /** See `TransactionalStore`. */
     async transaction<T>(work: () => Promise<T>): Promise<T> {
@@ -76,7 +78,7 @@ export function createStore(opened: Database) {
       return transaction(work);
     },
     learners: { ...createLearnerRepository(database), ...privacy },
-    erasures: createErasureRepository(database),
+    erasures,
     workspaces: {
       ...createWorkspaceMembershipRepository(database),
       ...createWorkspaceExpiryRepository(database, allTables, privacy, webChat),

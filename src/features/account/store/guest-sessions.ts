@@ -1,5 +1,5 @@
 import { and, eq, getTableColumns, gt, isNull, lte, type SQL, sql } from 'drizzle-orm';
-import { toGuestUser } from '../../../chat/guest-sessions.ts';
+import { toWebAccount } from '../../../chat/guest-sessions.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { toPlatformIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
@@ -81,7 +81,7 @@ export function createGuestSessionRepository(database: Database) {
       database.transaction(async (tx) => {
         const [row] = await tx.update(guestSessions).set(session).where(hasHash(link.tokenHash)).returning();
         if (!row) return false;
-        const identity = toPlatformIdentity(toGuestUser({ id: session.guestId, name: '' }));
+        const identity = toPlatformIdentity(toWebAccount(session.guestId));
         await tx
           .insert(identities)
           .values({ ...identity, learner: row.learner })

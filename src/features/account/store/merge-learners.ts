@@ -28,6 +28,7 @@ import { preparePuzzlePlayMerge } from '../../puzzles/store/plays.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { assistantTokenTables } from './assistant-tokens.ts';
 import { guestSessionTables } from './guest-sessions.ts';
+import { mergeWebMembers } from './merge-web-members.ts';
 import { recomputeAnswerDates } from './recount.ts';
 import { deleteRepliesThatMayName } from './saved-replies.ts';
 
@@ -95,6 +96,7 @@ export async function mergeLearners(
     select ${targetId}, counter, tokens, "noticeEvent", at from learner_model_usage where learner = ${sourceId}
     on conflict (learner, counter) do update set tokens = learner_model_usage.tokens + excluded.tokens`);
   await mergeSchedules(tx, pair);
+  await mergeWebMembers(tx, allTables, targetId, sourceId);
 
   for (const table of Object.values(allTables(tx)))
     if ('learner' in getTableColumns(table)) await reassignRows(tx, table, pair);

@@ -302,6 +302,15 @@ export function createLearnerRepository(database: Database) {
     /** Lists the platform accounts that are linked to a learner. */
     listIdentities: (learner: number): Promise<readonly PlatformIdentity[]> =>
       database.read((db) => selectIdentities(db, { learner })),
+    /** Lists every platform account with its learner, oldest learner first. */
+    listAllIdentities: (): Promise<readonly (PlatformIdentity & { learner: number; name: string })[]> =>
+      database.read((db) =>
+        db
+          .select({ platform, userIdScope, userId, learner: learners.id, name: learners.name })
+          .from(identities)
+          .innerJoin(learners, eq(learners.id, identities.learner))
+          .orderBy(learners.id, platform, userIdScope, userId),
+      ),
     /** Lists the scopes of the workspaces in which the learner has used Quorum. Every request leaves a nickname in one. */
     async listWorkspaceScopes(learner: number): Promise<string[]> {
       const rows = await database.read((db) =>

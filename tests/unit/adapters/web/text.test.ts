@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { normalizeUserName } from '../../../../adapters/web/auth.ts';
 import { encodeWebBlocks } from '../../../../adapters/web/encode.ts';
+import { normalizeUserName } from '../../../../adapters/web/members.ts';
 import { normalizeChannelName } from '../../../../adapters/web/register.ts';
 import { parseMarkdownToRichText } from '../../../../adapters/web/rich-text.ts';
 import type { RichTextNode } from '../../../../adapters/web/wire.ts';

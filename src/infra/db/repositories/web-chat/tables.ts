@@ -75,6 +75,9 @@ export const webChatTables = defineTables(
         /** Names that look alike have the same skeleton (Unicode TS #39). */
         skeleton: text().notNull(),
         isAdministrator: boolean().notNull(),
+        /** The SHA-256 hash of the token in the member's unused link from `quorum sign-in`. */
+        signInHash: text(),
+        signInExpiresAt: integer(),
       },
       (t) => [uniqueIndex('web_members_skeleton').on(t.skeleton)],
     );

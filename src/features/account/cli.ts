@@ -1,0 +1,2 @@
+/** What `quorum export` needs, without the commands. */
+export { buildDataExport } from './data-export.ts';
