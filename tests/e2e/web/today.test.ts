@@ -376,6 +376,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await second.getByLabel('What should we call you?').fill('Lou');
     await second.keyboard.press('Enter');
     await second.getByText('Lou already has an account here.').waitFor();
+    await second.getByRole('button', { name: 'Link with a code' }).click();
     await second.getByRole('region', { name: 'Your progress' }).waitFor();
     expect(await second.getByText('1-day streak').count()).toBe(0);
     expect(await auditView(second, 'link-accounts')).toEqual([]);

@@ -66,7 +66,7 @@ export async function query(url: string, ...statements: string[]): Promise<Row[]
   const results: Row[][] = [];
   if (isSqlite(url)) {
     const db = new Database(url.slice('file:'.length));
-    for (const statement of statements.map((text) => db.prepare<[], Row>(text)))
+    for (const statement of statements.values().map((text) => db.prepare<[], Row>(text)))
       if (statement.reader) results.push(statement.all());
       else statement.run();
     db.close();

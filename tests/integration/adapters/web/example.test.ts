@@ -242,7 +242,7 @@ it('has Dara join an invitation, and offers her own interview again after it end
   await visitor.send('/privacy erase');
   await expect.poll(() => readText(visitor)).toContain('privacy:erase');
   await visitor.press('privacy:erase');
-  await expect.poll(() => readText(visitor)).toContain('site data');
+  await expect.poll(() => readText(visitor)).toContain('has been erased');
   expect(await visitor.call('mock/room', await openRoom())).toMatchObject({
     role: 'interviewer',
     section: 'Design',

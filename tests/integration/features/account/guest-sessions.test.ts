@@ -17,6 +17,7 @@ import {
   skipToTopic,
   startInterview,
 } from '../../../support/group/steps.ts';
+import { Visitor } from '../../../support/web/visitor.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 const WEB_TOKEN = 'the-access-token';
@@ -62,53 +63,21 @@ const leaveServer = () => {
   group.chat.getChannelAccess = async () => 'departed';
 };
 
-/** A browser's cookies and requests. */
-class Visitor {
-  readonly cookies = new Map<string, string>();
-
-  async request(path: string, body?: object, headers = {}): Promise<Response> {
-    const cookie = [...this.cookies].map((pair) => pair.join('=')).join('; ');
-    const response = await fetch(url + path, {
-      redirect: 'manual',
-      headers: { cookie, ...headers },
-      ...(body && { method: 'POST', body: JSON.stringify(body) }),
-    });
-    for (const line of response.headers.getSetCookie()) {
-      const [, name = '', value = ''] = /^(\w+)=([^;]*)/.exec(line) ?? [];
-      this.cookies.set(name, value);
-    }
-    return response;
-  }
-  getStatus = async (path: string, body?: object, headers = {}) =>
-    (await this.request(path, body, headers)).status;
-  // biome-ignore lint/suspicious/noExplicitAny: The tests check the shapes of the responses.
-  read = async (path: string, body?: object): Promise<any> => (await this.request(path, body)).json();
-  call = (name: string, input: object = {}) => this.read(`/api/call/${name}`, { id: randomUUID(), input });
-  signIn = (token: string, headers = {}) => this.getStatus('/api/sign-in', { token }, headers);
-  getMe = async () => (await this.read('/api/start')).me;
-
-  /** Sends a command in the private channel, and returns the reply as JSON. */
-  async runCommand(text: string): Promise<string> {
-    const [id, channel] = [randomUUID(), `@${(await this.getMe()).id}`];
-    await this.request('/api/event', { kind: 'write', id, channel, text });
-    return vi.waitFor(async () => {
-      const { messages } = await this.read(`/api/history?channel=${channel}`);
-      expect(messages.at(-1)).toMatchObject({ event: id, from: { bot: true } });
-      return JSON.stringify(messages.at(-1).blocks);
-    }, 10_000);
-  }
-}
+const createVisitor = () => new Visitor(() => url);
+const getCookieName = ({ cookies }: Visitor) =>
+  [...cookies.keys()].find((name) => name.startsWith('quorum_guest'))!;
+const getSessionToken = (guest: Visitor) => guest.cookies.get(getCookieName(guest))!;
 
 const readToken = (reply: string) => /\(https:\/\/quorum\.test\/open#([0-9a-f]{64})\)/.exec(reply)![1]!;
 const createLink = async (user = ana) => readToken(await user.run('/settings browser'));
 
-async function signInAsGuest(user = ana, visitor = new Visitor()): Promise<Visitor> {
+async function signInAsGuest(user = ana, visitor = createVisitor()): Promise<Visitor> {
   expect(await visitor.signIn(await createLink(user))).toBe(200);
   return visitor;
 }
 
 async function joinAsMember(name: string): Promise<Visitor> {
-  const visitor = new Visitor();
+  const visitor = createVisitor();
   await visitor.request(`/?token=${WEB_TOKEN}`);
   await visitor.request('/api/join', { name });
   return visitor;
@@ -123,7 +92,7 @@ describe('a sign-in link', () => {
     const token = readToken(await ben.forgePress(ana.findControl('Open in browser').action));
     expect(ben.reply?.private).toBe(true);
     expect(ben.buttons.map(({ label }) => label)).toEqual(['Sign out of all browsers']);
-    const visitor = new Visitor();
+    const visitor = createVisitor();
     expect(await visitor.read('/api/sign-in', { token })).toEqual({ path: 'problems/payments' });
     expect(await visitor.getMe()).toMatchObject({ name: 'Ben' });
     await visitor.call('settings/save-draft', {
@@ -137,7 +106,7 @@ describe('a sign-in link', () => {
   });
 
   it('opens the room from the status of an interview or a behavioral round', { tags: 'slow' }, async () => {
-    const visitor = new Visitor();
+    const visitor = createVisitor();
     const followLink = async () => {
       const token = readToken(await play(ana, '/mock status', 'Open in browser'));
       return (await visitor.read('/api/sign-in', { token })).path;
@@ -171,7 +140,7 @@ describe('a sign-in link', () => {
 
   it('survives a preview and a request from another site [LINK-2]', async () => {
     const token = await createLink();
-    const visitor = new Visitor();
+    const visitor = createVisitor();
     expect(await visitor.getStatus('/open')).toBe(200);
     expect(await visitor.getStatus(`/api/sign-in?token=${token}`)).toBe(403);
     expect(await visitor.read('/api/sign-in/preview', { token })).toEqual({
@@ -187,12 +156,12 @@ describe('a sign-in link', () => {
   it('works once in any process, and not when it is forwarded, expired, replaced or forged [LINK-1]', async () => {
     const used = await createLink();
     await startProcess(WEB_TOKEN);
-    const statuses = await Promise.all([1, 2, 3].map(() => new Visitor().signIn(used)));
+    const statuses = await Promise.all([1, 2, 3].map(() => createVisitor().signIn(used)));
     expect(statuses.sort()).toEqual([200, 403, 403]);
-    const sessionToken = (await signInAsGuest()).cookies.get('quorum_guest')!;
+    const sessionToken = getSessionToken(await signInAsGuest());
     const replaced = await createLink();
     const latest = await createLink();
-    const stranger = new Visitor();
+    const stranger = createVisitor();
     for (const token of [used, replaced, sessionToken, 'f'.repeat(64), ''])
       expect(await stranger.signIn(token)).toBe(403);
     stranger.cookies.set('quorum_guest', latest);
@@ -202,12 +171,11 @@ describe('a sign-in link', () => {
   });
 
   it('has no preview once it is used, replaced or expired, and a session has none either', async () => {
-    const [guest, used] = [new Visitor(), await createLink()];
+    const [guest, used] = [createVisitor(), await createLink()];
     await guest.signIn(used);
     const [replaced, latest] = [await createLink(), await createLink()];
-    const preview = (token: string) => new Visitor().getStatus('/api/sign-in/preview', { token });
-    for (const token of [used, replaced, guest.cookies.get('quorum_guest')!])
-      expect(await preview(token)).toBe(403);
+    const preview = (token: string) => createVisitor().getStatus('/api/sign-in/preview', { token });
+    for (const token of [used, replaced, getSessionToken(guest)]) expect(await preview(token)).toBe(403);
     expect(await preview(latest)).toBe(200);
     group.now += 5 * MINUTE_MS;
     expect(await preview(latest)).toBe(403);
@@ -224,12 +192,12 @@ describe('a sign-in link', () => {
       expect(await guest.getStatus(path, { token, padding: ' '.repeat(MAX_EVENT_BODY_BYTES) })).toBe(413);
     }
     expect(await guest.getMe()).toMatchObject({ name: 'Ana' });
-    expect(await new Visitor().signIn(token)).toBe(200);
+    expect(await createVisitor().signIn(token)).toBe(200);
   });
 
   it('shares one limit on guesses between signing in and previewing', { tags: 'slow' }, async () => {
     const token = await createLink();
-    const stranger = new Visitor();
+    const stranger = createVisitor();
     for (let i = 0; i < NETWORK_EVENT_RATE_LIMIT.count; i++) await stranger.signIn('guess');
     for (const path of ['/api/sign-in', '/api/sign-in/preview'])
       expect(await stranger.getStatus(path, { token })).toBe(429);
@@ -267,15 +235,15 @@ describe('a guest session', () => {
 
   it('ends when its browser signs in as someone else', async () => {
     const guest = await signInAsGuest();
-    const sessionToken = guest.cookies.get('quorum_guest')!;
+    const sessionToken = getSessionToken(guest);
     await signInAsGuest(ben, guest);
-    guest.cookies.set('quorum_guest', sessionToken);
+    guest.cookies.set(getCookieName(guest), sessionToken);
     expect(await guest.getStatus('/api/start')).toBe(403);
   });
 
   it('gives a stranger no way to write to the database by signing out', async () => {
     const deleteSession = vi.spyOn(group.store.guestSessions, 'delete');
-    const stranger = new Visitor();
+    const stranger = createVisitor();
     for (const cookie of ['f'.repeat(64), '%', await createLink()]) {
       stranger.cookies.set('quorum_guest', cookie);
       expect(await stranger.getStatus('/api/sign-out', {})).toBe(200);
@@ -350,7 +318,7 @@ describe('a guest session', () => {
     expect(handle.mock.calls.map(([{ user }]) => user.isManager)).toEqual(Array(4).fill(undefined));
 
     const guest = await signInAsGuest();
-    expect([...guest.cookies.keys()]).toEqual(['quorum_guest']);
+    expect([...guest.cookies.keys()]).toEqual([expect.stringMatching(/^quorum_guest_/)]);
     for (const path of ['/metrics', '/%6detrics']) expect(await guest.getStatus(path)).toBe(403);
     await ana.run('/privacy export');
     expect(JSON.parse(ana.readFile('.json')).tables.guestSessions).toHaveLength(2);
@@ -403,9 +371,9 @@ describe('a guest session', () => {
     ['the owner links another account', () => linkAccounts(ben, ana)],
   ])('ends when %s [LINK-7]', async (_reason, end) => {
     const guest = await signInAsGuest();
-    const sessionToken = guest.cookies.get('quorum_guest')!;
+    const sessionToken = getSessionToken(guest);
     await end(guest);
-    guest.cookies.set('quorum_guest', sessionToken);
+    guest.cookies.set(getCookieName(guest), sessionToken);
     expect(await guest.getStatus('/api/start')).toBe(403);
   });
 
@@ -415,7 +383,7 @@ describe('a guest session', () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     const stream = await guest.request('/api/stream');
     leaveServer();
-    expect(await new Visitor().signIn(token)).toBe(403);
+    expect(await createVisitor().signIn(token)).toBe(403);
     group.now += HOUR_MS;
     vi.advanceTimersByTime(GUEST_STREAM_CHECK_INTERVAL_MS);
     await stream.text().catch(() => '');
