@@ -77,7 +77,7 @@ function TakenNameDialog({ name, command, onJoin, onClose }: TakenNameDialogProp
         </button>
       </section>
       <section className="account-section">
-        <p>If it isn’t you, close this and choose another name, or get a number after this one.</p>
+        <p>If it isn’t you, choose another name. A new account with this one gets a number after it.</p>
         <button type="button" onClick={() => onJoin(false).catch(setError)}>
           Start a new account
         </button>
