@@ -15,7 +15,7 @@ import {
   writeOutput,
 } from './command-line.ts';
 import { withConfiguredStore } from './configured-store.ts';
-import { foldName } from './web-members.ts';
+import { findWebMember, foldName } from './web-members.ts';
 
 const DETAILS = `
 Without an ID, it lists everyone who has used Quorum, on any platform. The files are those of /privacy export.
@@ -65,16 +65,16 @@ async function requireLearner(store: Store, wanted: string): Promise<Learner> {
   const byId = identities.filter(
     ({ learner, userId }) => String(learner) === wanted || foldName(userId) === foldName(wanted),
   );
-  // Someone who has only talked in the web app's chat has messages to export, but no learner yet.
-  const webMember = byId.length === 0 && (await store.webChat.getMember(wanted));
-  if (webMember)
-    return store.learners.getOrCreate({ ...toWebAccount(wanted), name: webMember.name }, Date.now());
   // IDs take precedence, because anyone can choose another member's ID as a display name.
   const matches =
     byId.length > 0 ? byId : identities.filter(({ name }) => foldName(name) === foldName(wanted));
   const [id, ...others] = new Set(matches.map(({ learner }) => learner));
   if (id !== undefined && others.length === 0)
     return requireDefined(await store.learners.get(id), 'the learner');
+  // Someone who has only talked in the web app's chat has messages to export, but no learner yet.
+  const webMember = id === undefined && (await findWebMember(store.webChat, wanted));
+  if (webMember)
+    return store.learners.getOrCreate({ ...toWebAccount(webMember.id), name: webMember.name }, Date.now());
   const problem =
     id === undefined
       ? `No member has the ID or name “${wanted}”.`

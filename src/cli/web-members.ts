@@ -7,6 +7,18 @@ export const NAME_DESCRIPTION = "the member's display name, or the ID that the l
 /** Makes capitals and spacing irrelevant to a comparison of names. */
 export const foldName = (name: string): string => name.normalize('NFC').toLowerCase().replace(/\s+/g, '');
 
+export async function findWebMember(
+  store: WebChatStore,
+  nameOrId: string,
+): Promise<WebChatMember | undefined> {
+  const members = await store.listMembers();
+  // IDs take precedence, because anyone can choose another member's ID as a display name.
+  return (
+    members.find(({ id }) => id === nameOrId.trim()) ??
+    members.find(({ name }) => foldName(name) === foldName(nameOrId))
+  );
+}
+
 /**
  * @param listCommand The subcommand that lists the members.
  * @throws UsageError if there is no such member.
@@ -16,12 +28,10 @@ export async function requireWebMember(
   nameOrId: string,
   listCommand: string,
 ): Promise<WebChatMember> {
-  // IDs take precedence, because anyone can choose another member's ID as a display name.
-  const byId = await store.getMember(nameOrId.trim());
-  if (byId) return byId;
+  const member = await findWebMember(store, nameOrId);
+  if (member) return member;
   // A name that only looks like the wanted one may be an impostor's.
   const similar = await store.findMemberByName(nameOrId);
-  if (similar && foldName(similar.name) === foldName(nameOrId)) return similar;
   const advice = similar
     ? `A similar name, “${similar.name}”, has the ID ${similar.id}.`
     : 'They need to join the web app first.';
