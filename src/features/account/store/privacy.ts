@@ -51,10 +51,11 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
     /**
      * Deletes all of the learner's rows and the saved replies that may name them, marks posts that name them for an
      * update, and records the erasure.
+     * @param now Without it, the record gets the earliest time that `recordErasure` allows.
      * @param requestEventKey The event that requested the erasure. It stays in the inbox until it has been
      *   answered.
      */
-    erase: (id: number, now = Date.now(), requestEventKey?: string): Promise<void> =>
+    erase: (id: number, now = 0, requestEventKey?: string): Promise<void> =>
       database.transaction(async (tx) => {
         await lockRowsForDelete(tx, learners.id, [id]);
         await markLearnerPostsStale(tx, id);

@@ -62,7 +62,7 @@ export function createWorkspaceExpiryRepository(
       );
     },
     /** Does nothing if the workspace is no longer expired. It is safe to repeat after an interruption. */
-    async deleteExpired(workspace: WorkspaceIdentity, cutoff: number, now = Date.now()): Promise<void> {
+    async deleteExpired(workspace: WorkspaceIdentity, cutoff: number, now = cutoff): Promise<void> {
       const { platform, workspaceId } = workspace;
       const isExpired = and(
         eq(workspaces.platform, platform),
