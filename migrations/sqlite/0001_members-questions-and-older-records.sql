@@ -1,4 +1,18 @@
--- Members' questions to the group are deleted with their answers.
+-- Members' questions to the group and the answers to them stay only in their authors' exports.
+CREATE TABLE `archived_texts` (
+	`id` integer PRIMARY KEY NOT NULL,
+	`learner` integer NOT NULL,
+	`kind` text NOT NULL,
+	`text` text NOT NULL,
+	`at` integer NOT NULL,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `archived_texts_learner` ON `archived_texts` (`learner`);--> statement-breakpoint
+INSERT INTO archived_texts (learner, kind, text, at)
+SELECT learner, 'question to the group', prompt, at FROM group_questions
+WHERE learner IS NOT NULL AND prompt IS NOT NULL ORDER BY id;--> statement-breakpoint
+INSERT INTO archived_texts (learner, kind, text, at)
+SELECT learner, 'answer to a member''s question', text, at FROM written_answers WHERE "postId" IS NULL ORDER BY id;--> statement-breakpoint
 CREATE TABLE `__new_written_answers` (
 	`id` integer PRIMARY KEY NOT NULL,
 	`postId` integer NOT NULL,
@@ -37,4 +51,7 @@ DELETE FROM announcements WHERE kind = 'upgrade';--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "offerSeasonAfter";--> statement-breakpoint
 ALTER TABLE schedules DROP COLUMN "mixedNoticeAfter";--> statement-breakpoint
 -- A design exam that was begun under another judge's rules is withdrawn, and so uses up no attempt.
+INSERT INTO archived_texts (learner, kind, text, at)
+SELECT learner, 'design for a withdrawn exam', text, at FROM exam_design_submissions
+WHERE passed IS NULL AND (task IS NULL OR task LIKE '%"predatesUpgrade":true%') AND text <> '' ORDER BY learner, at;--> statement-breakpoint
 DELETE FROM exam_design_submissions WHERE passed IS NULL AND (task IS NULL OR task LIKE '%"predatesUpgrade":true%');
