@@ -41,6 +41,7 @@ import { ConfigError } from '../lib/config-error.ts';
 import { questionGuide } from './question-guide.ts';
 import type { AppServices, FeatureServices } from './services.ts';
 import { openStore } from './store/index.ts';
+import type { UpgradeContext } from './store/migrate.ts';
 
 export interface AppCore {
   readonly bot: Bot;
@@ -65,6 +66,7 @@ interface ReplaceableParts extends Pick<AppServices, 'random' | 'workers' | 'sto
 export interface AppCoreOptions
   extends Pick<AppServices, 'now' | 'messenger' | 'embeddings'>,
     Partial<ReplaceableParts> {
+  readonly upgrade?: Omit<UpgradeContext, 'url'>;
   readonly secrets?: SecretKeys;
   readonly publicUrl?: string;
   readonly accessToken?: string;
@@ -91,7 +93,8 @@ export async function createAppCore(
     options;
   const { workers = startWorkers(), random = Math.random, gradingLimits = CHAT_GRADING_LIMITS } = options;
   // Loading modules blocks this thread. On a busy machine, a connection that was opened meanwhile would time out.
-  const store = options.store ?? (await openStore(databaseUrl).catch(throwDatabaseConfigError));
+  const store =
+    options.store ?? (await openStore(databaseUrl, options.upgrade).catch(throwDatabaseConfigError));
   const [scenarios, commands] = await Promise.all([
     options.scenarios ?? loadScenarios(),
     options.commands ?? loadCommands<Command<FeatureServices>>(),

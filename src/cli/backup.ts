@@ -1,10 +1,11 @@
 import { resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
+import { assertDatabaseIsNotLost } from '../app/store/lost-database.ts';
 import { createBackup } from '../infra/backup/index.ts';
 import { isPostgresUrl, redactDatabaseUrl } from '../infra/db/index.ts';
 import { openDatabaseForReading } from '../infra/db/inspect.ts';
 import { toSqlitePath } from '../infra/db/open.ts';
-import { assertNotMoved, assertUpgradable } from '../infra/db/sql/migrations.ts';
+import { assertNotMoved, assertNotRestoring, assertUpgradable } from '../infra/db/sql/migrations.ts';
 import { resolvePathFromCallerDirectory, writeOutput } from './command-line.ts';
 import { withConfiguredDeploymentStorage } from './configured-deployment.ts';
 import { readDatabaseUrl } from './configured-store.ts';
@@ -20,9 +21,11 @@ export function configureCliCommand(command: Command): void {
     .action((requestedFolder) =>
       withConfiguredDeploymentStorage(async (source) => {
         const url = readDatabaseUrl();
+        await assertDatabaseIsNotLost(url);
         const database = await openDatabaseForReading(url);
         await database
           .read(assertNotMoved)
+          .then(() => database.read(assertNotRestoring))
           .then(() => database.read(assertUpgradable))
           .finally(() => database.close());
         const now = new Date();

@@ -182,3 +182,11 @@ export function describeReadError(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
   return READ_ERROR_DESCRIPTIONS[code ?? ''] ?? code ?? message;
 }
+
+/** Makes the path in a `file:` URL absolute. Other URLs and `file::memory:` are returned unchanged. */
+export function resolveDatabaseUrl(url: string): string {
+  return url.replace(
+    /^file:([^:].*)$/,
+    (_url, path: string) => `file:${resolvePathFromCallerDirectory(path)}`,
+  );
+}

@@ -1,5 +1,6 @@
 import type { Store } from '../app/store/index.ts';
 import { createStore } from '../app/store/index.ts';
+import { assertDatabaseIsNotLost } from '../app/store/lost-database.ts';
 import { migrateIdleDatabase } from '../app/store/migrate.ts';
 import { DatabaseOpenError } from '../infra/db/index.ts';
 import { openDatabase } from '../infra/db/open.ts';
@@ -32,6 +33,7 @@ export async function withConfiguredStore<T>(use: (store: Store) => Promise<T>):
 async function openConfiguredStore(): Promise<Store> {
   try {
     const url = readDatabaseUrl();
+    await assertDatabaseIsNotLost(url);
     return createStore(await openDatabase(url, (database) => migrateIdleDatabase(database, url)));
   } catch (error) {
     if (error instanceof DatabaseOpenError) throw new UsageError(`DATABASE_URL: ${error.message}`);

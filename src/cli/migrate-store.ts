@@ -4,7 +4,7 @@ import { copyStoreToDatabase, removeMovedMarker, StoreCopyIncompleteError } from
 import { DatabaseOpenError, DatabaseUrlError, isPostgresUrl, redactDatabaseUrl } from '../infra/db/index.ts';
 import { getErrorCode } from '../infra/db/sql/errors.ts';
 import { restrictDataFilesToOwner } from '../lib/file-permissions.ts';
-import { EXIT_FAILURE, resolvePathFromCallerDirectory, UsageError, writeOutput } from './command-line.ts';
+import { EXIT_FAILURE, resolveDatabaseUrl, UsageError, writeOutput } from './command-line.ts';
 
 const EXAMPLE = '--from file:./data/quorum.db --to postgres://quorum@host/quorum';
 const DETAILS = `
@@ -49,14 +49,6 @@ export function configureCliCommand(command: Command): void {
     });
 }
 
-/** Makes the path in a `file:` URL absolute. Other URLs and `file::memory:` are returned unchanged. */
-function resolveDatabaseUrl(url: string): string {
-  return url.replace(
-    /^file:([^:].*)$/,
-    (_url, path: string) => `file:${resolvePathFromCallerDirectory(path)}`,
-  );
-}
-
 async function reuseStore(url: string): Promise<void> {
   const target = await removeMovedMarker(url).catch((error) => {
     throw getErrorCode(error)
@@ -90,7 +82,7 @@ async function migrateStore(from: string, to: string): Promise<void> {
   lines.push(
     `Copied ${sumBy(tables, ({ rowCount }) => rowCount)} rows to ${redactDatabaseUrl(to)}. Row counts and checksums match.`,
     `${redactDatabaseUrl(from)} is marked as moved. Delete it${isPostgresUrl(from) ? '' : ' and its automatic backups'} once you are sure, because erased data stays there.`,
-    ...(isPostgresUrl(to) ? ['Postgres gets no automatic backups, so schedule `quorum backup`.'] : []),
+    ...(isPostgresUrl(to) ? ['Postgres gets no nightly backups, so schedule `quorum backup`.'] : []),
     'Start the bot with DATABASE_URL set to the new database and the same SECRET_KEY.',
   );
   writeOutput(lines.join('\n'));

@@ -1,6 +1,6 @@
 /** Describes this copy of Quorum, which is either a clone or a package that npm installed. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { projectRoot } from './content-loader.ts';
 
 /** The package leaves out the build script. tools/runtime.mjs makes the same test. */
@@ -28,3 +28,24 @@ export const formatQuorumCommand = (args: string): string =>
   IS_INSTALLED_PACKAGE
     ? `quorum ${args}`
     : `node ${quoteForShell(join(projectRoot, 'bin/quorum.mjs'))} ${args}`;
+
+/**
+ * Returns a command line that reaches this process's SQLite file from another shell. That shell may lack the environment
+ * of a service or an assistant, and may not have `quorum` on its PATH.
+ */
+export function formatCommandForDatabase(args: string, databaseFile: string): string {
+  const { QUORUM_COMMAND, QUORUM_HOME, QUORUM_SETTINGS_FILE } = process.env;
+  if (QUORUM_COMMAND) return `${QUORUM_COMMAND} ${args}`;
+  const variables = Object.entries({
+    // Only the launcher enters the home folder by itself.
+    QUORUM_HOME: (QUORUM_HOME || !QUORUM_SETTINGS_FILE) && process.cwd(),
+    DATABASE_URL: databaseFile !== resolve('data/quorum.db') && `file:${databaseFile}`,
+  }).flatMap(([name, value]) => (value ? formatAssignment(name, value) : []));
+  return [...variables, 'node', quoteForShell(join(projectRoot, 'bin/quorum.mjs')), args].join(' ');
+}
+
+/** Windows gets PowerShell's syntax. */
+const formatAssignment = (name: string, value: string): string =>
+  process.platform === 'win32'
+    ? `$env:${name}='${value.replaceAll("'", "''")}';`
+    : `${name}=${quoteForShell(value)}`;

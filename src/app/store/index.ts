@@ -54,7 +54,8 @@ import { createWebChatRepository } from '../../infra/db/repositories/web-chat/in
 import { createWorkspaceMembershipRepository } from '../../infra/db/repositories/workspaces.ts';
 import { createGroupCommit, type Database } from '../../infra/db/sql/index.ts';
 import { enableSharedTransactions } from '../../infra/db/sql/shared-transaction.ts';
-import { migrateDatabase } from './migrate.ts';
+import { assertDatabaseIsNotLost } from './lost-database.ts';
+import { migrateDatabase, type UpgradeContext } from './migrate.ts';
 import { repairFutureTimestamps } from './repair-timestamps.ts';
 import { allTables } from './schema.ts';
 
@@ -66,7 +67,7 @@ export function createStore(opened: Database) {
   const { database, transaction } = enableSharedTransactions(opened);
   const answerQueue = createGroupCommit(database, recordAnswers);
   const { deliveries, flush: flushDeliveries } = createDeliveryRepository(database);
-  const privacy = createPrivacyRepository(database, allTables);
+  const learners = { ...createLearnerRepository(database), ...createPrivacyRepository(database, allTables) };
   const webChat = createWebChatRepository(database);
   return {
     /** See `TransactionalStore`. */
@@ -75,11 +76,11 @@ export function createStore(opened: Database) {
       await answerQueue.flush();
       return transaction(work);
     },
-    learners: { ...createLearnerRepository(database), ...privacy },
+    learners,
     erasures: createErasureRepository(database),
     workspaces: {
       ...createWorkspaceMembershipRepository(database),
-      ...createWorkspaceExpiryRepository(database, allTables, privacy, webChat),
+      ...createWorkspaceExpiryRepository(database, allTables, { learners, webChat }),
     },
     runs: createRunConfigRepository(database),
     designs: createDesignRepository(database),
@@ -145,6 +146,9 @@ export function createStore(opened: Database) {
  * @example
  * const store = await openStore('file:./data/quorum.db');
  */
-export async function openStore(url: string): Promise<Store> {
-  return createStore(await openDatabase(url, migrateDatabase));
+export async function openStore(url: string, upgrade?: Omit<UpgradeContext, 'url'>): Promise<Store> {
+  await assertDatabaseIsNotLost(url);
+  return createStore(
+    await openDatabase(url, (database) => migrateDatabase(database, upgrade && { ...upgrade, url })),
+  );
 }

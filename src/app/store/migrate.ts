@@ -3,25 +3,56 @@ import { DatabaseOpenError, redactDatabaseUrl } from '../../infra/db/index.ts';
 import { toSqlitePath } from '../../infra/db/open.ts';
 import { DATABASE_RETRY_ATTEMPTS, DATABASE_RETRY_DELAY_MS } from '../../infra/db/sql/errors.ts';
 import { type Database, fetchFirstRowOrThrow, hasRows, type Transaction } from '../../infra/db/sql/index.ts';
-import { applyPendingMigrations, listPendingMigrations } from '../../infra/db/sql/migrations.ts';
+import {
+  applyPendingMigrations,
+  assertNotRestoring,
+  listPendingMigrations,
+} from '../../infra/db/sql/migrations.ts';
 import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
 import { retry } from '../../lib/retry.ts';
 
-/** Brings a database's schema and rows up to date, after backing up an SQLite file. See `applyPendingMigrations`. */
-export const migrateDatabase = (database: Database): Promise<void> =>
-  applyPendingMigrations(database, backUpSqliteFile);
+/** What it takes to back up Postgres before a migration. An SQLite file is backed up without it. */
+export interface UpgradeContext {
+  readonly url: string;
+  /** The environment for pg_dump. */
+  readonly env: NodeJS.ProcessEnv;
+  report(level: 'info' | 'warn', message: string): void;
+}
+
+/** Brings a database's schema and rows up to date, after backing it up. See `applyPendingMigrations`. */
+export async function migrateDatabase(database: Database, upgrade?: UpgradeContext): Promise<void> {
+  await database.read(assertNotRestoring);
+  await applyPendingMigrations(database, async (tx) => {
+    if (tx.dialect === 'sqlite') await backUpSqliteFile(tx);
+    else if (upgrade) await backUpPostgres(upgrade);
+  });
+  await database.write(async (db) => db.purgeDeletedRows('startup'));
+}
+
+const loadAutomaticBackups = async () => (await import('../../infra/backup/automatic.ts')).AutomaticBackups;
 
 /** The transaction holds the write lock, so the copy has exactly the rows that are about to be migrated. */
-async function backUpSqliteFile(tx: Transaction, isUpgrade: boolean): Promise<void> {
-  if (tx.dialect !== 'sqlite') return;
+async function backUpSqliteFile(tx: Transaction): Promise<void> {
   const { file } = await fetchFirstRowOrThrow(tx.execute<{ file: string }>(sql`pragma database_list`));
   if (file === '') return;
-  const { AutomaticBackups } = await import('../../infra/backup/automatic.ts');
-  const backups = new AutomaticBackups(file);
-  if (!isUpgrade) return backups.keepLastGood(Date.now());
-  await backups.backUpBeforeUpgrade(Date.now()).catch((error: Error) => {
+  const AutomaticBackups = await loadAutomaticBackups();
+  await new AutomaticBackups(file).backUpBeforeUpgrade(Date.now()).catch((error: Error) => {
     throw new DatabaseOpenError(`the database was not upgraded, because its backup failed. ${error.message}`);
   });
+}
+
+/**
+ * Only the process that holds the migration lock gets here. A failure doesn't stop the upgrade, because the host of a bot
+ * need not have pg_dump, a writable disk or the right to read every schema.
+ */
+async function backUpPostgres({ url, env, report }: UpgradeContext): Promise<void> {
+  const AutomaticBackups = await loadAutomaticBackups();
+  await AutomaticBackups.forPostgres(url, env)
+    .backUpBeforeUpgrade(Date.now())
+    .then(
+      (folder) => report('info', `Backed up the database to ${folder} before upgrading it.`),
+      (error: Error) => report('warn', `Upgrading the database without a backup. ${error.message}`),
+    );
 }
 
 /**
@@ -30,9 +61,14 @@ async function backUpSqliteFile(tx: Transaction, isUpgrade: boolean): Promise<vo
  * @throws DatabaseOpenError if a migration is pending while the database is in use.
  */
 export async function migrateIdleDatabase(database: Database, url: string): Promise<void> {
+  await database.read(assertNotRestoring);
   if ((await database.read(listPendingMigrations)).length === 0) return;
   await assertNotInUse(database, url);
-  await migrateDatabase(database);
+  await migrateDatabase(database, {
+    url,
+    env: process.env,
+    report: (_level, message) => process.stderr.write(`${message}\n`),
+  });
 }
 
 export const createInUseError = (url: string): DatabaseOpenError =>

@@ -1,4 +1,5 @@
 import { accountLinkTables } from '../../features/account/store/account-links.ts';
+import { archivedTextTables } from '../../features/account/store/archived-texts.ts';
 import { assistantTokenTables } from '../../features/account/store/assistant-tokens.ts';
 import { erasureTables } from '../../features/account/store/erasures.ts';
 import { guestSessionTables } from '../../features/account/store/guest-sessions.ts';
@@ -78,6 +79,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   interviewTables,
   learnerTables,
   erasureTables,
+  archivedTextTables,
   accountLinkTables,
   guestSessionTables,
   assistantTokenTables,

@@ -10,7 +10,7 @@ import {
 import { MAX_POSTGRES_CONNECTIONS } from '../../infra/db/postgres/settings.ts';
 import { getErrorCode } from '../../infra/db/sql/errors.ts';
 import { type Database, fetchFirstRowOrThrow } from '../../infra/db/sql/index.ts';
-import { listPendingMigrations } from '../../infra/db/sql/migrations.ts';
+import { assertNotRestoring, listPendingMigrations } from '../../infra/db/sql/migrations.ts';
 import { formatQuorumCommand } from '../../infra/installation.ts';
 import type { ReferenceTimeSource } from './machine.ts';
 
@@ -28,6 +28,7 @@ export async function* diagnoseDatabase(database: Database, onSchemaCurrent: () 
     return yield createHealthProblemResult(
       'The file is corrupt or is not a SQLite database. If DATABASE_URL is correct, stop the bot and restore a backup with `quorum restore`.',
     );
+  await database.read(assertNotRestoring);
   const { length } = await database.read(listPendingMigrations);
   if (length > 0)
     return yield createHealthWarningResult(

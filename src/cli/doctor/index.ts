@@ -7,6 +7,7 @@ import { capitalize } from '@quorum/util';
 import { createCertificateKeyCheck, createPoolerCheck } from '../../app/installation-checks.ts';
 import type { Store } from '../../app/store/index.ts';
 import { createStore } from '../../app/store/index.ts';
+import { describeLostDatabase } from '../../app/store/lost-database.ts';
 import {
   createHealthOkResult,
   createHealthProblemResult,
@@ -98,6 +99,8 @@ export async function runDiagnostics(
       return yield createHealthWarningResult(
         'The database is in memory, so all data is lost on shutdown. Point DATABASE_URL at a file.',
       );
+    const loss = failedModules.has('better-sqlite3') ? undefined : await describeLostDatabase(url);
+    if (loss) return yield createHealthProblemResult(capitalize(loss));
     if (path && !existsSync(path))
       return yield createHealthOkResult(`${path} does not exist yet. It will be created on the first start.`);
     if (path && failedModules.has('better-sqlite3')) return;

@@ -23,10 +23,6 @@ export async function* diagnoseCertificateKeys(issuer: CertificateKeyStore): Hea
 export async function* diagnoseBackups(databaseFile: string, now: number): HealthCheck {
   const backups = new AutomaticBackups(databaseFile);
   const { lastGood, failure } = await backups.getStatus(now);
-  for (const folder of backups.listKept())
-    yield createHealthWarningResult(
-      `${folder} is the last backup of a database that went missing. Restore it if you need it, and then delete it, because erased data stays there.`,
-    );
   if (failure !== undefined)
     yield createHealthProblemResult(`The last nightly backup failed. ${failure || 'The disk was full.'}`);
   if (lastGood && now - lastGood.madeAt < 2 * DAY_MS)

@@ -3,7 +3,7 @@ import { refreshThreadAnswers } from '../daily/index.ts';
 import { evictDesigns } from '../design/index.ts';
 import { type InterviewServices, withdrawFromInterviews } from '../interview/index.ts';
 import type { AccountContext } from './services.ts';
-import { listWebUserIds } from './web-users.ts';
+import { eraseLearnerData } from './store/privacy.ts';
 
 /**
  * Erases all of the requester's data, and cancels their other requests.
@@ -14,14 +14,10 @@ export async function eraseAccount(context: AccountContext & InterviewServices):
   const { store, learner } = context;
   await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
   const identities = await store.learners.listIdentities(learner.id);
-  const webUserIds = await listWebUserIds(learner.id, store);
   const designIds = await store.designs.listIds(learner.id);
   const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id]);
   await withdrawFromInterviews(learner.id, context);
-  // The web app's data is erased first. If the process stops between the two steps, the learner still exists
-  // and can ask again.
-  for (const id of webUserIds) await store.webChat.deleteUserData(id);
-  await store.learners.erase(learner.id, context.now(), context.eventKey);
+  await eraseLearnerData(store, learner.id, context.now(), context.eventKey);
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);
   await clearFormDrafts(identities, context);

@@ -1,22 +1,26 @@
 /**
- * The backups that Quorum makes of an SQLite file by itself, in `backups/` beside it. The folder is the only record
- * of what has been done, so a restart or a change of the clock can't get the schedule out of step.
+ * The backups that Quorum makes by itself, in `backups/` beside an SQLite file, or in `data/backups/` for Postgres. The
+ * folder is the only record of what has been done, so a restart or a change of the clock can't get the schedule out of step.
  */
-import { existsSync, globSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile, rename, rm, statfs, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { BackupError } from './copier.ts';
 import { syncToDisk } from './files.ts';
-import { createBackup, createDeploymentStorage, readManifest, readVerifiedManifest } from './index.ts';
+import {
+  createBackup,
+  createDeploymentStorage,
+  type DeploymentStorage,
+  findGoodBackup,
+  readManifest,
+} from './index.ts';
 
 /** `/privacy erase` and docs/reference/data.md promise this period. */
 const KEPT_NIGHTS = 7;
 /** A backup leaves this much free, or a tenth of a small disk. */
 const RESERVED_BYTES = 500e6;
-/** A backup with this suffix no longer counts as automatic, so only a person deletes it. */
-const KEPT_SUFFIX = '-kept';
 
 /** Numbers the days, each of which starts at 03:00 UTC. */
 export const getNightNumber = (at: number): number => Math.floor((at - 3 * HOUR_MS) / DAY_MS);
@@ -33,15 +37,29 @@ interface AutomaticBackup {
 /** Only one process may make backups at a time. The server's lock on the file and a migration's write lock see to that. */
 export class AutomaticBackups {
   readonly #databaseFile: string;
-  readonly #secretKey: string | undefined;
+  readonly #storage: DeploymentStorage;
   readonly #folder: string;
   /** A backup has this name while it is written or deleted, so a killed process leaves at most one partial copy. */
   readonly #partialFolder: string;
   readonly #failureFile: string;
 
-  constructor(databaseFile: string, secretKey?: string) {
+  /** A Postgres database has no file, so the path of an imaginary one names its backups. */
+  static forPostgres(url: string, env: NodeJS.ProcessEnv): AutomaticBackups {
+    const name = new URL(url).pathname.replace(/\W/g, '-');
+    return new AutomaticBackups(
+      resolve('data', `postgres${name}`),
+      undefined,
+      createDeploymentStorage(url, env),
+    );
+  }
+
+  constructor(
+    databaseFile: string,
+    secretKey?: string,
+    storage = createDeploymentStorage(`file:${databaseFile}`, { SECRET_KEY: secretKey }),
+  ) {
     this.#databaseFile = databaseFile;
-    this.#secretKey = secretKey;
+    this.#storage = storage;
     this.#folder = join(dirname(databaseFile), 'backups');
     this.#partialFolder = join(this.#folder, `.${basename(databaseFile)}.partial`);
     this.#failureFile = `${databaseFile}.backup-failure`;
@@ -58,7 +76,7 @@ export class AutomaticBackups {
       const tonight = (await this.#list(now)).filter(
         ({ isNightly, madeAt }) => isNightly && getNightNumber(madeAt) === getNightNumber(now),
       );
-      const folder = (await findGood(tonight)) ? undefined : await this.#create('nightly', now);
+      const folder = (await findGoodBackup(tonight)) ? undefined : await this.#create('nightly', now);
       await rm(this.#failureFile, { force: true });
       return folder;
     } catch (error) {
@@ -66,32 +84,22 @@ export class AutomaticBackups {
       await writeFile(this.#failureFile, (error as Error).message, { mode: 0o600 }).catch(() => {});
       throw error;
     } finally {
-      await this.#deleteExpired(now);
+      await this.deleteExpired(now);
     }
   }
 
   /** Replaces the previous backup of this kind, so that a migration that fails at every start leaves only one. */
-  async backUpBeforeUpgrade(now: number): Promise<void> {
+  async backUpBeforeUpgrade(now: number): Promise<string> {
     const previous = (await this.#list(now)).filter(({ isNightly }) => !isNightly);
-    await this.#create('before-upgrade', now);
+    const folder = await this.#create('before-upgrade', now);
     for (const backup of previous) await this.#delete(backup);
-  }
-
-  /** Saves the last good backup of a database that is gone, which backups of its empty successor would replace. */
-  async keepLastGood(now: number): Promise<void> {
-    const lastGood = await findGood(await this.#list(now));
-    if (lastGood) await rename(lastGood.folder, lastGood.folder + KEPT_SUFFIX);
-  }
-
-  /** Returns the folders that `keepLastGood` has saved. */
-  listKept(): string[] {
-    return globSync(`*${KEPT_SUFFIX}`, { cwd: this.#folder }).map((name) => join(this.#folder, name));
+    return folder;
   }
 
   /** Returns the latest backup whose checksums match, and why the latest nightly attempt failed, if it did. */
   async getStatus(now: number): Promise<{ lastGood?: AutomaticBackup; failure?: string }> {
     return {
-      lastGood: await findGood(await this.#list(now)),
+      lastGood: await findGoodBackup(await this.#list(now)),
       failure: await readFile(this.#failureFile, 'utf8').catch(() => undefined),
     };
   }
@@ -119,9 +127,9 @@ export class AutomaticBackups {
 
   async #create(kind: 'nightly' | 'before-upgrade', now: number): Promise<string> {
     await rm(this.#partialFolder, { recursive: true, force: true });
-    await this.#makeRoom(now, kind === 'nightly' ? RESERVED_BYTES : 0);
-    const storage = createDeploymentStorage(`file:${this.#databaseFile}`, { SECRET_KEY: this.#secretKey });
-    await createBackup(storage, this.#partialFolder, now, kind);
+    if (this.#storage.backupDriver.dialect === 'sqlite')
+      await this.#makeRoom(now, kind === 'nightly' ? RESERVED_BYTES : 0);
+    await createBackup(this.#storage, this.#partialFolder, now, kind);
     const folder = join(this.#folder, this.#formatName(kind, new Date(now).toISOString()));
     await rename(this.#partialFolder, folder);
     await syncToDisk(this.#folder);
@@ -140,7 +148,7 @@ export class AutomaticBackups {
     let missingBytes = size + Math.max(size, Math.min(reservedBytes, (blocks * bsize) / 10)) - bavail * bsize;
     if (missingBytes <= 0) return;
     const backups = await this.#list(now);
-    const lastGood = await findGood(backups);
+    const lastGood = await findGoodBackup(backups);
     const spare = backups.filter((backup) => backup !== lastGood).reverse();
     const getSize = ({ folder }: AutomaticBackup) => getFileSize(join(folder, 'quorum.db'));
     if (sumBy(spare, getSize) < missingBytes)
@@ -155,15 +163,18 @@ export class AutomaticBackups {
   }
 
   /** Backups from the future stay until a week of newer ones replaces them, because it may be today's clock that is wrong. */
-  async #deleteExpired(now: number): Promise<void> {
+  async deleteExpired(now: number): Promise<void> {
     const backups = await this.#list(now);
     const expired = backups.filter(
       ({ madeAt }, index) =>
         getNightNumber(now) - getNightNumber(madeAt) >= KEPT_NIGHTS || (madeAt > now && index >= KEPT_NIGHTS),
     );
     if (expired.length === 0) return;
-    const lastGood = await findGood(backups);
-    for (const backup of expired) if (lastGood && backup !== lastGood) await this.#delete(backup);
+    const lastGood = await findGoodBackup(backups);
+    // Postgres gets no nightly backups, so its last good one would keep erased data until the next upgrade.
+    const keepsLastGood = this.#storage.backupDriver.dialect === 'sqlite';
+    for (const backup of expired)
+      if (!keepsLastGood || (lastGood && backup !== lastGood)) await this.#delete(backup);
   }
 
   async #delete({ folder }: AutomaticBackup): Promise<void> {
@@ -171,11 +182,4 @@ export class AutomaticBackups {
     await rename(folder, this.#partialFolder);
     await rm(this.#partialFolder, { recursive: true });
   }
-}
-
-/** Returns the first backup whose checksums match. */
-async function findGood(backups: readonly AutomaticBackup[]): Promise<AutomaticBackup | undefined> {
-  for (const backup of backups)
-    if (await readVerifiedManifest(backup.folder).catch(() => false)) return backup;
-  return undefined;
 }

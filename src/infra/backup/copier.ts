@@ -3,6 +3,9 @@ import type { SqlDialect } from '../db/sql/dialect.ts';
 /** A backup or restore was aborted. The one-line message gives the reason and the remedy. */
 export class BackupError extends Error {}
 
+/** Changes a restored database before anything else can use it. The database that it replaces is still in place. */
+export type RestoreAmendment = (restoredUrl: string) => Promise<void>;
+
 /** Backs up and restores one database with its engine's own tools. */
 export interface DatabaseBackupDriver {
   readonly dialect: SqlDialect;
@@ -18,5 +21,5 @@ export interface DatabaseBackupDriver {
    * @returns The folder to which the previous database was moved, if there was one.
    * @throws BackupError if a database is in the way and can't be set aside.
    */
-  load(from: string): Promise<string | undefined>;
+  load(from: string, amend?: RestoreAmendment): Promise<string | undefined>;
 }

@@ -4,14 +4,14 @@
  */
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import * as z from 'zod';
 import { deriveKeyFromSecret } from '../../chat/keys.ts';
 import { isPostgresUrl } from '../db/index.ts';
 import { toSqlitePath } from '../db/open.ts';
 import { classifySchema, describeUpgradeSteps } from '../db/sql/migrations.ts';
 import { quoteForShell } from '../installation.ts';
-import { BackupError, type DatabaseBackupDriver } from './copier.ts';
+import { BackupError, type DatabaseBackupDriver, type RestoreAmendment } from './copier.ts';
 import { computeFileChecksum, syncToDisk } from './files.ts';
 import { createPostgresBackupDriver } from './postgres.ts';
 import { createSqliteBackupDriver } from './sqlite.ts';
@@ -22,17 +22,25 @@ const manifestSchema = z.object({
   made: z.iso.datetime(),
   /** Why Quorum made this backup by itself. It is absent if a person made it. */
   automatic: z.enum(['nightly', 'before-upgrade']).optional(),
+  /** The SQLite file that was copied. Its path is relative to the home folder if it is inside that. */
+  source: z.string().optional(),
   /** A short fingerprint that detects a changed `SECRET_KEY` without revealing it. */
   secretKey: z.string().optional(),
   /** Maps paths that cannot escape the folder to SHA-256 checksums. A backup that is too old may list subfolders, and must parse to be told how to upgrade. */
   files: z.record(z.string().regex(/^([\w-]+\/)?\w[\w.-]*$/), z.string()),
 });
 
-type Manifest = z.infer<typeof manifestSchema>;
+export type Manifest = z.infer<typeof manifestSchema>;
 
 export interface DeploymentStorage {
   readonly backupDriver: DatabaseBackupDriver;
   readonly secretKey: string | undefined;
+  readonly source?: Manifest['source'];
+}
+
+function shortenPath(path: string): string {
+  const fromHome = relative('', path);
+  return fromHome.startsWith('..') || isAbsolute(fromHome) ? path : fromHome;
 }
 
 /** Describes what to back up or restore for the deployment whose `DATABASE_URL` is `url`. */
@@ -40,6 +48,7 @@ export const createDeploymentStorage = (url: string, env: NodeJS.ProcessEnv): De
   backupDriver: isPostgresUrl(url)
     ? createPostgresBackupDriver(url, env)
     : createSqliteBackupDriver(toSqlitePath(url)),
+  source: isPostgresUrl(url) ? undefined : shortenPath(toSqlitePath(url)),
   secretKey: env.SECRET_KEY ? deriveKeyFromSecret(env.SECRET_KEY, 'backup').toString('hex', 0, 4) : undefined,
 });
 
@@ -51,7 +60,7 @@ export const createDeploymentStorage = (url: string, env: NodeJS.ProcessEnv): De
  * @throws BackupError if the folder exists or the database cannot be copied.
  */
 export async function createBackup(
-  { backupDriver, secretKey }: DeploymentStorage,
+  { backupDriver, secretKey, source }: DeploymentStorage,
   folder: string,
   now: number,
   automatic?: Manifest['automatic'],
@@ -66,7 +75,11 @@ export async function createBackup(
     await chmod(file, 0o600);
     await syncToDisk(file);
     const files = { [backupDriver.fileName]: await computeFileChecksum(file) };
-    const text = JSON.stringify({ made: new Date(now).toISOString(), automatic, secretKey, files }, null, 2);
+    const text = JSON.stringify(
+      { made: new Date(now).toISOString(), automatic, source, secretKey, files },
+      null,
+      2,
+    );
     await writeFile(join(folder, MANIFEST_FILE), `${text}\n`, { mode: 0o600, flush: true });
     await syncToDisk(folder);
     await syncToDisk(dirname(folder));
@@ -85,7 +98,11 @@ export async function createBackup(
  * @throws BackupError if the backup is damaged, too old, too new or for another engine, if the SQLite file is in use,
  *   or if the Postgres database has tables.
  */
-export async function restoreBackup({ backupDriver, secretKey }: DeploymentStorage, folder: string) {
+export async function restoreBackup(
+  { backupDriver, secretKey }: DeploymentStorage,
+  folder: string,
+  amend?: RestoreAmendment,
+) {
   const { made, files, secretKey: originalSecretKey } = await readVerifiedManifest(folder);
   if (!files[backupDriver.fileName])
     throw new BackupError(
@@ -101,7 +118,7 @@ export async function restoreBackup({ backupDriver, secretKey }: DeploymentStora
     throw new BackupError(
       `This backup is older than Quorum 5.0, so an earlier release must restore and upgrade it. Nothing was changed. Move any current database out of the way first. ${describeUpgradeSteps(schemaTime, `node bin/quorum.mjs restore ${quoteForShell(folder)}`)}`,
     );
-  const replacedFolder = await backupDriver.load(copy);
+  const replacedFolder = await backupDriver.load(copy, amend);
   return {
     made,
     replacedFolder,
@@ -122,7 +139,7 @@ export function readManifest(folder: string): Promise<Manifest> {
 }
 
 /** @throws BackupError if the backup is incomplete or a checksum differs. */
-export async function readVerifiedManifest(folder: string): Promise<Manifest> {
+async function readVerifiedManifest(folder: string): Promise<Manifest> {
   const manifest = await readManifest(folder);
   for (const [name, expectedChecksum] of Object.entries(manifest.files))
     if (
@@ -133,4 +150,13 @@ export async function readVerifiedManifest(folder: string): Promise<Manifest> {
         `${join(folder, name)} is missing or has changed since the backup. Use a different backup.`,
       );
   return manifest;
+}
+
+/** Returns the first backup whose checksums match. */
+export async function findGoodBackup<Backup extends { readonly folder: string }>(
+  backups: readonly Backup[],
+): Promise<Backup | undefined> {
+  for (const backup of backups)
+    if (await readVerifiedManifest(backup.folder).catch(() => false)) return backup;
+  return undefined;
 }

@@ -1,9 +1,12 @@
 import { execFile } from 'node:child_process';
 import { unescape as unescapeUrl } from 'node:querystring';
 import { promisify } from 'node:util';
+import { sql } from 'drizzle-orm';
 import { redactDatabaseUrl } from '../db/index.ts';
 import { openDatabaseForReading } from '../db/inspect.ts';
-import { listTableNames, MIGRATIONS_TABLE } from '../db/sql/migrations.ts';
+import { openDatabase } from '../db/open.ts';
+import { acquireNamedLock, type Transaction } from '../db/sql/index.ts';
+import { listTableNames, MIGRATIONS_TABLE, RESTORE_IN_PROGRESS_MARKER_TABLE } from '../db/sql/migrations.ts';
 import { BackupError, type DatabaseBackupDriver } from './copier.ts';
 
 /**
@@ -65,15 +68,44 @@ export function createPostgresBackupDriver(url: string, env: NodeJS.ProcessEnv):
       // Each row is a line of tab-separated values that ends with the timestamp.
       return Math.max(0, ...(script.match(/(?<=\t)\d+$/gm) ?? []).map(Number));
     },
-    async load(from) {
-      if ((await listTables()).length > 0)
-        throw new BackupError(
-          `${redactDatabaseUrl(url)} already has tables and will not be overwritten. Point DATABASE_URL at a new database (createdb), and restore before starting the bot.`,
-        );
-      await runClientProgram('pg_restore', formatDatabaseOption(), '--single-transaction', from);
+    async load(from, amend) {
+      const database = await openDatabase(url, async () => {});
+      const restore = async (lock: Transaction) => {
+        await acquireNamedLock(lock, 'restore');
+        await database.transaction((tx) => claimForRestore(tx, url));
+        try {
+          await runClientProgram('pg_restore', formatDatabaseOption(), '--single-transaction', from);
+          await amend?.(url);
+        } catch (error) {
+          // If this fails too, the marker stays.
+          await database.transaction(dropAllTables).catch(() => {});
+          throw error;
+        }
+        await database.write((db) => db.execute(sql`drop table ${markerTable}`));
+      };
+      // This transaction only holds a lock, which keeps a second restore from taking the first for an abandoned one.
+      await database.transaction(restore, { isLongRunning: true }).finally(() => database.close());
       return undefined;
     },
   };
+}
+
+const markerTable = sql.identifier(RESTORE_IN_PROGRESS_MARKER_TABLE);
+
+/** Marks an empty database as being restored, so that nothing starts on it. It first clears what an unfinished restore left. */
+async function claimForRestore(tx: Transaction, url: string): Promise<void> {
+  const names = await listTableNames(tx);
+  if (names.includes(RESTORE_IN_PROGRESS_MARKER_TABLE)) await dropAllTables(tx);
+  else if (names.length > 0)
+    throw new BackupError(
+      `${redactDatabaseUrl(url)} already has tables and will not be overwritten. Point DATABASE_URL at a new database (createdb), name this one with --replaces, and restore before starting the bot.`,
+    );
+  await tx.execute(sql`create table ${markerTable} ()`);
+}
+
+async function dropAllTables(tx: Transaction): Promise<void> {
+  for (const name of await listTableNames(tx))
+    await tx.execute(sql`drop table ${sql.identifier(name)} cascade`);
 }
 
 /**

@@ -2,7 +2,13 @@ import { eq, sql } from 'drizzle-orm';
 import type { ChatUser } from '../../../chat/index.ts';
 import { hashIdentity, toPlatformIdentity } from '../../../infra/db/index.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
-import { type Database, defineTables, hasRows, type Transaction } from '../../../infra/db/sql/index.ts';
+import {
+  type Database,
+  defineTables,
+  hasRows,
+  type RowOf,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
 
 export const erasureTables = defineTables(({ table, integer, text }) => ({
   /** The latest erasure of each platform account. A restore applies these to a backup that predates them. */
@@ -12,6 +18,8 @@ export const erasureTables = defineTables(({ table, integer, text }) => ({
     at: integer().notNull(),
   }),
 }));
+
+export type ErasureRecord = RowOf<typeof erasureTables, 'erasures'>;
 
 /**
  * Records the erasure of each of a learner's accounts. Call it before deleting the learner. Whatever the clock says, a

@@ -1,4 +1,6 @@
 import { eq } from 'drizzle-orm';
+import type { WebChatStore } from '../../../chat/web-store.ts';
+import type { LearnerRepository } from '../../../infra/db/index.ts';
 import { deliveryTables } from '../../../infra/db/repositories/deliveries.ts';
 import {
   learnerTables,
@@ -6,6 +8,7 @@ import {
   selectLearner,
   updateLearner,
 } from '../../../infra/db/repositories/learners.ts';
+import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
 import {
   type Database,
   fetchFirstRow,
@@ -16,6 +19,7 @@ import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
+import { listWebUserIds } from '../web-users.ts';
 import { recordErasure } from './erasures.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
 import { deleteRepliesThatMayName } from './saved-replies.ts';
@@ -66,6 +70,25 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
         await holdExamWaitingPeriod(tx, id);
         await recordErasure(tx, id, now);
         await tx.delete(learners).where(eq(learners.id, id));
+        purgeMemberData(tx, 'account');
       }),
   };
+}
+
+export interface ErasureStore {
+  readonly learners: LearnerRepository & PrivacyRepository;
+  readonly webChat: Pick<WebChatStore, 'deleteUserData'>;
+}
+
+/** Erases everything that is stored about a learner, including in the web chat. See `PrivacyRepository.erase`. */
+export async function eraseLearnerData(
+  store: ErasureStore,
+  id: number,
+  now: number,
+  requestEventKey?: string,
+): Promise<void> {
+  // The web app's data is erased first. If the process stops between the two steps, the learner still exists
+  // and can ask again.
+  for (const userId of await listWebUserIds(id, store)) await store.webChat.deleteUserData(userId);
+  await store.learners.erase(id, now, requestEventKey);
 }

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { and, eq, getTableColumns, isNotNull, isNull, lte, sql } from 'drizzle-orm';
 import type { PgColumn } from 'drizzle-orm/pg-core';
-import type { WebChatStore } from '../../../chat/web-store.ts';
 import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { outboxTables } from '../../../infra/db/repositories/outbox.ts';
+import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
 import { threadTables } from '../../../infra/db/repositories/threads.ts';
 import { workspaceTables } from '../../../infra/db/repositories/workspaces.ts';
 import { type Database, hasRows, type TableGroup, type Transaction } from '../../../infra/db/sql/index.ts';
@@ -12,7 +12,7 @@ import { lobbyTables } from '../../interview/store/lobbies.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { seasonTables } from '../../season/store/seasons.ts';
-import type { PrivacyRepository } from './privacy.ts';
+import { type ErasureStore, eraseLearnerData } from './privacy.ts';
 
 /** Deletes the data of workspaces that have removed the bot. `docs/reference/data.md` says what is kept. */
 export type WorkspaceExpiryRepository = ReturnType<typeof createWorkspaceExpiryRepository>;
@@ -21,8 +21,7 @@ export type WorkspaceExpiryRepository = ReturnType<typeof createWorkspaceExpiryR
 export function createWorkspaceExpiryRepository(
   database: Database,
   allTables: TableGroup,
-  privacy: Pick<PrivacyRepository, 'erase'>,
-  webChat: Pick<WebChatStore, 'deleteUserData'>,
+  store: ErasureStore,
 ) {
   const { workspaces } = workspaceTables(database);
   const { identities } = learnerTables(database);
@@ -84,12 +83,7 @@ export function createWorkspaceExpiryRepository(
       // These learners can no longer reach the bot to erase their data themselves.
       for (const { id } of stranded) {
         if (!(await database.read((db) => hasRows(db.select().from(workspaces).where(isExpired))))) return;
-        const accounts = await database.read((db) =>
-          db.select().from(identities).where(eq(identities.learner, id)),
-        );
-        for (const account of accounts)
-          if (account.platform === 'page') await webChat.deleteUserData(account.userId);
-        await privacy.erase(id, now);
+        await eraseLearnerData(store, id, now);
       }
       await database.transaction(
         async (tx) => {
@@ -97,6 +91,7 @@ export function createWorkspaceExpiryRepository(
           await deleteGroupData(tx, workspace);
           await detachLearnerData(tx, workspace, allTables);
           await tx.delete(identities).where(isLocalAccount);
+          purgeMemberData(tx);
         },
         { isLongRunning: true },
       );

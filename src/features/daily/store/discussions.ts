@@ -3,6 +3,7 @@
 import { and, count, desc, eq, inArray, max, sql } from 'drizzle-orm';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import { outboxTables } from '../../../infra/db/repositories/outbox.ts';
+import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
 import {
   type Database,
   fetchFirstRow,
@@ -82,7 +83,10 @@ export function createDiscussionRepository(database: Database) {
       ),
 
     deleteAnswer: (postId: number, learner: number) =>
-      changeAnswers(postId, (tx) => tx.delete(answers).where(isOwn(postId, learner))),
+      changeAnswers(postId, async (tx) => {
+        await tx.delete(answers).where(isOwn(postId, learner));
+        purgeMemberData(tx);
+      }),
 
     /** Takes an answer out of its discussion. Its author keeps it. */
     unshareAnswer: (postId: number, learner: number) =>

@@ -5,6 +5,7 @@ import { InvalidInputError } from '@quorum/util';
 import { and, desc, eq, like } from 'drizzle-orm';
 import { draftTables } from '../../../infra/db/repositories/drafts.ts';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
+import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
 import {
   type Database,
   defineTables,
@@ -144,6 +145,7 @@ export function createOwnProblemRepository(database: Database) {
           .where(and(eq(submissions.learner, learner), eq(submissions.problem, id)));
         const draftName = getProblemDraftName({ problem: id, followUp: 0 });
         await tx.delete(drafts).where(and(eq(drafts.learner, learner), like(drafts.name, `${draftName}%`)));
+        purgeMemberData(tx);
       }),
   };
 }

@@ -1,5 +1,6 @@
 import { and, desc, eq } from 'drizzle-orm';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
+import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
 import { type Database, defineTables, fetchFirstRow } from '../../../infra/db/sql/index.ts';
 import type { SavedStory, StoryContent } from '../api.ts';
 
@@ -67,7 +68,10 @@ export function createSavedStoryRepository(database: Database) {
       );
     },
     async delete(id: number): Promise<void> {
-      await database.write((db) => db.delete(stories).where(eq(stories.id, id)));
+      await database.transaction(async (tx) => {
+        await tx.delete(stories).where(eq(stories.id, id));
+        purgeMemberData(tx);
+      });
     },
   };
 }

@@ -19,6 +19,7 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../sql/index.ts';
+import { purgeAnsweredRequest } from './purge.ts';
 
 /** The placeholder owner of a delivery that is waiting for any process to claim it. */
 export const UNCLAIMED_DELIVERY_OWNER = 'queue';
@@ -277,7 +278,10 @@ export function createDeliveryRepository(database: Database) {
     },
     /** Removes the delivery from the inbox if this owner still holds it. It is as durable as `markHandled`. */
     async removeAnswered(key: string, owner: string): Promise<void> {
-      await database.write((db) => deleteOwned(db, { key, owner }), WITHOUT_FSYNC);
+      await database.write(async (db) => {
+        await deleteOwned(db, { key, owner });
+        purgeAnsweredRequest(db, key);
+      }, WITHOUT_FSYNC);
     },
     /**
      * Lists a platform's unanswered deliveries in arrival order. Deliveries over a day old, on any platform,

@@ -6,6 +6,7 @@ import { sumBy } from 'es-toolkit/math';
 import { DRAFT_LIMITS, type DraftSave, type DraftVersion, type Whiteboard } from '../../../lib/drafts.ts';
 import { type Database, type DatabaseConnection, defineTables } from '../sql/index.ts';
 import { defineLearnerForeignKey, lockLearners } from './learners.ts';
+import { purgeMemberData } from './purge.ts';
 
 export const draftTables = defineTables((schema) => {
   const { table, integer, text, json, primaryKey } = schema;
@@ -65,7 +66,7 @@ export function createDraftRepository(database: Database) {
       database.transaction(async (tx) => {
         const { name, version, replaces, text, whiteboard } = save;
         await lockLearners(tx, [learner]);
-        await tx
+        const replaced = await tx
           .delete(drafts)
           .where(
             and(
@@ -73,9 +74,13 @@ export function createDraftRepository(database: Database) {
               eq(drafts.name, name),
               inArray(drafts.version, [...replaces, version]),
             ),
-          );
+          )
+          .returning({ version: drafts.version });
         const others = await selectDraftVersions(tx, learner, name);
-        if (text === undefined && whiteboard === undefined) return others;
+        if (text === undefined && whiteboard === undefined) {
+          if (replaced.length > 0) purgeMemberData(tx);
+          return others;
+        }
         if (others.length >= DRAFT_LIMITS.versionsPerDraft)
           throw new InvalidInputError(
             `A draft can have at most ${DRAFT_LIMITS.versionsPerDraft} versions. Delete one of the others.`,
@@ -91,7 +96,10 @@ export function createDraftRepository(database: Database) {
         return others;
       }),
     async deleteAll(learner: number): Promise<void> {
-      await database.write((db) => db.delete(drafts).where(eq(drafts.learner, learner)));
+      await database.transaction(async (tx) => {
+        await tx.delete(drafts).where(eq(drafts.learner, learner));
+        purgeMemberData(tx);
+      });
     },
   };
 }

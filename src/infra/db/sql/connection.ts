@@ -9,12 +9,16 @@ import type { SchemaBuilder } from './tables.ts';
  */
 export type Orm = Pick<NodePgDatabase, 'select' | 'selectDistinct' | 'insert' | 'update' | 'delete'>;
 
+/** What was deleted: a request's inbox row, a member's text or an account. `startup` finishes what earlier processes left. */
+export type PurgeReason = 'request' | 'text' | 'account' | 'startup';
+
 /** A drizzle instance that is bound to one physical connection. */
 export interface DatabaseDriver {
   readonly schema: SchemaBuilder;
   readonly orm: Orm;
   /** Runs raw SQL and returns its rows as objects. */
   execute(query: SQL): Promise<unknown[]>;
+  purgeDeletedRows?(reason: PurgeReason): void;
 }
 
 /**
@@ -60,6 +64,11 @@ export class DatabaseConnection implements Orm {
   /** Runs raw SQL. Its rows are not decoded, so Postgres returns `bigint` and `numeric` values as strings. */
   execute<Row = unknown>(query: SQL): Promise<Row[]> {
     return this.driver.execute(query) as Promise<Row[]>;
+  }
+
+  /** Removes the copies of deleted rows from an SQLite file once the callback has ended. See `sqlite/purge.ts`. */
+  purgeDeletedRows(reason: PurgeReason): void {
+    this.driver.purgeDeletedRows?.(reason);
   }
 
   /** Runs `work` with this connection and then revokes it. */

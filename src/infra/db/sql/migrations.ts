@@ -18,6 +18,8 @@ export const MIGRATIONS_TABLE = '__drizzle_migrations';
 export const COPY_IN_PROGRESS_MARKER_TABLE = 'unfinished_move';
 /** `migrate-store` leaves this table in its source. Its one row has the `target`'s URL, without credentials. */
 export const MOVED_MARKER_TABLE = 'moved_to';
+/** This table exists only until a restore into Postgres has applied the erasures that came after its backup. */
+export const RESTORE_IN_PROGRESS_MARKER_TABLE = 'unfinished_restore';
 
 const journal = sql.identifier(MIGRATIONS_TABLE);
 
@@ -27,12 +29,12 @@ export const readMigrations = (dialect: SqlDialect): MigrationMeta[] =>
 /**
  * Applies all pending migrations in one transaction.
  *
- * @param prepare Runs under the lock, before the first migration. `isUpgrade` is false for a new database.
+ * @param beforeUpgrade Runs under the lock, before the first migration, unless the database is new.
  * @throws DatabaseOpenError if the database is too old, too new or moved, or if a move into it is unfinished.
  */
 export async function applyPendingMigrations(
   database: Database,
-  prepare?: (tx: Transaction, isUpgrade: boolean) => Promise<void>,
+  beforeUpgrade?: (tx: Transaction) => Promise<void>,
 ): Promise<void> {
   if ((await database.read(listPendingMigrations)).length === 0) return;
   await database.transaction(
@@ -43,8 +45,7 @@ export async function applyPendingMigrations(
       );
       // Another process may have applied them while this one waited for the lock.
       const pending = await listPendingMigrations(tx);
-      const isUpgrade = pending.length < readMigrations(tx.dialect).length;
-      if (pending.length > 0) await prepare?.(tx, isUpgrade);
+      if (pending.length > 0 && pending.length < readMigrations(tx.dialect).length) await beforeUpgrade?.(tx);
       for (const { sql: statements, hash, folderMillis } of pending) {
         for (const statement of statements) await tx.execute(sql.raw(statement));
         await tx.execute(sql`insert into ${journal} (hash, created_at) values (${hash}, ${folderMillis})`);
@@ -73,6 +74,14 @@ export async function assertNotMoved(db: DatabaseConnection): Promise<void> {
   if ((await listTableNames(db)).includes(COPY_IN_PROGRESS_MARKER_TABLE))
     throw new DatabaseOpenError(
       'a migration into this database did not finish; run the same `quorum migrate-store` command again',
+    );
+}
+
+/** @throws DatabaseOpenError if a restore into this database is unfinished, so that it may hold erased data. */
+export async function assertNotRestoring(db: DatabaseConnection): Promise<void> {
+  if ((await listTableNames(db)).includes(RESTORE_IN_PROGRESS_MARKER_TABLE))
+    throw new DatabaseOpenError(
+      'a restore into this database did not finish; run the same `quorum restore` command again',
     );
 }
 

@@ -11,6 +11,7 @@ import {
   getErrorCode,
   unwrapQueryError,
 } from '../sql/errors.ts';
+import type { Purger } from './purge.ts';
 import { sqliteSchemaBuilder } from './schema-builder.ts';
 
 const MAX_CACHED_STATEMENTS = 1000;
@@ -22,7 +23,7 @@ const MAX_CACHED_STATEMENTS = 1000;
  */
 let queue: Promise<unknown> = Promise.resolve();
 
-function runExclusively<T>(task: () => T | Promise<T>): Promise<T> {
+export function runExclusively<T>(task: () => T | Promise<T>): Promise<T> {
   const result = queue.then(task);
   queue = result.catch(() => {});
   return result;
@@ -38,9 +39,20 @@ export const retryWhileSqliteBusy = <T>(task: () => Promise<T>): Promise<T> =>
 
 export const isSqliteBusyError = (error: unknown): boolean => getErrorCode(error).startsWith('SQLITE_BUSY');
 
-/** Wraps an open better-sqlite3 connection. Closing the result closes the connection. */
-export function createSqliteDatabase(client: SqliteClient): Database {
-  const driver = createDriver(client);
+/**
+ * Wraps an open better-sqlite3 connection. Closing the result closes the connection.
+ *
+ * @param purger It is needed only to write to a file.
+ */
+export function createSqliteDatabase(client: SqliteClient, purger?: Purger): Database {
+  const driver = { ...createDriver(client), purgeDeletedRows: purger?.request };
+  const running = new Set<Promise<unknown>>();
+
+  function track<T>(result: Promise<T>): Promise<T> {
+    const tracked = result.finally(() => running.delete(tracked));
+    running.add(tracked);
+    return tracked;
+  }
 
   const run = <T>(task: () => Promise<T>, { withoutFsync, isLongRunning }: TransactionOptions = {}) =>
     retryWhileSqliteBusy(() =>
@@ -74,10 +86,19 @@ export function createSqliteDatabase(client: SqliteClient): Database {
   return {
     dialect: 'sqlite',
     schema: sqliteSchemaBuilder,
-    read: (work) => run(() => new DatabaseConnection(driver).lendTo(work)),
-    write: (work, options) => run(() => new DatabaseConnection(driver).lendTo(work), options),
-    transaction: (work, options) => run(() => runTransaction(work), options),
-    close: () => runExclusively(() => void client.close()),
+    read: (work) => track(run(() => new DatabaseConnection(driver).lendTo(work))),
+    write: (work, options) =>
+      track(run(() => new DatabaseConnection(driver).lendTo(work).finally(purger?.runOrSchedule), options)),
+    transaction: (work, options) =>
+      track(run(() => runTransaction(work).finally(purger?.runOrSchedule), options)),
+    async close() {
+      // A callback that found the file busy is not in the queue while it waits to try again.
+      await Promise.allSettled(running);
+      await runExclusively(() => {
+        purger?.stop();
+        client.close();
+      });
+    },
   };
 }
 

@@ -6,7 +6,8 @@ import { DatabaseOpenError } from '../index.ts';
 import { getErrorCode } from '../sql/errors.ts';
 import type { Database } from '../sql/index.ts';
 import { assertUpgradable } from '../sql/migrations.ts';
-import { createSqliteDatabase, retryWhileSqliteBusy } from './database.ts';
+import { createSqliteDatabase, retryWhileSqliteBusy, runExclusively } from './database.ts';
+import { createPurger } from './purge.ts';
 import { openSqliteForReading } from './reader.ts';
 
 const STARTUP_BUSY_TIMEOUT_MS = 5000;
@@ -42,7 +43,10 @@ export async function openSqlite(
     // Statement journals stay in memory. Otherwise every answer would write a temporary file.
     client.pragma('temp_store = MEMORY');
     client.pragma('cache_size = -65536');
-    const database = createSqliteDatabase(client);
+    // Deleted rows are overwritten with zeros. `FAST` would leave the pages that become free as they are.
+    client.pragma('secure_delete = ON');
+    const purger = client.memory ? undefined : createPurger(client, runExclusively);
+    const database = createSqliteDatabase(client, purger);
     // A migration that rebuilds a table drops the old one, which would cascade to the tables that refer to it. Foreign
     // keys cannot be turned off inside its transaction (findings/drizzle-migration-empties-child-tables.sh).
     client.pragma('foreign_keys = OFF');

@@ -3,7 +3,7 @@
  * The lock is an open transaction on an empty database beside the real one, so the operating system releases it
  * however the process ends.
  */
-import { existsSync, mkdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import SqliteClient from 'better-sqlite3';
 import { getErrorCode } from '../sql/errors.ts';
@@ -49,6 +49,33 @@ export class SqliteProcessLock {
       client?.close();
       return getErrorCode(error) !== 'SQLITE_BUSY';
     }
+  }
+
+  release(): void {
+    this.#held?.client.close();
+    this.#held = undefined;
+  }
+}
+
+/**
+ * Keeps bots, MCP servers and other restores off the file during `work`, and leaves no new lock file behind.
+ *
+ * @param onBusy Is called instead of `work` if the file is in use.
+ */
+export async function withSqliteProcessLock<T>(
+  databasePath: string,
+  work: () => Promise<T>,
+  onBusy: () => never,
+): Promise<T> {
+  const path = getLockPath(databasePath);
+  const isNew = !existsSync(path);
+  const lock = new SqliteProcessLock(databasePath);
+  if (!lock.tryAcquire()) onBusy();
+  try {
+    return await work();
+  } finally {
+    lock.release();
+    if (isNew) rmSync(path, { force: true });
   }
 }
 
