@@ -11,6 +11,7 @@ import type {
 import { createConversationQueue } from '../../src/chat/ordering.ts';
 import { ReplySeriesTracker } from '../../src/chat/reply-series.ts';
 import { getWebEventIdPrefix, isDirectChannel } from '../../src/chat/web-store.ts';
+import { createPendingWork } from '../../src/lib/pending-work.ts';
 import {
   answerWebEvent,
   type PendingWebEvent,
@@ -70,11 +71,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
     series: new ReplySeriesTracker(),
     closeSignal: closing.signal,
   };
-  const inFlight = new Set<Promise<void>>();
-  const track = (work: Promise<void>) => {
-    inFlight.add(work);
-    return work.finally(() => inFlight.delete(work));
-  };
+  const { track, waitUntilIdle } = createPendingWork();
   const start = (request: PendingWebEvent) => track(answerWebEvent(replyServices, request));
   return {
     async accept(event, sender, files) {
@@ -126,9 +123,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
       }),
     messenger: createWebMessenger(services.store, messageWriter),
     canAccessChannel: (channel, userId) => canAccessChannel(services, channel, userId),
-    async waitUntilIdle() {
-      while (inFlight.size > 0) await Promise.allSettled(inFlight);
-    },
+    waitUntilIdle,
     close: () => closing.abort(new Error('the web app shut down before the reply was shown')),
   };
 }

@@ -38,6 +38,7 @@ import { timelineViewRenderJob } from '../infra/render/jobs.ts';
 import { startWorkers } from '../infra/start-workers.ts';
 import type { LanguageModelSettings } from '../lib/config.ts';
 import { ConfigError } from '../lib/config-error.ts';
+import { createPendingWork } from '../lib/pending-work.ts';
 import { questionGuide } from './question-guide.ts';
 import type { AppServices, FeatureServices } from './services.ts';
 import { openStore } from './store/index.ts';
@@ -166,8 +167,10 @@ export async function createAppCore(
   };
   await loadHomeChannels(services, log);
   return {
-    bot: withWelcomeMessage(createBot(commands, services, log, options.sleep), store, (event) =>
-      buildRoutine({ ...event, store, now }),
+    bot: trackRequests(
+      withWelcomeMessage(createBot(commands, services, log, options.sleep), store, (event) =>
+        buildRoutine({ ...event, store, now }),
+      ),
     ),
     services,
     commands,
@@ -182,6 +185,18 @@ export async function createAppCore(
           command.onTick ? [async (messenger) => command.onTick?.({ ...services, messenger })] : [],
         ),
       }),
+  };
+}
+
+/** An adapter stops waiting for a slow request when it closes, but the request goes on using the store. */
+function trackRequests(bot: Bot): Bot {
+  const { track, waitUntilIdle } = createPendingWork();
+  return {
+    ...bot,
+    handle: (event, onProgress) => track(bot.handle(event, onProgress)),
+    callEndpoint: (request) => track(bot.callEndpoint(request)),
+    complete: (request) => track(bot.complete(request)),
+    waitUntilIdle,
   };
 }
 

@@ -139,6 +139,8 @@ export interface Bot {
    * For any other event, returns no blocks.
    */
   recoverFormInput?(event: ChatEvent): readonly MessageBlock[];
+  /** Resolves once no event, endpoint call or autocompletion is in progress. The store must stay open until then. */
+  waitUntilIdle?(): Promise<void>;
   readonly workspaces?: WorkspaceLifecycle;
   /** It is absent if the bot serves everyone. */
   readonly allowlist?: Allowlist;

@@ -2,11 +2,13 @@
  * The scheduler. Once a minute it asks the database what is due, and it holds nothing that a restart would lose.
  * Platforms do not wait for each other, and posting leaves part of each rate limit free for interactive replies.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AppLogger } from '../../chat/adapter.ts';
 import { createSingleProcessCluster } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import { startMinuteTicker } from '../../infra/minute-ticker.ts';
+import { createPendingWork } from '../../lib/pending-work.ts';
 import { dispatchDuePosts } from './dispatcher.ts';
 import { createSchedulerLeadership, expireAbandonedPostClaims } from './leadership.ts';
 import { computeNextDueTime } from './post.ts';
@@ -123,7 +125,7 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
       .runFenced(() => work(getMessengerIfLeader))
       .catch((error) => log.error({ err: error }, 'a scheduled job failed'));
 
-  const tick = async () => {
+  const runTick = async () => {
     if (isStopping) return;
     const platforms = services.getPlatforms();
     const shouldRecompute =
@@ -139,6 +141,8 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
       ...(services.scheduledJobs ?? []).map(runScheduledJob),
     ]);
   };
+  const ticks = createPendingWork();
+  const tick = () => ticks.track(runTick());
 
   return {
     tick,
@@ -160,10 +164,7 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
       unwatch?.();
       stopTicker?.();
       // Work that does not finish in time leaves a claim that expires and is picked up after the next start.
-      await Promise.race([
-        Promise.all([...dispatchers.values()].map((p) => p.done)),
-        sleep(SHUTDOWN_GRACE_MS),
-      ]);
+      await Promise.race([ticks.waitUntilIdle(), sleep(SHUTDOWN_GRACE_MS)]);
     },
   };
 }

@@ -15,5 +15,10 @@ export async function startTestWebApp({
   const ownedStore = options.store ? undefined : await openStore(database);
   const store = options.store ?? ownedStore!.webChat;
   const page = await startWebAdapter({ log: silentLog, host: '127.0.0.1', port: 0, ...options, store });
-  return { ...page, store, close: () => page.close().then(ownedStore?.close) };
+  async function close(): Promise<void> {
+    await page.close();
+    await options.bot.waitUntilIdle?.();
+    await ownedStore?.close();
+  }
+  return { ...page, store, close };
 }

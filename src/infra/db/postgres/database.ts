@@ -1,4 +1,5 @@
 import { sql } from 'drizzle-orm';
+import { createPendingWork } from '../../../lib/pending-work.ts';
 import { retry } from '../../../lib/retry.ts';
 import { DatabaseConnection, type DatabaseDriver, Transaction } from '../sql/connection.ts';
 import type { Database, TransactionOptions } from '../sql/database.ts';
@@ -17,13 +18,8 @@ type Task<T> = (driver: DatabaseDriver, beforeCommit: () => void) => Promise<T>;
 /** Returns a database that connects on first use. */
 export function createPostgresDatabase(url: string): Database {
   const pool = new PostgresConnectionPool(url);
-  const running = new Set<Promise<unknown>>();
-
-  function run<T>(task: Task<T>, options?: TransactionOptions): Promise<T> {
-    const result = runWithRetries(pool, task, options).finally(() => running.delete(result));
-    running.add(result);
-    return result;
-  }
+  const { track, waitUntilIdle } = createPendingWork();
+  const run = <T>(task: Task<T>, options?: TransactionOptions) => track(runWithRetries(pool, task, options));
 
   return {
     dialect: 'postgres',
@@ -54,7 +50,7 @@ export function createPostgresDatabase(url: string): Database {
       }, options),
     async close() {
       // A pool that is ending never answers callers that are still waiting for a connection.
-      await Promise.allSettled(running);
+      await waitUntilIdle();
       await pool.close();
     },
   };

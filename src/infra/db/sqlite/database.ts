@@ -2,6 +2,7 @@ import type { Database as SqliteClient, Statement } from 'better-sqlite3';
 import { sql } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/sqlite-proxy';
 import { LRUCache } from 'lru-cache';
+import { createPendingWork } from '../../../lib/pending-work.ts';
 import { retry } from '../../../lib/retry.ts';
 import { DatabaseConnection, type DatabaseDriver, type Orm, Transaction } from '../sql/connection.ts';
 import type { Database, TransactionOptions } from '../sql/database.ts';
@@ -46,13 +47,7 @@ export const isSqliteBusyError = (error: unknown): boolean => getErrorCode(error
  */
 export function createSqliteDatabase(client: SqliteClient, purger?: Purger): Database {
   const driver = { ...createDriver(client), purgeDeletedRows: purger?.request };
-  const running = new Set<Promise<unknown>>();
-
-  function track<T>(result: Promise<T>): Promise<T> {
-    const tracked = result.finally(() => running.delete(tracked));
-    running.add(tracked);
-    return tracked;
-  }
+  const { track, waitUntilIdle } = createPendingWork();
 
   const run = <T>(task: () => Promise<T>, { withoutFsync, isLongRunning }: TransactionOptions = {}) =>
     retryWhileSqliteBusy(() =>
@@ -93,7 +88,7 @@ export function createSqliteDatabase(client: SqliteClient, purger?: Purger): Dat
       track(run(() => runTransaction(work).finally(purger?.runOrSchedule), options)),
     async close() {
       // A callback that found the file busy is not in the queue while it waits to try again.
-      await Promise.allSettled(running);
+      await waitUntilIdle();
       await runExclusively(() => {
         purger?.stop();
         client.close();
