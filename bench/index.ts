@@ -205,6 +205,15 @@ program
   });
 
 program
+  .command('answer-cost')
+  .description('Compares the time to record a quiz answer in an SQLite file with another checkout.')
+  .argument('<folder>', 'the other checkout')
+  .action(async (folder) => {
+    const { compareAnswerCost } = await import('./answer-cost.ts');
+    reportAndExit(await compareAnswerCost(folder), program.opts().json);
+  });
+
+program
   .command('verdicts')
   .description("Compares the server's time and memory for verdicts with those of another checkout.")
   .argument('<folder>', 'the other checkout, already built')

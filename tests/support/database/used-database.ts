@@ -1,4 +1,4 @@
-/** Databases as version 5.0 left them, with activities in progress, and ways to read them with the drivers alone. */
+/** Databases as versions 5.0 and 6.0 left them, with activities in progress, and ways to read them with the drivers alone. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,16 +13,22 @@ import { postgresBinFolder } from './postgres-server.ts';
 
 type Row = Record<string, unknown>;
 
-type Fixture = 'from-2.0' | 'played';
+type Fixture = 'from-2.0' | 'played' | 'played-6.0';
+
+const LAST_MIGRATION_OF_6_0 = 5;
 
 export const PATH = [postgresBinFolder, process.env.PATH].join(delimiter);
 const isSqlite = (url: string) => url.startsWith('file:');
 
-function buildSchemaSql(dialect: SqlDialect): string {
+function buildSchemaSql(dialect: SqlDialect, fixture: Fixture): string {
   const { sql, folderMillis } = readMigrations(dialect)[0]!;
+  const later = fixture === 'played-6.0' ? readMigrations(dialect).slice(1, LAST_MIGRATION_OF_6_0 + 1) : [];
   // Version 5.0 recorded 13 migrations where a new database records one baseline.
   const journal = Array.from({ length: 13 }, (_, age) => `('', ${folderMillis - age})`).reverse();
-  return `${sql.join('\n')}
+  journal.push(...later.map((migration) => `('', ${migration.folderMillis})`));
+  // As 6.0 released it, migration 0001 didn't create this table.
+  return `${[...sql, ...later.flatMap((migration) => migration.sql)].join('\n')}
+    drop table if exists archived_texts;
     create table ${MIGRATIONS_TABLE} (id serial primary key, hash text not null, created_at numeric);
     insert into ${MIGRATIONS_TABLE} (hash, created_at) values ${journal}`;
 }
@@ -31,10 +37,10 @@ function buildSchemaSql(dialect: SqlDialect): string {
 export async function loadUsedDatabase(url: string, fixture: Fixture = 'from-2.0'): Promise<void> {
   const db = new Database(isSqlite(url) ? url.slice('file:'.length) : ':memory:');
   const rows = readFileSync(`tests/fixtures/upgrade/${fixture}.sql`, 'utf8');
-  db.exec(`pragma foreign_keys = off; begin; ${buildSchemaSql('sqlite')}; ${rows} commit`);
+  db.exec(`pragma foreign_keys = off; begin; ${buildSchemaSql('sqlite', fixture)}; ${rows} commit`);
   if (!isSqlite(url))
     await withPostgresClient(url, async (client) => {
-      await client.query(buildSchemaSql('postgres'));
+      await client.query(buildSchemaSql('postgres', fixture));
       // This suspends the foreign keys, so that the tables can be filled in any order.
       await client.query('set session_replication_role = replica');
       const { rows: tables } = await client.query(

@@ -12,9 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { startNightlyBackups } from '../../../../src/app/nightly-backups.ts';
-import { openStore } from '../../../../src/app/store/index.ts';
 import { diagnoseBackups } from '../../../../src/cli/doctor/state.ts';
 import { AutomaticBackups } from '../../../../src/infra/backup/automatic.ts';
 import { createBackup, createDeploymentStorage } from '../../../../src/infra/backup/index.ts';
@@ -77,18 +76,4 @@ it('keeps the last good backup when no new one can be made, and reports that', a
   for await (const { level, message } of diagnoseBackups(file, getNoon(21)))
     report.push(`${level}: ${message}`);
   expect(report.join()).toMatch(/^problem: .*is corrupt.*warning: .*2027-01-02/);
-});
-
-it('does not replace the last backup of a lost database with one of its empty successor', async () => {
-  const { file, backUp, listDays } = createInstallation();
-  const last = await backUp(1);
-  rmSync(file);
-  await (await openStore(`file:${file}`)).close();
-  await backUp(20);
-  expect(listDays()).toBe('01 20');
-  expect(new AutomaticBackups(file).listKept()).toEqual([`${last}-kept`]);
-  const log = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
-  await startNightlyBackups({ DATABASE_URL: `file:${file}` }, log, () => getNoon(20))();
-  // A path is quoted only where it needs to be.
-  expect(log.warn.mock.calls[0]?.[1].replaceAll('"', '')).toContain(`quorum.mjs restore ${last}-kept`);
 });

@@ -1,12 +1,14 @@
 // @module-tag slow
 
-/** Upgrades used 5.0 databases. Rows are read with the drivers alone, so that no table can be missed. */
+/** Upgrades used 5.0 and 6.0 databases. Rows are read with the drivers alone, so that no table can be missed. */
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { DAY_MS } from '@quorum/util';
 import Database from 'better-sqlite3';
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createAppCore } from '../../../../src/app/create-core.ts';
+import { startNightlyBackups } from '../../../../src/app/nightly-backups.ts';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { copyStoreToDatabase } from '../../../../src/app/store/move.ts';
 import type { ChatUser } from '../../../../src/chat/index.ts';
@@ -23,6 +25,7 @@ import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { listTableNames, MIGRATIONS_TABLE } from '../../../../src/infra/db/sql/migrations.ts';
 import from2 from '../../../fixtures/upgrade/from-2.0.json' with { type: 'json' };
 import played from '../../../fixtures/upgrade/played.json' with { type: 'json' };
+import played6 from '../../../fixtures/upgrade/played-6.0.json' with { type: 'json' };
 import {
   isPrivatePostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
@@ -36,7 +39,7 @@ import {
   readTables,
 } from '../../../support/database/used-database.ts';
 import { TestGroup } from '../../../support/group/index.ts';
-import { play } from '../../../support/group/steps.ts';
+import { eraseData, play } from '../../../support/group/steps.ts';
 import { runCliAsync } from '../../../support/processes/process.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 
@@ -56,7 +59,7 @@ async function startApp(url: string, time: string) {
   return { ...core, store };
 }
 
-describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
+describe.each(['SQLite', 'Postgres'])('a 5.0 or 6.0 database on %s', (engine) => {
   beforeEach(({ skip }) =>
     skip(engine === 'Postgres' && isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE),
   );
@@ -64,8 +67,9 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
   it.each([
     ['from-2.0', from2],
     ['played', played],
+    ['played-6.0', played6],
   ] as const)(
-    'shows each member of %s what 5.0 showed, and verifies its certificate',
+    'shows each member of %s what its version showed, and verifies its certificate',
     async (name, recorded) => {
       const { url } = await createUsedDatabase(engine, name);
       const before = await readTables(url);
@@ -85,6 +89,8 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
         expect
           .soft({ ...output, marks, cardCount: cards.length, stories }, user.name)
           .toMatchObject(member.shown);
+        const exported = JSON.stringify(await store.learners.exportData(learner));
+        for (const words of 'written' in member ? member.written : []) expect(exported).toContain(words);
       }
 
       const after = await readTables(url);
@@ -97,7 +103,7 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
       const credential = (await store.certificates.get(String(before.certificates![0]!.code)))!.credential!;
       const published = await buildIssuerKeysAndRevocations(issuer, store.certificates, 0);
       // The older fixture has a certificate from version 0.1, whose private key was not kept.
-      const keys = name === 'played' ? published.keys : [JSON.parse(credential).issuer.id];
+      const keys = name !== 'from-2.0' ? published.keys : [JSON.parse(credential).issuer.id];
       expect((await verifyCertificateFile(Buffer.from(credential), { ...published, keys })).status).toBe(
         'valid',
       );
@@ -155,7 +161,7 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     expect(reservedQuestionIds).toContain('breaker-scope-for-profiles');
   });
 
-  it('loses its members’ questions and their answers, and keeps the answers to a follow-up', async () => {
+  it('keeps its members’ questions and their answers only for their authors, and keeps the answers to a follow-up', async () => {
     const { url } = await createUsedDatabase(engine, 'played');
     // The fixture's group is on Slack, so these stand in for the question's post and a private reply in the web chat.
     const blocks = ['Ana asks the group: When is SQS better?', 'Write your answer'].map((line) => ({
@@ -170,11 +176,11 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
         ('reply', 'ben', 1, 'general', '', 'quorum', 0, ${body})`,
       `insert into web_change_log (nonce, event, data) values ('', 'message', ${body})`,
     );
-    const DELETED = /is SQS better|order does not matter|message is a job|Write your answer\\/g;
-    expect(JSON.stringify(await readTables(url)).match(DELETED)).toHaveLength(9);
+    const QUOTED = /is SQS better|order does not matter|message is a job|Write your answer\\/g;
+    expect(JSON.stringify(await readTables(url)).match(QUOTED)).toHaveLength(9);
     const store = await openStore(url);
-    const rows = JSON.stringify(await readTables(url));
-    expect(rows).not.toMatch(DELETED);
+    const rows = JSON.stringify({ ...(await readTables(url)), archived_texts: [] });
+    expect(rows).not.toMatch(QUOTED);
     expect(rows).toContain('question is no longer shown');
     const group = await TestGroup.open({ store, platform: 'slack', startsAt: played.stoppedAt });
     expect(await play(group.join('Ben'), '/daily', 'Read the answers')).toMatch(
@@ -184,6 +190,19 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     await store.dailyPosts.closeDue('slack', (await store.dailyPosts.get(6))!.closesAt!, 100);
     expect(await store.dailyPosts.get(6)).toHaveProperty('revealedAt');
     expect(await store.discussions.listShared(6, 'slack:T1')).toMatchObject([{ isInThread: false }]);
+
+    const exportArchive = async (name: string) => {
+      const member = group.join(name);
+      await member.run('/privacy export');
+      return JSON.parse(member.readFile('.json')).tables.archivedTexts;
+    };
+    expect(await exportArchive('Ana')).toMatchObject([
+      { kind: 'question to the group', text: 'When is SQS better than Kinesis?', at: 1797873059000 },
+      { text: 'When order does not matter.' },
+    ]);
+    await eraseData(group.join('Ana'));
+    expect(JSON.stringify(await readTables(url))).not.toMatch(/is SQS better|order does not matter/);
+    expect(await exportArchive('Ben')).toMatchObject([{ text: 'When each message is a job.' }]);
   });
 
   it('still removes a winner who hides from a season’s ending that had a post of its own', async () => {
@@ -212,18 +231,20 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     const OLD_TASK = `'{"predatesUpgrade":true}'`;
     await query(
       url,
-      `insert into exam_design_submissions (learner, at, text, seed, passed, task) values (2, 0, '', 1, null, null),
+      `insert into exam_design_submissions (learner, at, text, seed, passed, task) values (2, 0, 'api: service', 1, null, null),
         (2, 0, '', 2, null, ${OLD_TASK}), (2, 0, '', 3, 1, null), (2, 0, '', 4, 1, ${OLD_TASK}), (2, 0, '', 5, null, '{}')`,
       `insert into announcements (schedule, kind, occasion, day, at) values (1, 'upgrade', '', '2026-12-01', 0)`,
     );
     await upgrade(url);
-    const [attempts, announcements] = await query(
+    const [attempts, announcements, archived] = await query(
       url,
       'select seed from exam_design_submissions where learner = 2 order by seed',
       `select * from outbox where kind like '%upgrade'`,
+      `select text from archived_texts where learner = 2 and kind like 'design%'`,
     );
     expect(attempts!.map(({ seed }) => Number(seed))).toEqual([3, 4, 5]);
     expect(announcements).toEqual([]);
+    expect(archived).toEqual([{ text: 'api: service' }]);
   });
 
   it('goes ahead with a running interview and a booking, on the cards that they had', async () => {
@@ -306,17 +327,54 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 database on %s', (engine) => {
     expect(wes.read().filter((one) => one.includes('Reminder'))).toHaveLength(1);
   });
 
-  it('gets the schema of a new database, even if several bots start together', async () => {
-    const [{ url }, fresh] = [await createUsedDatabase(engine, 'played'), await createEmptyDatabase(engine)];
-    await Promise.all([fresh.url, url, ...(engine === 'Postgres' ? [url, url] : [])].map(upgrade));
-    const schema = await readSchema(url);
-    expect(schema.join()).toContain('daily_posts');
-    expect(schema).toEqual(await readSchema(fresh.url));
-    if (engine === 'SQLite') {
-      expect(schema.filter((sql) => sql.endsWith('WITHOUTROWID'))).toHaveLength(6);
-      expect(await query(url, 'pragma foreign_key_check')).toEqual([[]]);
-    }
-  });
+  it.each(['played', 'played-6.0'] as const)(
+    'gets the schema of a new database, even if several bots start together on %s',
+    async (name) => {
+      const [{ url }, fresh] = [await createUsedDatabase(engine, name), await createEmptyDatabase(engine)];
+      await Promise.all([fresh.url, url, ...(engine === 'Postgres' ? [url, url] : [])].map(upgrade));
+      const schema = await readSchema(url);
+      expect(schema.join()).toContain('daily_posts');
+      expect(schema).toEqual(await readSchema(fresh.url));
+      if (engine === 'SQLite') {
+        expect(schema.filter((sql) => sql.endsWith('WITHOUTROWID'))).toHaveLength(6);
+        expect(await query(url, 'pragma foreign_key_check')).toEqual([[]]);
+      }
+    },
+  );
+
+  if (engine === 'Postgres')
+    it('is backed up once before its upgrade, or upgraded with a warning', async () => {
+      const [{ url, folder }, bare, target] = [
+        await createUsedDatabase(engine, 'played'),
+        await createUsedDatabase(engine, 'played-6.0'),
+        await createEmptyDatabase(engine),
+      ];
+      const before = await readTables(url);
+      const reports: string[] = [];
+      const report = (level: string, message: string) => void reports.push(`${level}: ${message}`);
+      const cwd = vi.spyOn(process, 'cwd').mockReturnValue(folder);
+      onTestFinished(() => cwd.mockRestore());
+      await Promise.all([1, 2, 3].map(async () => (await openStore(url, { env: { PATH }, report })).close()));
+      const backups = globSync(`${folder}/data/backups/*-before-upgrade`);
+      expect(reports).toEqual([expect.stringContaining(`info: Backed up the database to ${backups[0]}`)]);
+      await restoreBackup(target.storage, backups[0]!);
+      expect(await readTables(target.url)).toEqual(before);
+
+      await startNightlyBackups({ DATABASE_URL: url }, silentLog, () => Date.now() + 8 * DAY_MS)();
+      expect(globSync(`${folder}/data/backups/*`)).toEqual([]);
+      cwd.mockRestore();
+
+      const { status, stderr } = await runCliAsync(
+        'reports',
+        [],
+        { PATH: '', DATABASE_URL: bare.url },
+        folder,
+      );
+      expect([status, stderr]).toEqual([
+        0,
+        expect.stringContaining('without a backup. pg_dump is not on the PATH'),
+      ]);
+    });
 
   it('is unchanged by an upgrade that is killed, and the next one completes', async () => {
     const [{ url, folder }, control] = [await createUsedDatabase(engine), await createUsedDatabase(engine)];
