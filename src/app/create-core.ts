@@ -67,7 +67,7 @@ interface ReplaceableParts extends Pick<AppServices, 'random' | 'workers' | 'sto
 export interface AppCoreOptions
   extends Pick<AppServices, 'now' | 'messenger' | 'embeddings'>,
     Partial<ReplaceableParts> {
-  readonly upgrade?: Omit<UpgradeContext, 'url'>;
+  readonly upgrade?: UpgradeContext;
   readonly secrets?: SecretKeys;
   readonly publicUrl?: string;
   readonly accessToken?: string;

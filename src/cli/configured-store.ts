@@ -1,11 +1,16 @@
 import type { Store } from '../app/store/index.ts';
 import { createStore } from '../app/store/index.ts';
 import { assertDatabaseIsNotLost } from '../app/store/lost-database.ts';
-import { migrateIdleDatabase } from '../app/store/migrate.ts';
+import { migrateIdleDatabase, type UpgradeContext } from '../app/store/migrate.ts';
 import { DatabaseOpenError } from '../infra/db/index.ts';
 import { openDatabase } from '../infra/db/open.ts';
 import { readConfig } from '../lib/config.ts';
 import { UsageError } from './command-line.ts';
+
+export const CLI_UPGRADE_CONTEXT: UpgradeContext = {
+  env: process.env,
+  report: (_level, message) => process.stderr.write(`${message}\n`),
+};
 
 /**
  * Reads only DATABASE_URL, so that a malformed unrelated setting doesn't block a maintenance command.
@@ -34,7 +39,9 @@ async function openConfiguredStore(): Promise<Store> {
   try {
     const url = readDatabaseUrl();
     await assertDatabaseIsNotLost(url);
-    return createStore(await openDatabase(url, (database) => migrateIdleDatabase(database, url)));
+    return createStore(
+      await openDatabase(url, (database) => migrateIdleDatabase(database, url, CLI_UPGRADE_CONTEXT)),
+    );
   } catch (error) {
     if (error instanceof DatabaseOpenError) throw new UsageError(`DATABASE_URL: ${error.message}`);
     throw error;

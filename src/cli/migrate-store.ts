@@ -5,6 +5,7 @@ import { DatabaseOpenError, DatabaseUrlError, isPostgresUrl, redactDatabaseUrl }
 import { getErrorCode } from '../infra/db/sql/errors.ts';
 import { restrictDataFilesToOwner } from '../lib/file-permissions.ts';
 import { EXIT_FAILURE, resolveDatabaseUrl, UsageError, writeOutput } from './command-line.ts';
+import { CLI_UPGRADE_CONTEXT } from './configured-store.ts';
 
 const EXAMPLE = '--from file:./data/quorum.db --to postgres://quorum@host/quorum';
 const DETAILS = `
@@ -69,7 +70,7 @@ async function migrateStore(from: string, to: string): Promise<void> {
     lastProgressAt = Date.now();
     process.stderr.write(`copying ${table}: ${copiedRows} rows\n`);
   };
-  const tables = await copyStoreToDatabase(from, to, reportProgress);
+  const tables = await copyStoreToDatabase(from, to, reportProgress, CLI_UPGRADE_CONTEXT);
   // The source still holds personal data, and no bot will start on it again to tighten its permissions.
   restrictDataFilesToOwner(from);
   const lines = tables.map(({ table, rowCount, checksum, adjustedValueCount }) => {

@@ -28,7 +28,7 @@ export async function startServer(subcommand: 'start' | 'mcp', startsEmpty = fal
     await prepareToStart(config.DATABASE_URL, subcommand, startsEmpty);
     // Loading the application takes a second, so a malformed setting is reported first.
     const { startApp } = await import('../app/index.ts');
-    await startApp(config, subcommand === 'mcp');
+    await startApp(config, subcommand === 'mcp', undefined, process.env);
   } catch (error) {
     let text = `${(error as Error).message.split('\n')[0]}\n`;
     if (process.env.LOG_LEVEL === 'debug') text += `${(error as Error).stack}\n`;

@@ -146,7 +146,7 @@ export function createStore(opened: Database) {
  * @example
  * const store = await openStore('file:./data/quorum.db');
  */
-export async function openStore(url: string, upgrade?: Omit<UpgradeContext, 'url'>): Promise<Store> {
+export async function openStore(url: string, upgrade?: UpgradeContext): Promise<Store> {
   await assertDatabaseIsNotLost(url);
   return createStore(
     await openDatabase(url, (database) => migrateDatabase(database, upgrade && { ...upgrade, url })),

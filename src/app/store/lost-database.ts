@@ -41,7 +41,7 @@ export async function describeLostDatabase(
   const advice = newest
     ? `To restore the newest good one, from ${newest.made}, run ${quote(`restore ${quoteForShell(newest.folder)}`)}.`
     : 'All of them are damaged, so restore a copy from elsewhere.';
-  return `the database ${file} is missing or empty, but it has backups. ${advice} To start with an empty database instead, run ${quote(`${subcommand} --empty`)} once.`;
+  return `the database ${file} is missing or empty, but it has backups. ${advice} To start with an empty database instead, run ${quote(`${subcommand} --empty`)} once. The automatic backups then expire within a week.`;
 }
 
 /** @throws DatabaseOpenError if the database is blank but has backups. */

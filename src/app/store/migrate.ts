@@ -13,18 +13,20 @@ import { retry } from '../../lib/retry.ts';
 
 /** What it takes to back up Postgres before a migration. An SQLite file is backed up without it. */
 export interface UpgradeContext {
-  readonly url: string;
   /** The environment for pg_dump. */
   readonly env: NodeJS.ProcessEnv;
   report(level: 'info' | 'warn', message: string): void;
 }
 
 /** Brings a database's schema and rows up to date, after backing it up. See `applyPendingMigrations`. */
-export async function migrateDatabase(database: Database, upgrade?: UpgradeContext): Promise<void> {
+export async function migrateDatabase(
+  database: Database,
+  upgrade?: UpgradeContext & { readonly url: string },
+): Promise<void> {
   await database.read(assertNotRestoring);
   await applyPendingMigrations(database, async (tx) => {
     if (tx.dialect === 'sqlite') await backUpSqliteFile(tx);
-    else if (upgrade) await backUpPostgres(upgrade);
+    else if (upgrade) await backUpPostgres(upgrade.url, upgrade);
   });
   await database.write(async (db) => db.purgeDeletedRows('startup'));
 }
@@ -45,7 +47,7 @@ async function backUpSqliteFile(tx: Transaction): Promise<void> {
  * Only the process that holds the migration lock gets here. A failure doesn't stop the upgrade, because the host of a bot
  * need not have pg_dump, a writable disk or the right to read every schema.
  */
-async function backUpPostgres({ url, env, report }: UpgradeContext): Promise<void> {
+async function backUpPostgres(url: string, { env, report }: UpgradeContext): Promise<void> {
   const AutomaticBackups = await loadAutomaticBackups();
   await AutomaticBackups.forPostgres(url, env)
     .backUpBeforeUpgrade(Date.now())
@@ -60,15 +62,15 @@ async function backUpPostgres({ url, env, report }: UpgradeContext): Promise<voi
  *
  * @throws DatabaseOpenError if a migration is pending while the database is in use.
  */
-export async function migrateIdleDatabase(database: Database, url: string): Promise<void> {
+export async function migrateIdleDatabase(
+  database: Database,
+  url: string,
+  upgrade?: UpgradeContext,
+): Promise<void> {
   await database.read(assertNotRestoring);
   if ((await database.read(listPendingMigrations)).length === 0) return;
   await assertNotInUse(database, url);
-  await migrateDatabase(database, {
-    url,
-    env: process.env,
-    report: (_level, message) => process.stderr.write(`${message}\n`),
-  });
+  await migrateDatabase(database, upgrade && { ...upgrade, url });
 }
 
 export const createInUseError = (url: string): DatabaseOpenError =>

@@ -31,7 +31,7 @@ import {
   readTableRowsInPages,
   type TableChecksumSummary,
 } from '../../infra/db/table-copy.ts';
-import { assertNotInUse, createInUseError, migrateIdleDatabase } from './migrate.ts';
+import { assertNotInUse, createInUseError, migrateIdleDatabase, type UpgradeContext } from './migrate.ts';
 import { allTables } from './schema.ts';
 
 /** The move was started but is not finished. The message explains how to continue. */
@@ -55,6 +55,7 @@ export async function copyStoreToDatabase(
   sourceUrl: string,
   targetUrl: string,
   onProgress: ProgressCallback = () => {},
+  upgrade?: UpgradeContext,
 ): Promise<TableChecksumSummary[]> {
   const locate = (url: string) => (isPostgresUrl(url) ? url : toSqlitePath(url));
   const [sourceLocation, targetLocation] = [locate(sourceUrl), locate(targetUrl)];
@@ -75,7 +76,7 @@ export async function copyStoreToDatabase(
         throw new DatabaseOpenError(`${redactDatabaseUrl(sourceUrl)} is not a Quorum database`);
       // The same move may be repeated, because it can be interrupted just after it has marked its source.
       if ((await database.read(readMoveTarget)) !== targetName)
-        await migrateIdleDatabase(database, sourceUrl);
+        await migrateIdleDatabase(database, sourceUrl, upgrade);
     });
     await requireExclusiveUse(source, sourceUrl);
     target = await openDatabase(targetUrl, async (database) => {
