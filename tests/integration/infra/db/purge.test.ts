@@ -9,7 +9,6 @@ import Database from 'better-sqlite3';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { createInbox } from '../../../../src/bot/inbox.ts';
-import { createSingleProcessCluster } from '../../../../src/chat/cluster.ts';
 import { createChatUser } from '../../../support/database/store.ts';
 import { createEmptyDatabase, createUsedDatabase } from '../../../support/database/used-database.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
@@ -34,7 +33,7 @@ const writeStory = (member: Member, text = 'A secret.') =>
 it('keeps neither the name nor the text of a member who has erased their data in chat', async () => {
   const { group, file } = await openGroup();
   const { bot, store } = group;
-  const inbox = createInbox({ store, now: () => group.now, log: silentLog }, createSingleProcessCluster());
+  const inbox = createInbox({ store, now: () => group.now, log: silentLog });
   const web = await startTestWebApp({ bot, inbox, store: store.webChat });
   onTestFinished(web.close);
   const zelda = await joinWebAppOverHttp(web.url, 'Zeldina', 'general');
