@@ -38,9 +38,11 @@ import { timelineViewRenderJob } from '../infra/render/jobs.ts';
 import { startWorkers } from '../infra/start-workers.ts';
 import type { LanguageModelSettings } from '../lib/config.ts';
 import { ConfigError } from '../lib/config-error.ts';
+import { createPendingWork } from '../lib/pending-work.ts';
 import { questionGuide } from './question-guide.ts';
 import type { AppServices, FeatureServices } from './services.ts';
 import { openStore } from './store/index.ts';
+import type { UpgradeContext } from './store/migrate.ts';
 
 export interface AppCore {
   readonly bot: Bot;
@@ -65,6 +67,7 @@ interface ReplaceableParts extends Pick<AppServices, 'random' | 'workers' | 'sto
 export interface AppCoreOptions
   extends Pick<AppServices, 'now' | 'messenger' | 'embeddings'>,
     Partial<ReplaceableParts> {
+  readonly upgrade?: UpgradeContext;
   readonly secrets?: SecretKeys;
   readonly publicUrl?: string;
   readonly accessToken?: string;
@@ -91,7 +94,8 @@ export async function createAppCore(
     options;
   const { workers = startWorkers(), random = Math.random, gradingLimits = CHAT_GRADING_LIMITS } = options;
   // Loading modules blocks this thread. On a busy machine, a connection that was opened meanwhile would time out.
-  const store = options.store ?? (await openStore(databaseUrl).catch(throwDatabaseConfigError));
+  const store =
+    options.store ?? (await openStore(databaseUrl, options.upgrade).catch(throwDatabaseConfigError));
   const [scenarios, commands] = await Promise.all([
     options.scenarios ?? loadScenarios(),
     options.commands ?? loadCommands<Command<FeatureServices>>(),
@@ -163,8 +167,10 @@ export async function createAppCore(
   };
   await loadHomeChannels(services, log);
   return {
-    bot: withWelcomeMessage(createBot(commands, services, log, options.sleep), store, (event) =>
-      buildRoutine({ ...event, store, now }),
+    bot: trackRequests(
+      withWelcomeMessage(createBot(commands, services, log, options.sleep), store, (event) =>
+        buildRoutine({ ...event, store, now }),
+      ),
     ),
     services,
     commands,
@@ -179,6 +185,18 @@ export async function createAppCore(
           command.onTick ? [async (messenger) => command.onTick?.({ ...services, messenger })] : [],
         ),
       }),
+  };
+}
+
+/** An adapter stops waiting for a slow request when it closes, but the request goes on using the store. */
+function trackRequests(bot: Bot): Bot {
+  const { track, waitUntilIdle } = createPendingWork();
+  return {
+    ...bot,
+    handle: (event, onProgress) => track(bot.handle(event, onProgress)),
+    callEndpoint: (request) => track(bot.callEndpoint(request)),
+    complete: (request) => track(bot.complete(request)),
+    waitUntilIdle,
   };
 }
 

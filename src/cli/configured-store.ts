@@ -1,10 +1,16 @@
 import type { Store } from '../app/store/index.ts';
 import { createStore } from '../app/store/index.ts';
-import { migrateIdleDatabase } from '../app/store/migrate.ts';
+import { assertDatabaseIsNotLost } from '../app/store/lost-database.ts';
+import { migrateIdleDatabase, type UpgradeContext } from '../app/store/migrate.ts';
 import { DatabaseOpenError } from '../infra/db/index.ts';
 import { openDatabase } from '../infra/db/open.ts';
 import { readConfig } from '../lib/config.ts';
 import { UsageError } from './command-line.ts';
+
+export const CLI_UPGRADE_CONTEXT: UpgradeContext = {
+  env: process.env,
+  report: (_level, message) => process.stderr.write(`${message}\n`),
+};
 
 /**
  * Reads only DATABASE_URL, so that a malformed unrelated setting doesn't block a maintenance command.
@@ -32,7 +38,10 @@ export async function withConfiguredStore<T>(use: (store: Store) => Promise<T>):
 async function openConfiguredStore(): Promise<Store> {
   try {
     const url = readDatabaseUrl();
-    return createStore(await openDatabase(url, (database) => migrateIdleDatabase(database, url)));
+    await assertDatabaseIsNotLost(url);
+    return createStore(
+      await openDatabase(url, (database) => migrateIdleDatabase(database, url, CLI_UPGRADE_CONTEXT)),
+    );
   } catch (error) {
     if (error instanceof DatabaseOpenError) throw new UsageError(`DATABASE_URL: ${error.message}`);
     throw error;

@@ -55,7 +55,8 @@ import { createWebChatRepository } from '../../infra/db/repositories/web-chat/in
 import { createWorkspaceMembershipRepository } from '../../infra/db/repositories/workspaces.ts';
 import { createGroupCommit, type Database } from '../../infra/db/sql/index.ts';
 import { enableSharedTransactions } from '../../infra/db/sql/shared-transaction.ts';
-import { migrateDatabase } from './migrate.ts';
+import { assertDatabaseIsNotLost } from './lost-database.ts';
+import { migrateDatabase, type UpgradeContext } from './migrate.ts';
 import { repairFutureTimestamps } from './repair-timestamps.ts';
 import { allTables } from './schema.ts';
 
@@ -67,7 +68,7 @@ export function createStore(opened: Database) {
   const { database, transaction } = enableSharedTransactions(opened);
   const answerQueue = createGroupCommit(database, recordAnswers);
   const { deliveries, flush: flushDeliveries } = createDeliveryRepository(database);
-  const privacy = createPrivacyRepository(database, allTables);
+  const learners = { ...createLearnerRepository(database), ...createPrivacyRepository(database, allTables) };
   const erasures = createErasureRepository(database);
   const webChat = createWebChatRepository(database, (id) => erasures.has(toWebAccount(id)));
   return {
@@ -77,11 +78,11 @@ export function createStore(opened: Database) {
       await answerQueue.flush();
       return transaction(work);
     },
-    learners: { ...createLearnerRepository(database), ...privacy },
+    learners,
     erasures,
     workspaces: {
       ...createWorkspaceMembershipRepository(database),
-      ...createWorkspaceExpiryRepository(database, allTables, privacy, webChat),
+      ...createWorkspaceExpiryRepository(database, allTables, { learners, webChat }),
     },
     runs: createRunConfigRepository(database),
     designs: createDesignRepository(database),
@@ -147,6 +148,9 @@ export function createStore(opened: Database) {
  * @example
  * const store = await openStore('file:./data/quorum.db');
  */
-export async function openStore(url: string): Promise<Store> {
-  return createStore(await openDatabase(url, migrateDatabase));
+export async function openStore(url: string, upgrade?: UpgradeContext): Promise<Store> {
+  await assertDatabaseIsNotLost(url);
+  return createStore(
+    await openDatabase(url, (database) => migrateDatabase(database, upgrade && { ...upgrade, url })),
+  );
 }
