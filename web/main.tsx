@@ -11,6 +11,7 @@ import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import { SIGN_IN_PAGE } from '../src/chat/guest-sessions.ts';
 import { Toasts } from './components/Toasts.tsx';
+import { ignoreSecondClicks } from './lib/double-click.ts';
 import { ignoreHeldEnter } from './lib/keyboard.ts';
 import { applyThemePreference } from './lib/theme.ts';
 import { SessionGate } from './shell/SessionGate.tsx';
@@ -22,6 +23,7 @@ if (!root) throw new Error('The page has no #app element.');
 document.querySelector('base')?.setAttribute('href', document.baseURI);
 applyThemePreference();
 ignoreHeldEnter();
+ignoreSecondClicks();
 const isSigningIn = location.pathname === new URL(SIGN_IN_PAGE, document.baseURI).pathname;
 createRoot(root).render(
   <Router base={new URL(document.baseURI).pathname.replace(/\/$/, '')}>

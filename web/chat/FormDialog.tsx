@@ -54,7 +54,12 @@ export function FormDialog({ signedForm, onClose }: { readonly signedForm: Signe
 
   return (
     <div {...ignoreDrops} data-dropping={undefined}>
-      <Dialog title={form.title} className="form-dialog" onClose={onClose}>
+      <Dialog
+        title={form.title}
+        className="form-dialog"
+        hasUnsavedInput={Object.keys(files).length > 0}
+        onClose={onClose}
+      >
         <form className="stack" onSubmit={submit}>
           {about && (
             <div className="prose about">

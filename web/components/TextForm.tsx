@@ -1,4 +1,5 @@
 import { type SubmitEvent, useId, useState } from 'react';
+import { usePendingAction } from '../lib/pending-action.ts';
 import { getErrorText } from './ErrorMessage.tsx';
 import { InlineCode } from './InlineCode.tsx';
 
@@ -27,10 +28,10 @@ export function TextForm({
 }: TextFormProps) {
   const id = useId();
   const [text, setText] = useState(defaultValue);
-  const [error, setError] = useState('');
+  const { run, isBusy, error } = usePendingAction(onSubmit);
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    onSubmit(text).catch((reason) => setError(getErrorText(reason)));
+    void run(text);
   };
   return (
     <form className="stack" onSubmit={submit}>
@@ -51,10 +52,10 @@ export function TextForm({
         </p>
       )}
       <p className="error-text" role="alert">
-        <InlineCode text={error} />
+        <InlineCode text={error === undefined ? '' : getErrorText(error)} />
       </p>
       <div className="toolbar">
-        <button type="submit" className="primary">
+        <button type="submit" className="primary" aria-busy={isBusy}>
           {submitLabel}
         </button>
       </div>

@@ -45,8 +45,8 @@ export function CanvasControls({
   return (
     <>
       <Panel position="bottom-left" className="view-controls">
-        <IconButton icon={Plus} label="Zoom in" shortcut="+" onClick={() => flow.zoomIn()} />
-        <IconButton icon={Minus} label="Zoom out" shortcut="-" onClick={() => flow.zoomOut()} />
+        <IconButton icon={Plus} label="Zoom in" isRepeatable shortcut="+" onClick={() => flow.zoomIn()} />
+        <IconButton icon={Minus} label="Zoom out" isRepeatable shortcut="-" onClick={() => flow.zoomOut()} />
         <IconButton icon={Scan} label="Fit to view" shortcut="0" onClick={onFit} />
         <IconButton icon={WandSparkles} label="Auto layout" shortcut="L" onClick={onLayOut} />
         {onAddNote && <IconButton icon={StickyNote} label="Add a note" shortcut="N" onClick={onAddNote} />}

@@ -90,6 +90,7 @@ export function EditToolbar({ board }: BoardProps) {
       <IconButton
         icon={Undo2}
         label="Undo"
+        isRepeatable
         shortcut="Ctrl+Z"
         disabled={!editor.canUndo}
         onClick={() => stepThroughHistory(board, 'undo')}
@@ -97,6 +98,7 @@ export function EditToolbar({ board }: BoardProps) {
       <IconButton
         icon={Redo2}
         label="Redo"
+        isRepeatable
         shortcut="Ctrl+Shift+Z"
         disabled={!editor.canRedo}
         onClick={() => stepThroughHistory(board, 'redo')}
@@ -121,8 +123,8 @@ export function ViewControls({ board }: BoardProps) {
   const { drawing, flow, view, isMaximized, setIsMaximized } = board;
   return (
     <Panel position="bottom-left" className="view-controls">
-      <IconButton icon={Plus} label="Zoom in" shortcut="+" onClick={() => flow.zoomIn()} />
-      <IconButton icon={Minus} label="Zoom out" shortcut="-" onClick={() => flow.zoomOut()} />
+      <IconButton icon={Plus} label="Zoom in" isRepeatable shortcut="+" onClick={() => flow.zoomIn()} />
+      <IconButton icon={Minus} label="Zoom out" isRepeatable shortcut="-" onClick={() => flow.zoomOut()} />
       <IconButton icon={Scan} label="Fit to view" shortcut="0" onClick={view.showAll} />
       <ExportButton disabled={isDrawingEmpty(drawing)} drawPicture={() => drawBoardPicture(drawing)} />
       <IconButton

@@ -1,5 +1,4 @@
 import { Download } from 'lucide-react';
-import { useRef } from 'react';
 import type { ExerciseDetails } from '../../src/features/exercises/api.ts';
 import { CopyField } from '../components/CopyField.tsx';
 import { Dialog } from '../components/Dialog.tsx';
@@ -16,18 +15,7 @@ interface LocalGradeDialogProps {
 /** Explains how to grade Java in a terminal, and takes the submission code that the grader prints. */
 export function LocalGradeDialog({ exercise, onDownload, onSubmit, onClose }: LocalGradeDialogProps) {
   const { fileName } = exercise.starters.java;
-  // A double click must not record two attempts.
-  const isSending = useRef(false);
-  async function submit(submissionCode: string) {
-    if (isSending.current) return;
-    isSending.current = true;
-    try {
-      await onSubmit(submissionCode);
-      onClose();
-    } finally {
-      isSending.current = false;
-    }
-  }
+  const submit = (submissionCode: string) => onSubmit(submissionCode).then(onClose);
   return (
     <Dialog title="Grade Java in a terminal" className="local-grade" onClose={onClose}>
       <div className="stack">

@@ -55,6 +55,7 @@ export default function CounterexamplePlayer({ brief, text, verdict, onClose }: 
         <button
           type="button"
           aria-label="Previous step"
+          data-repeatable
           aria-disabled={index === 0}
           onClick={() => goTo(index - 1)}
         >
@@ -64,6 +65,7 @@ export default function CounterexamplePlayer({ brief, text, verdict, onClose }: 
           type="button"
           className="primary"
           aria-label="Next step"
+          data-repeatable
           aria-disabled={isAtEnd}
           onClick={() => goTo(index + 1)}
         >

@@ -121,7 +121,7 @@ export function DesignMenus({
       <div>
         <header>
           <h2>Components and data</h2>
-          <IconButton icon={Undo2} label="Undo" onClick={onUndo} />
+          <IconButton icon={Undo2} label="Undo" isRepeatable onClick={onUndo} />
         </header>
         <ul>{renderRows(declarations)}</ul>
         <div className="toolbar">

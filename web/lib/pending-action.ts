@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 
 /** Runs one action at a time, and ignores any that arrives meanwhile. `error` is that of the last one, if it failed. */
-export function usePendingAction<Action>(perform: (action: Action) => Promise<void>) {
+export function usePendingAction<Action>(perform: (action: Action) => Promise<unknown>) {
   const isRunning = useRef(false);
   const [state, setState] = useState<{ readonly isBusy?: boolean; readonly error?: unknown }>({});
   /** Resolves to whether the action ran and succeeded. */

@@ -18,6 +18,7 @@ import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
+import { useDraft } from '../lib/drafts.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 
 const TranslationReadback = lazy(() => import('./TranslationReadback.tsx'));
@@ -27,12 +28,12 @@ interface DescribeDesignButtonProps {
   onJudged(result: SubmissionDetails): Promise<void>;
 }
 
-/** Takes a design in words. Its state outlives the dialog, so closing that to reread the problem loses nothing. */
+/** Takes a design in words. They are kept as a draft, so closing the dialog to reread the problem loses nothing. */
 export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonProps) {
   const { problem, followUp, submissions, translationNotice } = judged;
   const isWide = useIsWideScreen();
   const [isOpen, setIsOpen] = useState(false);
-  const [message, setMessage] = useState('');
+  const [message = '', setMessage] = useDraft(`description/${problem}/${followUp ?? ''}`);
   const [continues, setContinues] = useState(submissions[0]?.origin === 'translated');
   const [pending, setPending] = useState<PendingTranslation>();
   const [isBusy, setIsBusy] = useState(false);
@@ -50,7 +51,7 @@ export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonP
     event.preventDefault();
     run(async () => {
       setPending(await designApi.callSlow('design/describe', { problem, followUp, message, continues }));
-      setMessage('');
+      setMessage(undefined);
       setContinues(true);
     });
   }
@@ -93,7 +94,13 @@ export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonP
         </Suspense>
       </Dialog>
     ) : (
-      <Dialog key={pending?.id} title="Describe your design" className="describe" onClose={close}>
+      <Dialog
+        key={pending?.id}
+        title="Describe your design"
+        className="describe"
+        hasUnsavedInput={false}
+        onClose={close}
+      >
         <form className="stack" onSubmit={describe}>
           {pending && (
             <div role="status">

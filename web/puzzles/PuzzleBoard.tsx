@@ -7,7 +7,7 @@ import {
   type PuzzleView,
 } from '@quorum/judge/puzzle-play';
 import { Check, CircleCheck, CircleX, Pencil, Play, X } from 'lucide-react';
-import { lazy, type MouseEvent, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { AttackBoard } from '../judge/AttackBoard.tsx';
@@ -33,11 +33,6 @@ type Scene = PuzzleView['stage'] | 'watch';
 interface PuzzleBoardProps extends PartProps {
   /** Appears below the takeaway at the end, such as links to a lesson and to the next puzzle. */
   readonly ending?: ReactNode;
-}
-
-/** The second half of a double click may land on an answer that has only just appeared, and that can't be undone. */
-function ignoreSecondClick(event: MouseEvent): void {
-  if (event.detail > 1 && (event.target as Element).closest('.pick')) event.stopPropagation();
 }
 
 export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
@@ -67,7 +62,7 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
   );
 
   return (
-    <div ref={board} className="puzzle-board stack" data-busy={isBusy} onClickCapture={ignoreSecondClick}>
+    <div ref={board} className="puzzle-board stack" data-busy={isBusy}>
       <Progress view={view} current={scene === 'watch' ? 'break' : scene} />
       <div key={scene} ref={lead} className="lead" tabIndex={-1}>
         <Lead view={view} scene={scene} onWatch={() => setHasWatched(false)} />

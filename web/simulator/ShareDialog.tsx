@@ -18,7 +18,7 @@ interface ShareDialogProps {
 export function ShareDialog({ path, command, onClose }: ShareDialogProps) {
   const session = use(SessionContext);
   return (
-    <Dialog title="Share this run" className="share" onClose={onClose}>
+    <Dialog title="Share this run" className="share" hasUnsavedInput={false} onClose={onClose}>
       <div className="stack">
         {session && session.channels.length > 0 && command && (
           <PostForm channels={session.channels} command={command} />

@@ -151,8 +151,20 @@ export function Timeline({ model, palette, timeUs, selectedMessage, onSeek, onSe
               ? 'Drag to pan. Drag the playhead to scrub.'
               : `Drag to scrub.${model.messages.length > 0 ? ' Click an arrow to inspect it.' : ''}`}
         </p>
-        <IconButton icon={ZoomOut} label="Zoom out" disabled={!isZoomed} onClick={() => zoom(0.5)} />
-        <IconButton icon={ZoomIn} label="Zoom in" shortcut="Ctrl+scroll" onClick={() => zoom(2)} />
+        <IconButton
+          icon={ZoomOut}
+          label="Zoom out"
+          isRepeatable
+          disabled={!isZoomed}
+          onClick={() => zoom(0.5)}
+        />
+        <IconButton
+          icon={ZoomIn}
+          label="Zoom in"
+          isRepeatable
+          shortcut="Ctrl+scroll"
+          onClick={() => zoom(2)}
+        />
         <IconButton
           icon={Maximize2}
           label="Show the whole run"

@@ -37,14 +37,28 @@ export function Transport({ model, playhead }: TransportProps) {
         <IconButton
           icon={SkipBack}
           label="Previous key moment"
+          isRepeatable
           shortcut="Shift+←"
           onClick={() => jumpToKeyMoment(-1)}
         />
-        <IconButton icon={ChevronLeft} label="Previous event" shortcut="←" onClick={() => step(-1)} />
-        <IconButton icon={ChevronRight} label="Next event" shortcut="→" onClick={() => step(1)} />
+        <IconButton
+          icon={ChevronLeft}
+          label="Previous event"
+          isRepeatable
+          shortcut="←"
+          onClick={() => step(-1)}
+        />
+        <IconButton
+          icon={ChevronRight}
+          label="Next event"
+          isRepeatable
+          shortcut="→"
+          onClick={() => step(1)}
+        />
         <IconButton
           icon={SkipForward}
           label="Next key moment"
+          isRepeatable
           shortcut="Shift+→"
           onClick={() => jumpToKeyMoment(1)}
         />

@@ -1,6 +1,6 @@
 import type { ToldStory } from '@quorum/sim';
 import { ArrowRight, ScanSearch, Zap } from 'lucide-react';
-import { type MouseEvent, type ReactNode, use, useEffect, useRef } from 'react';
+import { type ReactNode, use, useEffect, useRef } from 'react';
 import type { QuizItemRef } from '../../src/features/practice/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
@@ -27,11 +27,6 @@ interface UnfoldingStoryProps extends PlayerParts {
   /** The buttons that follow the takeaway. */
   readonly contrasts: ReactNode;
   onStageChange(stage: StoryStage): void;
-}
-
-/** An option may appear where Next was, and a learner who is clicking through quickly hasn't chosen it. */
-function ignoreRepeatedClick(event: MouseEvent): void {
-  if (event.detail > 1) event.stopPropagation();
 }
 
 /** Tells a story one moment at a time, asks its prediction, and ends on its takeaway. Nothing shows before its time. */
@@ -91,7 +86,7 @@ export function UnfoldingStory(props: UnfoldingStoryProps) {
   );
 
   return (
-    <div className="unfolding" onClickCapture={typeof stage === 'object' ? ignoreRepeatedClick : undefined}>
+    <div className="unfolding">
       <header>
         <h2>{picture.headline}</h2>
         <p>{story.situation}</p>
@@ -113,12 +108,13 @@ export function UnfoldingStory(props: UnfoldingStoryProps) {
               type="button"
               className="primary"
               ref={nextButton}
+              data-repeatable
               aria-busy={finishing.isBusy}
               onClick={goOn}
             >
               Next <ArrowRight />
             </button>
-            <button type="button" className="ghost" disabled={!previous} onClick={goBack}>
+            <button type="button" className="ghost" disabled={!previous} data-repeatable onClick={goBack}>
               Back
             </button>
             {finishing.error !== undefined && !next && (
