@@ -69,22 +69,28 @@ export async function submitExamDesign(
   text: string,
   context: ExamContext,
 ): Promise<DesignExam> {
-  const { store, learner, now } = context;
+  const { store, learner, eventKey, now } = context;
   assertSenderCan('take-design-exam', context);
   let attempt = findCurrentDesignAttempt(await store.exams.listDesignAttempts(learner.id), now());
   if (attempt?.task && attempt.seed === taskId && attempt.passed === null) {
     const verdict = await judgeInWorker(attempt.task, text, context);
     const isUndecided = verdict.verdict === 'not-judged';
-    if (isFreeToRetry(verdict))
-      return describeUngraded(attempt, text, verdict, 'This didn’t use up your attempt.');
     const at = now();
+    const saveUngraded = () =>
+      store.exams.saveUngradedDesign({ learner: learner.id, event: eventKey, at, text });
+    if (isFreeToRetry(verdict)) {
+      await saveUngraded();
+      return describeUngraded(attempt, text, verdict, 'This didn’t use up your attempt.');
+    }
     const open = attempt;
     attempt = await store.transaction(async () => {
       await recordPractice(context, at);
-      return store.exams.updateDesignAttempt(open, at, ({ undecidedCount }) => {
+      const updated = await store.exams.updateDesignAttempt(open, at, ({ undecidedCount }) => {
         if (isUndecided && undecidedCount < MAX_FREE_UNDECIDED) return { undecidedCount: undecidedCount + 1 };
         return { at, text, verdict, passed: verdict.verdict === 'accepted' };
       });
+      if (updated?.text !== text) await saveUngraded();
+      return updated;
     });
     if (attempt?.seed === taskId && attempt.passed === null) return describeUndecided(attempt, text, verdict);
   }

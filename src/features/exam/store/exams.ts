@@ -39,6 +39,7 @@ import {
   lockRows,
   pipelineQueries,
   prepareQuery,
+  type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
@@ -102,6 +103,19 @@ export const examTables = defineTables((schema) => {
     (t) => [index('exam_design_submissions_learner').on(t.learner)],
   );
 
+  /** The designs that were returned ungraded, and so didn't end their attempt. Only an export reads them. */
+  const examUngradedDesigns = table(
+    'exam_ungraded_designs',
+    {
+      learner: defineLearnerForeignKey(schema).notNull(),
+      /** The key of the request that delivered it. */
+      event: text().notNull(),
+      at: integer().notNull(),
+      text: text().notNull(),
+    },
+    (t) => [primaryKey(t.learner, t.event)],
+  );
+
   /** The extra time that a workspace's administrators have granted to a learner for each attempt. */
   const examAccommodations = table(
     'exam_accommodations',
@@ -120,13 +134,14 @@ export const examTables = defineTables((schema) => {
     until: integer().notNull(),
   });
 
-  return { examAttempts, examDesignSubmissions, examAccommodations, examHolds };
+  return { examAttempts, examDesignSubmissions, examUngradedDesigns, examAccommodations, examHolds };
 });
 
 export type ExamRepository = ReturnType<typeof createExamRepository>;
 
 export function createExamRepository(database: Database) {
-  const { examAttempts, examDesignSubmissions, examAccommodations, examHolds } = examTables(database);
+  const { examAttempts, examDesignSubmissions, examUngradedDesigns, examAccommodations, examHolds } =
+    examTables(database);
 
   const selectAttempt = prepareQuery((db) =>
     db.select().from(examAttempts).where(equalsPlaceholder(examAttempts.id)),
@@ -356,6 +371,10 @@ export function createExamRepository(database: Database) {
           );
         return { ...attempt, ...changes };
       }),
+    /** Keeps a design that was returned ungraded, once per request. */
+    async saveUngradedDesign(design: RowOf<typeof examTables, 'examUngradedDesigns'>): Promise<void> {
+      await database.write((db) => db.insert(examUngradedDesigns).values(design).onConflictDoNothing());
+    },
     /** A design attempt has no time limit, so it counts only for a day, in case it was abandoned. */
     isTakingExam: (learner: number, now: number): Promise<boolean> =>
       database.read(

@@ -73,6 +73,9 @@ it('returns the starter, a notation mistake and a design that times out ungraded
   group.workers.stub(examJudgeJob, () => Promise.reject(new JobTimeoutError(1000)));
   for (let i = 0; i < 3; i++) expect(await submit(solution)).toMatch(/ran out of time.*didn’t use up/s);
   expect(await ana.run('/assess design')).toContain('Speeds and prices');
+  const { examUngradedDesigns } = await group.store.learners.exportData(await ana.getLearnerId());
+  expect(examUngradedDesigns).toHaveLength(6);
+  expect(examUngradedDesigns).toContainEqual(expect.objectContaining({ text: 'users -> api' }));
 });
 
 it('allows only two guesses at the sizes with a design that the judge cannot decide, and reveals no figures', {
@@ -95,6 +98,9 @@ on total:
   expect(ana.replyText).not.toMatch(/cores|utilization/);
   expect(await submit(withHandWrittenCache)).toContain('If that happens again, it counts as not passed');
   expect(await submit(withHandWrittenCache)).toContain('Design exam: not passed');
+  expect((await group.store.learners.exportData(await ana.getLearnerId())).examUngradedDesigns).toHaveLength(
+    2,
+  );
 });
 
 it.each([
