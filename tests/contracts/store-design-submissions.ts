@@ -2,7 +2,6 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { MAX_OWN_PROBLEMS } from '../../src/features/design/own-problems/rules.ts';
-import { MAX_KEPT_SUBMISSIONS } from '../../src/features/design/store/submissions.ts';
 import {
   createCardState,
   createChatUser,
@@ -102,19 +101,36 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
       ]);
     });
 
-    it('keeps the solves and disputes while later versions of the judge reject everything', async () => {
+    it('keeps every submission and dispute, and lists them a page at a time', async () => {
       const { designSubmissions } = getFixture().store;
       const ana = await createLearner('Ana');
-      await submit(ana, 1, 'rejected');
-      await designSubmissions.dispute(ana, (await submit(ana, 2, 'rejected')).id, '');
-      await submit(ana, 3, 'accepted');
-      await submit(ana, 4, 'accepted');
-      for (let n = 5; n <= 5 + MAX_KEPT_SUBMISSIONS; n++) await submit(ana, n, 'rejected');
-      const older = (await designSubmissions.list(ana, PAYMENTS)).slice(MAX_KEPT_SUBMISSIONS);
-      expect(older.map(({ verdict }) => verdict.judgeVersion)).toEqual([4, 3, 2]);
+      const ids: number[] = [];
+      for (let n = 1; n <= 30; n++) {
+        const { id } = await submit(ana, n, n === 3 || n === 4 ? 'accepted' : 'rejected');
+        if (n <= 7) await designSubmissions.dispute(ana, id, '');
+        ids.unshift(id);
+      }
+      expect(await designSubmissions.listDisputed()).toHaveLength(7);
+      const first = await designSubmissions.listPage(ana, PAYMENTS, { size: 15 });
+      const second = await designSubmissions.listPage(ana, PAYMENTS, { size: 15, beforeId: ids[14] });
+      expect([...first.submissions, ...second.submissions].map(({ id }) => id)).toEqual(ids);
+      expect([first.hasEarlierSubmissions, second.hasEarlierSubmissions]).toEqual([true, false]);
+      expect(await designSubmissions.findSolution(ana, PAYMENTS)).toMatchObject({ text: 'design 4' });
       expect(await designSubmissions.listProgress(ana)).toMatchObject([
         { status: 'solved', solvedAt: TEST_NOON_MS + 3 },
       ]);
+    });
+
+    it('keeps the latest description of every problem', async () => {
+      const { designTranslations } = getFixture().store;
+      const ana = await createLearner('Ana');
+      for (const n of [0, ...Array(30).keys()])
+        await designTranslations.replace(
+          ana,
+          { problem: `problem-${n}`, followUp: 0 },
+          { messages: ['A queue.'] },
+        );
+      expect(await designTranslations.list(ana)).toHaveLength(30);
     });
 
     it('lists the latest solutions, with what a later judge said if their author saved that', async () => {

@@ -5,24 +5,29 @@ import { MAX_DISPUTE_NOTE_LENGTH } from '../../src/features/design/browser.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { designApi } from '../design/api.ts';
+import { useDraft } from '../lib/drafts.ts';
+import { refuseExcessLength } from '../lib/length-limit.ts';
+import { usePendingAction } from '../lib/pending-action.ts';
 
 interface DisputeButtonProps {
   /** One of the user's own submissions. */
   readonly submission: Pick<DesignSubmission, 'id' | 'isDisputed'>;
   /** Called to reload the submission. */
-  onDisputed(): void;
+  onDisputed(submission: DesignSubmission): void;
 }
 
 export function DisputeButton({ submission: { id, isDisputed }, onDisputed }: DisputeButtonProps) {
   const [isOpen, setIsOpen] = useState(false);
-  const [error, setError] = useState<unknown>();
-  const submit = (event: SubmitEvent<HTMLFormElement>) => {
+  const [note = '', setNote] = useDraft(`dispute/${id}`);
+  const { run, isBusy, error } = usePendingAction<void>(async () => {
+    const { submission } = await designApi.call('design/dispute', { id, note });
+    setNote(undefined);
+    setIsOpen(false);
+    onDisputed(submission);
+  });
+  const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    const note = String(new FormData(event.currentTarget).get('note'));
-    designApi.call('design/dispute', { id, note }).then(() => {
-      setIsOpen(false);
-      onDisputed();
-    }, setError);
+    void run();
   };
   if (isDisputed)
     return (
@@ -36,7 +41,7 @@ export function DisputeButton({ submission: { id, isDisputed }, onDisputed }: Di
         <Flag /> Dispute this verdict
       </button>
       {isOpen && (
-        <Dialog title="Dispute this verdict" onClose={() => setIsOpen(false)}>
+        <Dialog title="Dispute this verdict" hasUnsavedInput={false} onClose={() => setIsOpen(false)}>
           <form className="stack" onSubmit={submit}>
             <p>
               This saves your design and its verdict for the person who runs this server to review. In an
@@ -44,11 +49,17 @@ export function DisputeButton({ submission: { id, isDisputed }, onDisputed }: Di
             </p>
             <label className="stack">
               Why is the verdict wrong? (optional)
-              <textarea name="note" rows={4} maxLength={MAX_DISPUTE_NOTE_LENGTH} />
+              <textarea
+                ref={refuseExcessLength(note.length, MAX_DISPUTE_NOTE_LENGTH)}
+                rows={4}
+                readOnly={isBusy}
+                value={note}
+                onChange={({ target }) => setNote(target.value)}
+              />
             </label>
             {error !== undefined && <ErrorMessage error={error} />}
             <div className="toolbar">
-              <button type="submit" className="primary">
+              <button type="submit" className="primary" aria-busy={isBusy}>
                 Send dispute
               </button>
             </div>

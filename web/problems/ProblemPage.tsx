@@ -1,7 +1,7 @@
 import './problems.css';
 import { useParams, useSearchParams } from 'wouter';
 import type { JudgeTarget } from '../../src/features/design/api.ts';
-import { findSolution, isOwnProblemId, isSolved } from '../../src/features/design/browser.ts';
+import { isOwnProblemId, isSolved } from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Page, PendingPage, RedirectPage, useDocumentTitle } from '../components/Page.tsx';
@@ -60,7 +60,7 @@ function Problem({ name, wantedFollowUp }: { readonly name: string; readonly wan
       key={String(isFollowUp)}
       judged={query.data}
       problem={catalog.data}
-      originalSolution={isFollowUp ? findSolution(original.data?.submissions ?? [])?.text : undefined}
+      originalSolution={isFollowUp ? original.data?.solution?.text : undefined}
       nextTutorial={isTutorial ? tutorials[tutorialIndex + 1] : undefined}
       firstTutorial={
         isTutorial || list.data.problems.some(({ status }) => isSolved(status)) ? undefined : tutorials[0]
@@ -85,7 +85,7 @@ function OwnProblem({ problem, followUp }: JudgeTarget) {
     <WithoutLinks>
       <ProblemWorkspace
         judged={query.data}
-        originalSolution={findSolution(original.data?.submissions ?? [])?.text}
+        originalSolution={original.data?.solution?.text}
         update={query.mutate}
       />
     </WithoutLinks>

@@ -53,6 +53,7 @@ import { ShareDesignButton } from './ShareDesignButton.tsx';
 import { SizingOnlyLink, Statement } from './Statement.tsx';
 import { SubmissionList } from './SubmissionList.tsx';
 import { useRecheck } from './useRecheck.ts';
+import { useSubmissionHistory } from './useSubmissionHistory.ts';
 
 interface ProblemWorkspaceProps {
   readonly judged: JudgedProblemDetails;
@@ -83,9 +84,12 @@ export function ProblemWorkspace({
   firstTutorial,
   update,
 }: ProblemWorkspaceProps) {
-  const { followUp, brief, starter, flawedDesign, submissions, own } = judged;
+  const { followUp, brief, starter, flawedDesign, own } = judged;
+  const submissionHistory = useSubmissionHistory(judged);
+  const { submissions } = submissionHistory;
+  const knownSubmissions = compact([...submissions, judged.solution]);
   const target = { problem: judged.problem, followUp };
-  const tutorialOffer = firstTutorial && !findSolution(submissions) && (
+  const tutorialOffer = firstTutorial && !judged.solution && (
     <p className="hint">
       New here? <Link href={`/problems/${firstTutorial.id}`}>Try tutorial 1</Link>.
     </p>
@@ -118,13 +122,13 @@ export function ProblemWorkspace({
   const importBase = text === flawedDesign ? starter : text;
   const [latestResult, setLatestResult] = useState<SubmissionDetails>();
   const [verdictElement, setVerdictElement] = useState<HTMLElement | null>(null);
-  const shown = opened ? submissions.find(({ id }) => id === opened.submissionId) : latest;
+  const shown = opened ? knownSubmissions.find(({ id }) => id === opened.submissionId) : latest;
   const diagram = useSequenceDiagram(
     shown && { id: shown.id, verdict: getShownVerdict(shown) },
     latestResult,
   );
   const isCurrent = ({ problemVersion }: DesignSubmission) => problemVersion === own?.version;
-  const solution = findSolution(submissions.filter(isCurrent));
+  const solution = findSolution(knownSubmissions.filter(isCurrent));
   const renderTask = (onOpen?: () => void) =>
     isColleaguesDesign(text, flawedDesign) && (
       <FlawedDesignTask
@@ -150,7 +154,11 @@ export function ProblemWorkspace({
   }
   async function showResult(result: SubmissionDetails) {
     setLatestResult(result);
-    await update({ ...judged, status: result.status, submissions: [result.submission, ...submissions] });
+    await update({
+      ...judged,
+      status: result.status,
+      submissions: [result.submission, ...judged.submissions],
+    });
   }
   function open(design: OpenedDesign) {
     setOpened(design);
@@ -218,7 +226,15 @@ export function ProblemWorkspace({
         onShowAnswer={() => selectTab('answer')}
       />
     ),
-    dispute: !own && <DisputeButton submission={shown} onDisputed={() => update()} />,
+    dispute: !own && (
+      <DisputeButton
+        submission={shown}
+        onDisputed={(disputed) => {
+          submissionHistory.replace(disputed);
+          void update();
+        }}
+      />
+    ),
   };
   const getVerdictPane = (isShown: boolean) =>
     isWide ? { element: isShown ? verdictElement : null, show: () => selectTab('verdict') } : undefined;
@@ -330,7 +346,7 @@ export function ProblemWorkspace({
       id: 'submissions',
       label: 'Submissions',
       content: (
-        <SubmissionList submissions={submissions} openedId={opened?.submissionId} onOpen={openSubmission} />
+        <SubmissionList history={submissionHistory} openedId={opened?.submissionId} onOpen={openSubmission} />
       ),
     },
     {

@@ -34,7 +34,8 @@ export const judgeActions = {
     summary: judgedProblemArgs,
     /** Shows the whole brief. */
     requirements: judgedProblemArgs,
-    history: judgedProblemArgs,
+    /** Lists the latest submissions, or those before the one with `beforeId`. */
+    history: judgedProblemArgs.extend({ beforeId: integerArg.optional() }),
     /** A select supplies the id of the submission. */
     submission: noArgs,
   }),

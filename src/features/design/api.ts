@@ -67,6 +67,8 @@ export type JudgeApi = {
   'design/recheck': { input: { target?: JudgeTarget }; output: Record<string, never> };
   /** Stress-tests a design, and keeps nothing. It is refused if the design fails Paths, and in an interview or an exam. */
   'design/stress': { input: StressRequest; output: StressResult };
+  /** Lists the user's submissions to a problem that came before the one with `beforeId`. */
+  'design/submissions': { input: JudgeTarget & { beforeId: number }; output: SubmissionPage };
   /** Opens one of the user's own submissions. */
   'design/submission': { input: { id: number }; output: SubmissionDetails };
   /** Returns one hint as Markdown. `index` is below the problem's `hintCount`, or its count for `test`. */
@@ -188,7 +190,15 @@ export interface JudgedProblemSummary {
   }[];
 }
 
-export interface JudgedProblemDetails extends JudgeTarget {
+/** A part of the learner's submissions to a problem. */
+export interface SubmissionPage {
+  /** The most recent comes first. */
+  readonly submissions: readonly DesignSubmission[];
+  readonly hasEarlierSubmissions: boolean;
+}
+
+/** It has the learner's latest submissions, and `design/submissions` has the earlier ones. */
+export interface JudgedProblemDetails extends JudgeTarget, SubmissionPage {
   readonly title: string;
   readonly isTutorial: boolean;
   /** The interviewer's prompt or the tutorial's text, as Markdown. */
@@ -222,8 +232,8 @@ export interface JudgedProblemDetails extends JudgeTarget {
   }[];
   /** Set if only the sizes are tested. It names the exercise or lesson that covers the rest. */
   readonly sizingOnly?: Specification['sizingOnly'];
-  /** The learner's submissions that are still kept, most recent first. */
-  readonly submissions: readonly DesignSubmission[];
+  /** The learner's latest accepted submission, however many have followed it. */
+  readonly solution?: DesignSubmission;
 }
 
 export interface DesignSubmission extends JudgeTarget {

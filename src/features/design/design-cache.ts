@@ -32,7 +32,7 @@ export function evictDesigns(ids: readonly string[], { cluster }: Pick<DesignCac
   for (const id of ids) cacheDesign(id, undefined, cluster);
 }
 
-/** Saves a design's text for the current learner and returns an id that anyone can use to open it. */
+/** Saves a design's text for the current learner and returns its id. */
 export async function saveDesign(
   text: string,
   { store, learner, cluster }: DesignCacheContext,
@@ -42,12 +42,10 @@ export async function saveDesign(
   return id;
 }
 
-/** Loads a design from the database, which alone knows whether it was deleted, and caches it for forms. */
-export async function loadDesign(
+/** Loads a design that the current learner has saved. Its id alone gives nobody access. */
+export async function loadOwnDesign(
   id: string,
-  { store, cluster }: DesignCacheContext,
+  { store, learner }: DesignCacheContext,
 ): Promise<string | undefined> {
-  const text = await store.designs.get(id);
-  cacheDesign(id, text, cluster);
-  return text;
+  return (await store.designs.listIds(learner.id)).includes(id) ? store.designs.get(id) : undefined;
 }

@@ -78,6 +78,14 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
       return context.workers.run(stressJob, { ...request, ...toJobInput(target, request.text) });
     },
   },
+  'design/submissions': {
+    input: targetSchema.extend({ beforeId: z.int().min(0) }),
+    policy: allowAll,
+    async run({ beforeId, ...request }, context) {
+      const target = await requireUnlockedTarget(request, context);
+      return context.store.designSubmissions.listPage(context.learner.id, target, { beforeId });
+    },
+  },
   'design/submission': {
     input: idSchema,
     policy: allowAll,

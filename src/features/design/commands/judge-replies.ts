@@ -42,7 +42,6 @@ import {
   BLANK_PAGE_TASK,
   explainDescribing,
   FLAWED_DESIGN_TASK,
-  findSolution,
   formatFollowUp,
   formatTargetTitle,
   getRecheckState,
@@ -327,8 +326,7 @@ export async function buildOpeningReply(target: ResolvedTarget, context: DesignC
 
 export async function buildBriefReply(target: ResolvedTarget, context: DesignContext): Promise<Reply> {
   await recheckSolutions(context, target);
-  const { status, followUps, submissions, own } = await describeJudgedProblem(target, context);
-  const solution = findSolution(submissions);
+  const { status, followUps, submissions, solution, own } = await describeJudgedProblem(target, context);
   const latestSubmission = await findLatestSubmission(target, context);
   const writeButton = await createDraftButton(target, latestSubmission, context);
   const args = toActionArgs(target);
@@ -563,12 +561,20 @@ export async function buildSubmissionReply(
   );
 }
 
+/** A page must fit in a menu. */
+const HISTORY_PAGE_SIZE = 20;
+
 export async function buildHistoryReply(
   target: ResolvedTarget,
+  beforeId: number | undefined,
   { store, learner }: DesignContext,
 ): Promise<Reply> {
-  const submissions = await store.designSubmissions.list(learner.id, target);
-  if (submissions.length === 0)
+  const { submissions, hasEarlierSubmissions } = await store.designSubmissions.listPage(learner.id, target, {
+    beforeId,
+    size: HISTORY_PAGE_SIZE,
+  });
+  const oldest = submissions.at(-1);
+  if (!oldest)
     return privateReply(
       text('You haven’t submitted a design for this problem.'),
       buttons(createBriefButton(target)),
@@ -576,7 +582,7 @@ export async function buildHistoryReply(
   const formatEntry = (one: DesignSubmission, index: number) =>
     `${index + 1}. ${formatVerdictTitle(one.verdict)}${isNoLongerPassing(one) ? formatRecheckState('failing') : ''}${one.isDisputed ? ' (disputed)' : ''}`;
   return privateReply(
-    heading(`${formatTargetTitle(target)}: your submissions`),
+    heading(`${formatTargetTitle(target)}: your ${beforeId === undefined ? '' : 'earlier '}submissions`),
     text(
       submissions
         .map(
@@ -591,7 +597,17 @@ export async function buildHistoryReply(
       placeholder: 'Open a submission',
       options: submissions.map((one, index) => ({ value: String(one.id), label: formatEntry(one, index) })),
     },
-    buttons(createBriefButton(target)),
+    buttons(
+      createBriefButton(target),
+      ...(hasEarlierSubmissions
+        ? [
+            {
+              action: judgeActions.history.id({ ...toActionArgs(target), beforeId: oldest.id }),
+              label: 'Earlier submissions',
+            },
+          ]
+        : []),
+    ),
   );
 }
 

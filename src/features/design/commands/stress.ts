@@ -77,7 +77,7 @@ export const stressSubcommand = defineSubcommand<DesignServices, typeof stressIn
 /** Returns the text that the editor would open with, unless that is the starter. */
 async function loadDesignText(target: ResolvedTarget, { store, learner }: DesignContext): Promise<string> {
   const [draft] = await store.drafts.listVersions(learner.id, getProblemDraftName(target));
-  const designText = draft?.text ?? (await store.designSubmissions.list(learner.id, target))[0]?.text;
+  const designText = draft?.text ?? (await store.designSubmissions.list(learner.id, target, 1))[0]?.text;
   if (designText !== undefined) return designText;
   throw new UserError(
     `You have no design for \`${target.problem}\` yet. Write one with \`/design submit ${target.problem}\`, or attach a file.`,

@@ -37,7 +37,7 @@ import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
 import { formatFollowUp, getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
-import { loadDesign } from '../design-cache.ts';
+import { loadOwnDesign } from '../design-cache.ts';
 import { attackSubmission } from '../judge/attack.ts';
 import {
   buildImportReply,
@@ -368,12 +368,14 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     policy: allowAll,
     ackMode: 'private',
     async run({ args }, context) {
-      // The design is public, but a stray click must not replace an onlooker's draft or count as their attempt.
-      if (args.authorId !== context.learner.id)
-        throw new UserError('That is someone else’s design. Use `/design submit` to submit your own.');
-      const pasted = await loadDesign(args.designId, context);
-      if (!pasted) throw new UserError('That design is no longer available. Paste it again to submit it.');
-      return judgeAndReply(toTarget(args), pasted, context);
+      // Anyone can forge a button, so `authorId` only chooses the words of the refusal.
+      const pasted = await loadOwnDesign(args.designId, context);
+      if (pasted) return judgeAndReply(toTarget(args), pasted, context);
+      throw new UserError(
+        args.authorId === context.learner.id
+          ? 'That design is no longer available. Paste it again to submit it.'
+          : 'That is someone else’s design. Use `/design submit` to submit your own.',
+      );
     },
   },
   hint: {
@@ -390,7 +392,8 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
   history: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildHistoryReply(await resolveTarget(args, context), context),
+    run: async ({ args }, context) =>
+      buildHistoryReply(await resolveTarget(args, context), args.beforeId, context),
   },
   submission: {
     policy: allowAll,

@@ -15,7 +15,7 @@ import { formatFollowUpSlug, getProblemDraftName } from '../../../lib/drafts.ts'
 import type { Drawing } from '../../../lib/drawing.ts';
 import { judgeActions } from '../actions.ts';
 import type { DesignSubmission, JudgeTarget } from '../api.ts';
-import { findSolution, formatTargetTitle } from '../browser.ts';
+import { formatTargetTitle } from '../browser.ts';
 import { importDrawingJob } from '../jobs.ts';
 import type { JudgeContext } from '../services.ts';
 import { isAnswerReserved, type ReservationContext } from './reserved-answers.ts';
@@ -81,13 +81,9 @@ export const hasDraft = (target: JudgeTarget, { user }: JudgeContext): boolean =
 
 /** A follow-up changes a problem that the learner has solved, so it starts from their solution. */
 export async function findLatestSubmission(target: ResolvedTarget, { store, learner }: JudgeContext) {
-  const [latest] = await store.designSubmissions.list(learner.id, target);
+  const [latest] = await store.designSubmissions.list(learner.id, target, 1);
   if (latest || target.followUp === 0) return latest;
-  const originals = await store.designSubmissions.list(learner.id, {
-    problem: target.problem,
-    followUp: 0,
-  });
-  return findSolution(originals);
+  return store.designSubmissions.findSolution(learner.id, { problem: target.problem, followUp: 0 });
 }
 
 /** Adds a drawing's components to the learner's draft. Nothing is judged, because a drawing has no tables or flows. */

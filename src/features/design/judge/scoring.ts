@@ -14,13 +14,13 @@ export async function creditSolution(
   context: JudgeContext,
 ): Promise<string | undefined> {
   const { id, problem, followUp, origin, at } = submission;
-  const earlier = (await context.store.designSubmissions.list(context.learner.id, target)).filter(
+  const earlier = (await context.store.designSubmissions.listTexts(context.learner.id, target)).filter(
     (one) => one.id < id,
   );
-  const isAccepted = ({ verdict }: DesignSubmission) => verdict.verdict === 'accepted';
+  const isFirstSolution = submission.verdict.verdict === 'accepted' && !earlier.some((one) => one.isAccepted);
   // A tutorial guides you to the answer, and anyone can write a problem that takes no work to solve.
   const isProblem = !target.own && !target.isTutorial && followUp === 0;
-  if (isProblem && origin !== 'assistant' && isAccepted(submission) && !earlier.some(isAccepted))
+  if (isProblem && origin !== 'assistant' && isFirstSolution)
     return describeAward(await recordFinishedProblem(problem, context, at)) || undefined;
   if (!earlier.some(({ text }) => text.trim() === submission.text.trim())) await recordPractice(context, at);
   return undefined;

@@ -103,7 +103,8 @@ export async function describeJudgedProblem(
       name,
       status: getProblemStatus(progress, { problem, followUp: i + 1 }),
     })),
-    submissions: await store.designSubmissions.list(learner.id, target),
+    ...(await store.designSubmissions.listPage(learner.id, target)),
+    solution: await store.designSubmissions.findSolution(learner.id, target),
     translationNotice: translatorModel?.translationNotice,
   };
   if (!target.own) return details;
@@ -178,7 +179,7 @@ async function findOrigin(
   context: JudgeContext,
 ): Promise<DesignSubmission['origin']> {
   const { store, learner } = context;
-  const earlier = await store.designSubmissions.list(learner.id, target);
+  const earlier = await store.designSubmissions.listTexts(learner.id, target);
   const normalized = texts.map(normalizeDesignText);
   const original = earlier.find((one) => one.origin && normalized.includes(normalizeDesignText(one.text)));
   return original?.origin ?? (canSender('compete', context) ? undefined : 'assistant');
@@ -221,24 +222,24 @@ export function requireHint({ summary }: ResolvedTarget, index: number, test?: T
   return hint;
 }
 
-/** @throws UserError if the submission is another learner's or is no longer kept. */
+/** @throws UserError if the submission is another learner's or was deleted with its problem. */
 export const requireSubmission = async (id: number, { store, learner }: JudgeContext) =>
-  assertKept(await store.designSubmissions.get(learner.id, id));
+  assertFound(await store.designSubmissions.get(learner.id, id));
 
 /**
  * Saves one of the learner's submissions for the operator, who lists them with `quorum disputes`.
  *
- * @throws UserError if the submission is another learner's or is no longer kept, or if a user wrote its problem.
+ * @throws UserError if the submission is another learner's, or if a user wrote its problem.
  */
 export async function disputeSubmission(id: number, note: string, context: JudgeContext) {
   if (isOwnProblemId((await requireSubmission(id, context)).problem))
     throw new UserError('This verdict can’t be disputed, because the problem is private to its author.');
-  return assertKept(await context.store.designSubmissions.dispute(context.learner.id, id, note.trim()));
+  return assertFound(await context.store.designSubmissions.dispute(context.learner.id, id, note.trim()));
 }
 
-function assertKept(submission: DesignSubmission | undefined): DesignSubmission {
+function assertFound(submission: DesignSubmission | undefined): DesignSubmission {
   if (submission) return submission;
   throw new UserError(
-    'That submission isn’t yours or is no longer kept. Use `/design submit` to see your problems.',
+    'That submission isn’t yours or no longer exists. Use `/design submit` to see your problems.',
   );
 }

@@ -13,7 +13,7 @@ import {
 export const designTables = defineTables((schema) => {
   const { table, integer, text, primaryKey, index } = schema;
 
-  /** One row per design and learner who saved it. Anyone with the ID can open it until all of them are erased. */
+  /** One row per design and learner who saved it. Its ID doesn't entitle anyone else to open it. */
   const designs = table(
     'designs',
     {
@@ -59,6 +59,7 @@ export function createDesignRepository(database: Database) {
       const rows = await database.read((db) => selectIds(db, { learner: learnerId }));
       return rows.map(({ id }) => id);
     },
+    /** Returns anyone's design. The caller decides who may see it. */
     get: (id: string): Promise<string | undefined> => database.read((db) => getText(db, id.toLowerCase())),
   };
 }

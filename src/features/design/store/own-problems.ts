@@ -17,6 +17,7 @@ import { getProblemDraftName } from '../../../lib/drafts.ts';
 import type { ProblemReading } from '../jobs.ts';
 import { MAX_OWN_PROBLEMS, OWN_PROBLEM_ID_PREFIX } from '../own-problems/rules.ts';
 import { designSubmissionTables } from './submissions.ts';
+import { designTranslationTables } from './translations.ts';
 
 export const ownProblemTables = defineTables((schema) => {
   const { table, integer, text, json, boolean, index } = schema;
@@ -49,6 +50,7 @@ export type OwnProblemRepository = ReturnType<typeof createOwnProblemRepository>
 export function createOwnProblemRepository(database: Database) {
   const { ownProblems: problems } = ownProblemTables(database);
   const { designSubmissions: submissions } = designSubmissionTables(database);
+  const { designTranslations: translations } = designTranslationTables(database);
   const { drafts } = draftTables(database);
 
   return {
@@ -133,7 +135,7 @@ export function createOwnProblemRepository(database: Database) {
       );
       return row?.text;
     },
-    /** Deletes one of the learner's problems, with their submissions and drafts for it. */
+    /** Deletes one of the learner's problems, with their submissions, descriptions and drafts for it. */
     delete: (learner: number, id: string): Promise<void> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [learner]);
@@ -142,6 +144,9 @@ export function createOwnProblemRepository(database: Database) {
         await tx
           .delete(submissions)
           .where(and(eq(submissions.learner, learner), eq(submissions.problem, id)));
+        await tx
+          .delete(translations)
+          .where(and(eq(translations.learner, learner), eq(translations.problem, id)));
         const draftName = getProblemDraftName({ problem: id, followUp: 0 });
         await tx.delete(drafts).where(and(eq(drafts.learner, learner), like(drafts.name, `${draftName}%`)));
       }),

@@ -2,21 +2,13 @@
 
 import type { Verdict } from '@quorum/judge/verdict';
 import { getElementOrThrow } from '@quorum/util';
-import { and, desc, eq, gte, inArray, isNotNull, max, notLike, sql } from 'drizzle-orm';
+import { and, desc, eq, gte, inArray, isNotNull, lt, max, notLike, type SQL, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
-import {
-  type Database,
-  defineTables,
-  fetchFirstRow,
-  type RowOf,
-  type Transaction,
-} from '../../../infra/db/sql/index.ts';
-import type { DesignSubmission, JudgeTarget, ProblemStatus } from '../api.ts';
+import { type Database, defineTables, fetchFirstRow, type RowOf } from '../../../infra/db/sql/index.ts';
+import type { DesignSubmission, JudgeTarget, ProblemStatus, SubmissionPage } from '../api.ts';
 import { OWN_PROBLEM_ID_PREFIX } from '../own-problems/rules.ts';
 
-/** For each problem, a learner keeps this many of their latest submissions, and of their latest disputed ones. */
-export const MAX_KEPT_SUBMISSIONS = 20;
-const MAX_KEPT_DISPUTES = 5;
+const DEFAULT_PAGE_SIZE = 50;
 
 export const designSubmissionTables = defineTables((schema) => {
   const { table, permanentId, integer, smallInteger, text, json, boolean, primaryKey, index, uniqueIndex } =
@@ -106,22 +98,11 @@ export function createDesignSubmissionRepository(database: Database) {
   const matchOwnId = (learner: number, id: number) =>
     and(eq(submissions.learner, learner), eq(submissions.id, id));
 
-  /** Keeps the latest submissions, the latest disputed ones, and the first and latest accepted ones. */
-  async function prune(tx: Transaction, learner: number, target: JudgeTarget): Promise<void> {
-    const { id, isAccepted, disputeNote } = submissions;
-    const rows = await tx
-      .select({ id, isAccepted, disputeNote })
-      .from(submissions)
-      .where(matchTarget(learner, target))
-      .orderBy(id);
-    const kept = new Set([
-      ...rows.slice(-MAX_KEPT_SUBMISSIONS),
-      ...rows.filter((row) => row.disputeNote !== null).slice(-MAX_KEPT_DISPUTES),
-      rows.find((row) => row.isAccepted),
-      rows.findLast((row) => row.isAccepted),
-    ]);
-    const staleIds = rows.filter((row) => !kept.has(row)).map((row) => row.id);
-    if (staleIds.length > 0) await tx.delete(submissions).where(inArray(id, staleIds));
+  async function selectLatest(condition: SQL | undefined, limit: number): Promise<DesignSubmission[]> {
+    const rows = await database.read((db) =>
+      db.select().from(submissions).where(condition).orderBy(desc(submissions.id)).limit(limit),
+    );
+    return rows.map(toSubmission);
   }
 
   return {
@@ -142,10 +123,9 @@ export function createDesignSubmissionRepository(database: Database) {
           .insert(submissions)
           .values({ ...submission, learner, event, isAccepted })
           .returning();
-        await prune(tx, learner, submission);
         return toSubmission(getElementOrThrow(inserted, 0));
       }),
-    /** Returns a submission, unless it belongs to another learner or is no longer kept. */
+    /** Returns a submission, unless it belongs to another learner. */
     async get(learner: number, id: number): Promise<DesignSubmission | undefined> {
       const row = await database.read((db) =>
         fetchFirstRow(db.select().from(submissions).where(matchOwnId(learner, id))),
@@ -159,19 +139,42 @@ export function createDesignSubmissionRepository(database: Database) {
       );
       return row && toSubmission(row);
     },
-    /** Returns the learner's submissions to a problem, most recent first. */
-    async list(learner: number, target: JudgeTarget): Promise<readonly DesignSubmission[]> {
-      const rows = await database.read((db) =>
-        db.select().from(submissions).where(matchTarget(learner, target)).orderBy(desc(submissions.id)),
-      );
-      return rows.map(toSubmission);
+    /** Returns a page of the learner's submissions to a problem: the latest, or those before the one with `beforeId`. */
+    async listPage(
+      learner: number,
+      target: JudgeTarget,
+      { beforeId, size = DEFAULT_PAGE_SIZE }: { readonly beforeId?: number; readonly size?: number } = {},
+    ): Promise<SubmissionPage> {
+      const isEarlier = beforeId === undefined ? undefined : lt(submissions.id, beforeId);
+      const found = await selectLatest(and(matchTarget(learner, target), isEarlier), size + 1);
+      return { submissions: found.slice(0, size), hasEarlierSubmissions: found.length > size };
     },
-    /** Returns the learner's accepted submissions to every problem, oldest first, without their verdicts. */
-    listAccepted(learner: number) {
-      const { problem, followUp, at, text } = submissions;
+    /** Returns the learner's latest submissions to a problem, most recent first. */
+    list: (
+      learner: number,
+      target: JudgeTarget,
+      limit = DEFAULT_PAGE_SIZE,
+    ): Promise<readonly DesignSubmission[]> => selectLatest(matchTarget(learner, target), limit),
+    /** Returns the learner's latest accepted submission to a problem. */
+    findSolution: async (learner: number, target: JudgeTarget): Promise<DesignSubmission | undefined> =>
+      (await selectLatest(and(matchTarget(learner, target), eq(submissions.isAccepted, true)), 1))[0],
+    /** Returns all of the learner's submissions to a problem, most recent first, without their verdicts, which are large. */
+    listTexts(learner: number, target: JudgeTarget) {
+      const { id, text, isAccepted, origin } = submissions;
       return database.read((db) =>
         db
-          .select({ problem, followUp, at, text })
+          .select({ id, text, isAccepted, origin })
+          .from(submissions)
+          .where(matchTarget(learner, target))
+          .orderBy(desc(id)),
+      );
+    },
+    /** Returns the learner's accepted submissions to every problem, oldest first, without their texts or verdicts. */
+    listAccepted(learner: number) {
+      const { problem, followUp, at } = submissions;
+      return database.read((db) =>
+        db
+          .select({ problem, followUp, at })
           .from(submissions)
           .where(and(matchBuiltIn(learner), eq(submissions.isAccepted, true)))
           .orderBy(submissions.id),
@@ -195,22 +198,11 @@ export function createDesignSubmissionRepository(database: Database) {
       await database.write((db) => db.update(submissions).set({ recheck }).where(matchOwnId(learner, id)));
     },
     /** Returns up to `limit` of the submissions since a time that were not accepted, most recent first. */
-    async listUnaccepted(
-      learner: number,
-      since: number,
-      limit: number,
-    ): Promise<readonly DesignSubmission[]> {
-      const { isAccepted, at } = submissions;
-      const rows = await database.read((db) =>
-        db
-          .select()
-          .from(submissions)
-          .where(and(matchBuiltIn(learner), eq(isAccepted, false), gte(at, since)))
-          .orderBy(desc(submissions.id))
-          .limit(limit),
-      );
-      return rows.map(toSubmission);
-    },
+    listUnaccepted: (learner: number, since: number, limit: number): Promise<readonly DesignSubmission[]> =>
+      selectLatest(
+        and(matchBuiltIn(learner), eq(submissions.isAccepted, false), gte(submissions.at, since)),
+        limit,
+      ),
     /** Returns an entry for each problem and follow-up that the learner has started. */
     async listProgress(learner: number): Promise<readonly ProblemProgress[]> {
       const { problem, followUp, at, isAccepted } = submissions;
@@ -232,7 +224,7 @@ export function createDesignSubmissionRepository(database: Database) {
         solvedAt: solvedAt ?? undefined,
       }));
     },
-    /** Marks one of the learner's submissions for the operator, and returns it if it is still kept. */
+    /** Marks one of the learner's submissions for the operator, and returns it. */
     async dispute(learner: number, id: number, note: string): Promise<DesignSubmission | undefined> {
       const row = await database.write((db) =>
         fetchFirstRow(

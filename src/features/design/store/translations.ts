@@ -1,13 +1,10 @@
 /** Each learner's latest translation for a problem, outside an interview. */
 import { getElementOrThrow } from '@quorum/util';
-import { desc, eq, inArray } from 'drizzle-orm';
+import { and, desc, eq } from 'drizzle-orm';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
-import { type Database, type DatabaseConnection, defineTables } from '../../../infra/db/sql/index.ts';
+import { type Database, defineTables } from '../../../infra/db/sql/index.ts';
 import type { JudgeTarget, TranslationReview } from '../api.ts';
-import { isSameTarget } from '../judge/rules.ts';
 import type { TranslationSource } from '../translation/review.ts';
-
-const MAX_KEPT_TRANSLATIONS = 25;
 
 export interface TranslationContent
   extends Pick<TranslationSource, 'messages' | 'previousDesign' | 'shownDesign' | 'judgedMessageCount'> {
@@ -42,11 +39,16 @@ export type DesignTranslationRepository = ReturnType<typeof createDesignTranslat
 
 export function createDesignTranslationRepository(database: Database) {
   const { designTranslations: translations } = designTranslationTables(database);
-  const select = (db: DatabaseConnection, learner: number) =>
-    db.select().from(translations).where(eq(translations.learner, learner)).orderBy(desc(translations.id));
   return {
     /** Returns the learner's translations, most recent first. */
-    list: (learner: number) => database.read((db) => select(db, learner)),
+    list: (learner: number) =>
+      database.read((db) =>
+        db
+          .select()
+          .from(translations)
+          .where(eq(translations.learner, learner))
+          .orderBy(desc(translations.id)),
+      ),
     /** Saves a translation in place of the one for the same problem, and returns its id. */
     replace: (
       learner: number,
@@ -55,12 +57,15 @@ export function createDesignTranslationRepository(database: Database) {
     ): Promise<number> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [learner]);
-        const staleIds = (await select(tx, learner))
-          .filter(
-            (row, index) => isSameTarget(row, { problem, followUp }) || index >= MAX_KEPT_TRANSLATIONS - 1,
-          )
-          .map(({ id }) => id);
-        if (staleIds.length > 0) await tx.delete(translations).where(inArray(translations.id, staleIds));
+        await tx
+          .delete(translations)
+          .where(
+            and(
+              eq(translations.learner, learner),
+              eq(translations.problem, problem),
+              eq(translations.followUp, followUp),
+            ),
+          );
         const inserted = await tx
           .insert(translations)
           .values({ learner, problem, followUp, content })

@@ -4,7 +4,7 @@ import { UserError } from '../../../bot/command.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import type { JudgeTarget, PendingTranslation, TranslationReview } from '../api.ts';
 import { reviewTranslationJob } from '../jobs.ts';
-import { findSolution, isSameTarget } from '../judge/rules.ts';
+import { isSameTarget } from '../judge/rules.ts';
 import { requireUnlockedTarget, submitDesign } from '../judge/submissions.ts';
 import type { TargetRequest } from '../judge/targets.ts';
 import type { DesignContext, JudgeContext } from '../services.ts';
@@ -28,7 +28,7 @@ const getConfirmationKey = (id: number) => `translation:${id}`;
 /** A follow-up starts from the solution to the original problem. */
 const findStartingDesign = async ({ problem, followUp }: JudgeTarget, { store, learner }: JudgeContext) =>
   followUp > 0
-    ? findSolution(await store.designSubmissions.list(learner.id, { problem, followUp: 0 }))?.text
+    ? (await store.designSubmissions.findSolution(learner.id, { problem, followUp: 0 }))?.text
     : undefined;
 
 const findLatest = async (target: JudgeTarget, { store, learner }: JudgeContext) =>

@@ -3,7 +3,6 @@ import { requireDefined } from '@quorum/util';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { MCP_USER } from '../../../../adapters/mcp/decode.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
-import { MAX_KEPT_SUBMISSIONS } from '../../../../src/features/design/store/submissions.ts';
 import { JobTimeoutError, WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
 import {
   ASYNC_REPLICA_DESIGN,
@@ -60,7 +59,7 @@ it('judges only the latest solution, and keeps it however many attempts follow',
   await saveSolution();
   await saveSolution(RIGHT_DESIGN);
   const { verdict } = createVersion1Solution();
-  for (let i = 0; i < MAX_KEPT_SUBMISSIONS; i++)
+  for (let i = 0; i < 60; i++)
     await saveSolution(LOST_CHARGE_DESIGN, { verdict: { ...verdict, verdict: 'rejected' } });
   expect([await readListLine(), await readListLine()]).toEqual(['**Solved**', '**Solved**']);
   expect(judgedCount).toBe(1);

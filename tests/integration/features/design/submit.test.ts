@@ -4,11 +4,13 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import { judgeActions } from '../../../../src/features/design/actions.ts';
+import type { SubmissionPage } from '../../../../src/features/design/api.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { BOOKING_DRAWING } from '../../../support/app/drawings.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { play } from '../../../support/group/steps.ts';
 import {
   BAD_DESIGNS,
   LOST_CHARGE_DESIGN,
@@ -215,6 +217,44 @@ it('counts lines from the top of a file, and from the start of a code block in a
   const files = { file: [{ name: 'notes.md', sizeBytes: bytes.length, read: async () => bytes }] };
   expect(await ana.run('/design submit payments', files)).toContain('Line 8:');
   expect(String(await getDraft()).split('\n')[7]).toContain('snd');
+});
+
+it('reaches every submission, however many have followed it', async () => {
+  await submit(LOST_CHARGE_DESIGN);
+  const { designSubmissions } = group.store;
+  const learner = await ana.getLearnerId();
+  const [first] = await designSubmissions.list(learner, PAYMENTS);
+  const { at, verdict } = first!;
+  for (let i = 0; i < 50; i++)
+    await designSubmissions.save(learner, `later-${i}`, { ...PAYMENTS, at, verdict, text: `# ${i}` });
+
+  await play(ana, '/design submit payments', 'Submissions', 'Earlier submissions');
+  expect(await ana.press('Earlier submissions')).not.toContain('[Earlier submissions]');
+  expect(await ana.choose('Open a submission', String(first!.id))).toContain(LOST_CHARGE_DESIGN);
+
+  const latest = await ana.callEndpoint<SubmissionPage>('design/problem', PAYMENTS);
+  expect(latest.hasEarlierSubmissions).toBe(true);
+  const earlierPage = { ...PAYMENTS, beforeId: latest.submissions.at(-1)!.id };
+  expect(await ana.callEndpoint('design/submissions', earlierPage)).toEqual({
+    submissions: [first],
+    hasEarlierSubmissions: false,
+  });
+  expect(await group.join('Ben').callEndpoint('design/submissions', earlierPage)).toMatchObject({
+    submissions: [],
+  });
+});
+
+it('opens a design by its ID only for someone who saved it', async () => {
+  const designId = await group.store.designs.save(LOST_CHARGE_DESIGN, await ana.getLearnerId());
+  const pressAsAuthor = async (member: Member) =>
+    member.forgePress(
+      judgeActions.pasted.id({ designId, problemId: 'payments', authorId: await member.getLearnerId() }),
+    );
+  const ben = group.join('Ben');
+  await ben.run('/design submit');
+  expect(await pressAsAuthor(ben)).toContain('no longer available');
+  expect(await group.store.drafts.list(await ben.getLearnerId())).toEqual([]);
+  expect(await pressAsAuthor(ana)).toContain('Rejected by the Races test');
 });
 
 it('returns a pasted design if the problem is unknown', async () => {
