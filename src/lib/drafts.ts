@@ -4,7 +4,7 @@
  * A draft is named after what it is for: `judge/<problem>`, `judge/<problem>/follow-up`, `judge/<problem>/follow-up-2`,
  * `problem-text/<problem>`, `exam/design`, `sketch/<problem>`,
  * `exercise/<id>/<language>` or `whiteboard/interview/<id>`. Only the last is ever shown to other people,
- * in the interview's room.
+ * in the interview's room. Linking two accounts keeps a text that it displaces as `linked/<kind>/<id>`.
  *
  * A save names the versions that it replaces. Two editors that didn't see each other's changes therefore leave two
  * versions, like siblings in Dynamo, and the learner chooses between them. Nothing is ever merged or overwritten.
@@ -58,6 +58,12 @@ export interface DraftVersion extends DraftContent {
   readonly version: string;
   /** In epoch milliseconds. */
   readonly savedAt: number;
+}
+
+export interface DraftSummary extends Pick<DraftVersion, 'version' | 'savedAt'> {
+  readonly name: string;
+  /** The characters in the text and the whiteboard. */
+  readonly size: number;
 }
 
 export interface DraftSave extends DraftContent {

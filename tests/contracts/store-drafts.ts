@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
-import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/database/store.ts';
+import {
+  createCardState,
+  createChatUser,
+  type StoreFixture,
+  TEST_NOON_MS,
+} from '../support/database/store.ts';
 
 const NAME = 'judge/payments';
 
@@ -37,6 +43,24 @@ export function describeDraftsContract(getFixture: () => StoreFixture): void {
       const text = 'x'.repeat(DRAFT_LIMITS.lengthPerLearner);
       await expect(save(ana, 'large', ['v0'], { text })).rejects.toThrow('4,000,000 characters');
       expect(await listVersions(ana)).toContain('v0');
+    });
+
+    it('keeps all that two full accounts had when they are linked, and lets it be edited but not grow', async () => {
+      const { accountLinks, drafts } = getFixture().store;
+      const [ana, ben] = [await createLearner('ana'), await createLearner('ben')];
+      const large = { name: 'large', text: 'x'.repeat(DRAFT_LIMITS.lengthPerLearner - 100) };
+      for (const learner of [ana, ben]) {
+        for (let i = 0; i < DRAFT_LIMITS.versionsPerDraft; i++) await save(learner, `${learner}-${i}`);
+        await save(learner, `${learner}-large`, [], large);
+      }
+      await accountLinks.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS);
+      const replay = () => ({ card: createCardState({}), reviews: [] });
+      await accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
+      expect(await drafts.list(ana)).toHaveLength(12);
+      await expect(save(ana, 'new', [], { name: 'other' })).rejects.toThrow(/full.*Manage drafts/);
+      await save(ana, 'edited', [`${ben}-0`], { text: 'Short.' });
+      expect(await listVersions(ana)).toHaveLength(10);
+      expect(await listVersions(ana)).toContain('edited');
     });
 
     it('exports and erases the text and the whiteboard', async () => {

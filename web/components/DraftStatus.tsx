@@ -1,14 +1,13 @@
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { DraftVersion } from '../../src/lib/drafts.ts';
+import { STORAGE_FAILURE } from '../lib/drafts.ts';
 import { isTransientError } from '../lib/http.ts';
 import type { SyncedDraft } from '../lib/synced-drafts.ts';
 import { ConfirmDialog } from './ConfirmDialog.tsx';
 import { ErrorMessage, getErrorText } from './ErrorMessage.tsx';
 import { LocalTime } from './RichText.tsx';
 import { showToast } from './Toasts.tsx';
-
-const STORAGE_FAILURE = 'This browser can’t store your draft, so copy the text before you leave.';
 
 export const announceBrowserSave = (isStored: boolean): void =>
   showToast(isStored ? 'Your draft is saved in this browser.' : STORAGE_FAILURE);
@@ -58,7 +57,7 @@ export function DraftNotices({ draft }: { readonly draft: SyncedDraft }) {
         <ConfirmDialog
           title="Delete the other version?"
           confirmLabel="Delete version"
-          onConfirm={() => draft.deleteVersion(deleting)}
+          onConfirm={() => draft.deleteVersion(deleting).catch((failure) => showToast(getErrorText(failure)))}
           onClose={() => setDeleting(undefined)}
         >
           The version that you see now stays. This can’t be undone.

@@ -40,6 +40,7 @@ export function TextForm({
         id={id}
         dir="auto"
         required
+        readOnly={isBusy}
         // biome-ignore lint/a11y/noAutofocus: The field is the only thing on its page or dialog.
         autoFocus={shouldFocus}
         aria-describedby={hint && `${id}-hint`}

@@ -171,13 +171,10 @@ export async function switchVersion(ref: DraftRef, other: DraftVersion): Promise
   await syncDraft(ref);
 }
 
-export async function deleteVersion(ref: DraftRef, { version }: DraftVersion): Promise<void> {
-  try {
-    await accountApi.call('settings/save-draft', { name: ref.name, version, replaces: [] });
-    await syncDraft(ref);
-  } catch (error) {
-    setSyncState(ref, { error });
-  }
+/** Deletes a version from the account, and this browser's copy of it unless that has been edited. */
+export async function deleteVersion(ref: DraftRef, version: string): Promise<void> {
+  await accountApi.call('settings/save-draft', { name: ref.name, version, replaces: [] });
+  await syncDraft(ref);
 }
 
 /** Saves every draft that has changes, including those whose page is no longer open. */

@@ -1,6 +1,14 @@
-import { useMemo } from 'react';
+import { MINUTE_MS } from '@quorum/util';
+import { throttle } from 'es-toolkit';
+import { useCallback, useMemo } from 'react';
+import { showToast } from '../components/Toasts.tsx';
 import { useSession } from './session.ts';
 import { useStoredText } from './storage.ts';
+
+export const STORAGE_FAILURE = 'This browser can’t store your draft, so copy the text before you leave.';
+
+/** The browser's storage is full or turned off, which every further key would otherwise report again. */
+const announceStorageFailure = throttle(() => showToast(STORAGE_FAILURE), MINUTE_MS, { edges: ['leading'] });
 
 export const getDraftKey = (userId: string, name: string) => `draft/${userId}/${name}`;
 
@@ -10,7 +18,18 @@ export const getDraftKey = (userId: string, name: string) => `draft/${userId}/${
  *
  * @param name Identifies the draft, as in `quiz/lesson/raft`.
  */
-export const useDraft = (name: string) => useStoredText(getDraftKey(useSession().me.id, name));
+export function useDraft(name: string) {
+  const [text, store, isStored] = useStoredText(getDraftKey(useSession().me.id, name));
+  const setText = useCallback(
+    (next: string | undefined) => {
+      const wasStored = store(next);
+      if (!wasStored && next) announceStorageFailure();
+      return wasStored;
+    },
+    [store],
+  );
+  return [text, setText, isStored] as const;
+}
 
 /**
  * Like `useDraft`, for a JSON value. A value that is damaged, or that an earlier version saved in another shape, counts

@@ -90,6 +90,6 @@ export function useSyncedDraft(name: string) {
       return useSyncStates.getState()[getStorageKey(ref)]?.error === undefined;
     },
     switchVersion: (other: DraftVersion) => switchVersion(ref, other),
-    deleteVersion: (other: DraftVersion) => deleteVersion(ref, other),
+    deleteVersion: (other: DraftVersion) => deleteVersion(ref, other.version),
   };
 }

@@ -4,6 +4,7 @@ import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
+import { ManageDraftsButton } from '../components/ManageDraftsButton.tsx';
 import { TextForm } from '../components/TextForm.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { deleteAllDrafts } from '../lib/draft-sync.ts';
@@ -73,6 +74,7 @@ export function AccountMenu() {
               Your code and designs are saved to your account. This browser keeps a copy, along with your
               unsent text and latest results, which erasing your account doesn’t delete.
             </p>
+            <ManageDraftsButton />{' '}
             <button type="button" onClick={() => setDialog('delete-drafts')}>
               Delete all drafts
             </button>

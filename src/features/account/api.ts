@@ -1,5 +1,5 @@
 /** The account's endpoints. `src/lib/drafts.ts` explains how drafts are named and versioned. */
-import type { DraftSave, DraftVersion } from '../../lib/drafts.ts';
+import type { DraftSave, DraftSummary, DraftVersion } from '../../lib/drafts.ts';
 
 export interface LinkPreview {
   /** The code as `settings/link` takes it. */
@@ -18,6 +18,8 @@ export type AccountApi = {
    * withdrew an answer that is still in its thread.
    */
   'settings/link': { input: { code: string }; output: { isAnswerLeft: boolean } };
+  /** Lists every version of the requester's drafts, oldest first. */
+  'settings/drafts': { input: Record<string, never>; output: { drafts: readonly DraftSummary[] } };
   /** Returns the versions of one of the requester's drafts, newest first. */
   'settings/draft': { input: { name: string }; output: { versions: readonly DraftVersion[] } };
   /** Saves a version, and returns those that conflict with it. */

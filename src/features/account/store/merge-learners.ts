@@ -98,6 +98,7 @@ export async function mergeLearners(
 
   for (const table of Object.values(allTables(tx)))
     if ('learner' in getTableColumns(table)) await reassignRows(tx, table, pair);
+  await saveDisplacedTexts(tx, pair);
   await rebuildDailyActivity(tx, targetId);
 
   await updateLearner(tx, targetId, { timezone, ...mergeSettings(target, source) });
@@ -126,6 +127,17 @@ async function reassignRows(
   await tx.execute(
     sql`update ${table} set learner = ${targetId} where ${and(sql`learner = ${sourceId}`, ...freeKeyConditions)}`,
   );
+}
+
+/** Where both learners wrote about the same post or question, the source's text becomes a draft of the target's. */
+async function saveDisplacedTexts(tx: Transaction, { targetId, sourceId }: LearnerMergePair): Promise<void> {
+  await tx.execute(sql`insert into drafts (learner, name, version, at, size, text)
+    select ${targetId}, name, ${`linked-${sourceId}`}, at, length(text), text from (
+      select 'linked/answer/' || "postId" as name, at, text from written_answers where learner = ${sourceId}
+      union all
+      select 'linked/report/' || question, at, note from question_reports where learner = ${sourceId}
+    ) displaced where text <> ''
+    on conflict do nothing`);
 }
 
 function mergePreferences(target: LearnerRow['preferences'], source: LearnerRow['preferences']) {

@@ -3,7 +3,13 @@
 import { InvalidInputError } from '@quorum/util';
 import { and, desc, eq, inArray } from 'drizzle-orm';
 import { sumBy } from 'es-toolkit/math';
-import { DRAFT_LIMITS, type DraftSave, type DraftVersion, type Whiteboard } from '../../../lib/drafts.ts';
+import {
+  DRAFT_LIMITS,
+  type DraftSave,
+  type DraftSummary,
+  type DraftVersion,
+  type Whiteboard,
+} from '../../../lib/drafts.ts';
 import { type Database, type DatabaseConnection, defineTables } from '../sql/index.ts';
 import { defineLearnerForeignKey, lockLearners } from './learners.ts';
 
@@ -46,6 +52,11 @@ export async function selectDraftVersions(
   }));
 }
 
+const HOW_TO_MAKE_ROOM =
+  'To make room, press your name in the web app and then Manage drafts, and delete some.';
+
+const sumSizes = (rows: readonly { readonly size: number }[]): number => sumBy(rows, ({ size }) => size);
+
 export type DraftRepository = ReturnType<typeof createDraftRepository>;
 
 export function createDraftRepository(database: Database) {
@@ -55,6 +66,17 @@ export function createDraftRepository(database: Database) {
     /** Returns a draft's versions, newest first. There is more than one only after conflicting edits. */
     listVersions: (learner: number, name: string): Promise<DraftVersion[]> =>
       database.read((db) => selectDraftVersions(db, learner, name)),
+    /** Lists every version of the learner's drafts, oldest first. */
+    list(learner: number): Promise<DraftSummary[]> {
+      const { name, version, at, size } = drafts;
+      return database.read((db) =>
+        db
+          .select({ name, version, savedAt: at, size })
+          .from(drafts)
+          .where(eq(drafts.learner, learner))
+          .orderBy(at, name, version),
+      );
+    },
     /**
      * Saves a version in place of those that it replaces. Repeating a save changes nothing.
      *
@@ -65,7 +87,7 @@ export function createDraftRepository(database: Database) {
       database.transaction(async (tx) => {
         const { name, version, replaces, text, whiteboard } = save;
         await lockLearners(tx, [learner]);
-        await tx
+        const replaced = await tx
           .delete(drafts)
           .where(
             and(
@@ -73,19 +95,23 @@ export function createDraftRepository(database: Database) {
               eq(drafts.name, name),
               inArray(drafts.version, [...replaces, version]),
             ),
-          );
+          )
+          .returning({ size: drafts.size });
         const others = await selectDraftVersions(tx, learner, name);
         if (text === undefined && whiteboard === undefined) return others;
-        if (others.length >= DRAFT_LIMITS.versionsPerDraft)
+        // Linking accounts can leave a learner over a limit, and they must still be able to edit what they have.
+        const isNew = replaced.length === 0;
+        if (isNew && others.length >= DRAFT_LIMITS.versionsPerDraft)
           throw new InvalidInputError(
-            `A draft can have at most ${DRAFT_LIMITS.versionsPerDraft} versions. Delete one of the others.`,
+            `A draft can have at most ${DRAFT_LIMITS.versionsPerDraft} versions. ${HOW_TO_MAKE_ROOM}`,
           );
         const size = (text?.length ?? 0) + (whiteboard ? JSON.stringify(whiteboard).length : 0);
         const kept = await tx.select({ size: drafts.size }).from(drafts).where(eq(drafts.learner, learner));
         const { versionsPerLearner, lengthPerLearner } = DRAFT_LIMITS;
-        if (kept.length >= versionsPerLearner || sumBy(kept, (row) => row.size) + size > lengthPerLearner)
+        const isTooLong = size > sumSizes(replaced) && sumSizes(kept) + size > lengthPerLearner;
+        if ((isNew && kept.length >= versionsPerLearner) || isTooLong)
           throw new InvalidInputError(
-            `Your account is full. An account holds at most ${versionsPerLearner} drafts, with ${lengthPerLearner.toLocaleString('en-US')} characters in all. Save them with \`/privacy export\`, and then delete them in the web app’s account dialog.`,
+            `Your account is full. An account holds at most ${versionsPerLearner} drafts, with ${lengthPerLearner.toLocaleString('en-US')} characters in all. ${HOW_TO_MAKE_ROOM}`,
           );
         await tx.insert(drafts).values({ learner, name, version, at, size, text, whiteboard });
         return others;

@@ -179,6 +179,19 @@ describe('a follow-up', () => {
     expect((await write(olga, 'Wait.')).match(/Fail over/g)).toHaveLength(1);
   });
 
+  it('keeps the other answer as a private draft', async () => {
+    await write(ana, 'Fail over.');
+    await write(ben, 'Add a replica.');
+    await linkAccounts(ana, ben);
+    const { writtenAnswers = [], drafts = [] } = await group.store.learners.exportData(
+      await ana.getLearnerId(),
+    );
+    expect([...writtenAnswers, ...drafts]).toMatchObject([
+      { text: 'Fail over.' },
+      { text: 'Add a replica.' },
+    ]);
+  });
+
   it('can’t make the bot show a mention, a command, a link or an invitation', async () => {
     await write(
       ana,

@@ -68,6 +68,11 @@ export const accountEndpoints = defineEndpoints<AccountApi, AccountServices>({
       return { isAnswerLeft: warning !== undefined };
     },
   },
+  'settings/drafts': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, { store, learner }) => ({ drafts: await store.drafts.list(learner.id) }),
+  },
   'settings/draft': {
     input: z.object({ name }),
     policy: allowAll,
