@@ -26,8 +26,8 @@ import {
   getCommandCompletions,
 } from './completions.ts';
 import { ActionButton } from './MessageBlock.tsx';
-import type { Attachments } from './outbox.ts';
 import { formatChannelTitle, getConversationKey, isPrivateChannel } from './store.ts';
+import type { Attachments } from './unsent-messages.ts';
 import { useSuggestions } from './useSuggestions.ts';
 
 export interface ComposerHandle {

@@ -12,9 +12,10 @@ import { openConversations, reconnectNow } from './event-stream.ts';
 import { FormDialog } from './FormDialog.tsx';
 import { Message } from './Message.tsx';
 import { type MessageActions, MessageActionsContext } from './MessageBlock.tsx';
-import { type Attachments, sendChatMessage, sendControlEvent } from './outbox.ts';
+import { sendChatMessage, sendControlEvent } from './outbox.ts';
 import { PendingMessages } from './PendingMessages.tsx';
 import { getConversationKey, useChatStore } from './store.ts';
+import type { Attachments } from './unsent-messages.ts';
 import { useAutoScroll } from './useAutoScroll.ts';
 import { loadHistory, useMessages } from './useMessages.ts';
 

@@ -1,4 +1,3 @@
-import { formatThousands } from '@quorum/util';
 import { type ChangeEvent, type SubmitEvent, useId, useState } from 'react';
 import type { SignedForm, WebFormField } from '../../adapters/web/wire.ts';
 import { formatFileHint } from '../../src/chat/attachments.ts';
@@ -7,9 +6,11 @@ import { getErrorText } from '../components/ErrorMessage.tsx';
 import { RichText } from '../components/RichText.tsx';
 import { useDraft } from '../lib/drafts.ts';
 import { createRequestId } from '../lib/http.ts';
+import { refuseExcessLength } from '../lib/length-limit.ts';
 import { AttachedFile, readAttachment, takeChosenFiles, useFileDrop } from './attachments.tsx';
 import { MAX_INLINE_OPTIONS, OptionGroup } from './options.tsx';
-import { type Attachments, sendEvent } from './outbox.ts';
+import { sendEvent } from './outbox.ts';
+import type { Attachments } from './unsent-messages.ts';
 
 type FieldValue = string | readonly string[];
 type FileField = Extract<WebFormField, { readonly kind: 'file' }>;
@@ -84,7 +85,8 @@ export function FormDialog({ signedForm, onClose }: { readonly signedForm: Signe
                 key={field.name}
                 field={field}
                 value={getValue(field)}
-                onChange={(value) => setDraft(JSON.stringify({ ...edits, [field.name]: value }))}
+                // A change would miss the submission, and be cleared with it.
+                onChange={(value) => isSending || setDraft(JSON.stringify({ ...edits, [field.name]: value }))}
               />
             ),
           )}
@@ -165,11 +167,7 @@ function ValueInput({ field, value, onChange }: ValueInputProps) {
     dir: 'auto',
     'aria-describedby': hint ? `${id}-hint` : undefined,
     onChange: ({ target }: ChangeEvent<{ value: string }>) => onChange(target.value),
-    // The `maxlength` attribute would cut pasted text without a warning.
-    ref: (input: { setCustomValidity(problem: string): void } | null) =>
-      input?.setCustomValidity(
-        describeExcessLength(value.length, 'maxLength' in field ? field.maxLength : undefined),
-      ),
+    ref: refuseExcessLength(value.length, 'maxLength' in field ? field.maxLength : undefined),
   };
   return (
     <div className="field" data-field={field.name}>
@@ -192,11 +190,6 @@ function ValueInput({ field, value, onChange }: ValueInputProps) {
     </div>
   );
 }
-
-const describeExcessLength = (length: number, maxLength = Number.POSITIVE_INFINITY) =>
-  length > maxLength
-    ? `This can have up to ${formatThousands(maxLength)} characters, but yours has ${formatThousands(length)}.`
-    : '';
 
 interface FileInputProps {
   readonly field: FileField;

@@ -161,9 +161,8 @@ function TextWithCommands({ nodes }: { readonly nodes: readonly RichTextNode[] }
 /** A button that ignores clicks while its previous one is on the way to the server. */
 export function ActionButton({ onActivate, ...props }: ComponentProps<'button'> & { onActivate(): unknown }) {
   const [isBusy, setBusy] = useState(false);
-  const activate = async ({ detail }: { readonly detail: number }) => {
-    // The reply can arrive in the middle of a double click, whose second half would answer the next question unread.
-    if (isBusy || detail === 2) return;
+  const activate = async () => {
+    if (isBusy) return;
     setBusy(true);
     await onActivate();
     setBusy(false);

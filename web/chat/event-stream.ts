@@ -1,6 +1,6 @@
 /** Keeps the chat's state current with server-sent events, and resumes where a connection broke off. */
 import type { ServerSentEventPayloads, WebChatMessage } from '../../adapters/web/wire.ts';
-import { flushOutbox, removeFromOutbox } from './outbox.ts';
+import { flushOutbox, removeFromOutbox, restoreOutbox } from './outbox.ts';
 import { addChannel, getConversationKey, setUnreadCount, updateMessages, useChatStore } from './store.ts';
 
 /** After two missed heartbeats, the connection is dead even if the browser has not noticed. */
@@ -56,6 +56,7 @@ function receiveMessage(message: WebChatMessage): void {
 export function startEventStream(currentUserId: string): void {
   if (userId) return;
   userId = currentUserId;
+  restoreOutbox(userId);
   window.addEventListener('online', reconnectNow);
   window.addEventListener('offline', () => setState({ isOnline: false }));
   document.addEventListener('visibilitychange', () => {

@@ -1,9 +1,11 @@
+import { formatThousands } from '@quorum/util';
 import type { Node, NodeProps } from '@xyflow/react';
 import { createContext, use, useEffect, useRef } from 'react';
 import type { DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
 import { layOutNote } from '../../src/infra/render/drawing/layout.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import type { WhiteboardNote } from '../../src/lib/drawing.ts';
+import { showToast } from '../components/Toasts.tsx';
 import { wrapText } from './text-wrap.ts';
 
 export type NoteNodeType = Node<{ text: string; isEditing: boolean }, 'note'>;
@@ -38,6 +40,13 @@ function NoteEditor({ text }: { readonly text: string }) {
       // React Flow passes new data on after an effect, so a controlled field would lose its cursor position.
       defaultValue={text}
       onChange={({ target }) => onInput(target.value)}
+      onPaste={({ clipboardData, currentTarget: { value, selectionStart, selectionEnd } }) => {
+        const keptLength = value.length - (selectionEnd - selectionStart);
+        if (keptLength + clipboardData.getData('text/plain').length > DRAFT_LIMITS.noteLength)
+          showToast(
+            `A note can have up to ${formatThousands(DRAFT_LIMITS.noteLength)} characters, so the rest wasn’t pasted.`,
+          );
+      }}
       onBlur={onFinish}
       onKeyDown={({ key, currentTarget }) => {
         if (key === 'Escape')

@@ -6,12 +6,13 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { useDraft } from '../lib/drafts.ts';
 import { examApi } from './api.ts';
 
 /** Shows the learner's certificate, or asks for the name to put on it. */
 export function Certificate({ onRevoked }: { onRevoked(): void }) {
   const query = examApi.useQuery('assess/certificate', {}, ALWAYS_RELOAD);
-  const [name, setName] = useState('');
+  const [name = '', setName] = useDraft('exam/certificate-name');
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<unknown>();
   if (!query.data)

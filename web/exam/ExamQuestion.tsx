@@ -8,6 +8,7 @@ import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useTheme } from '../lib/theme.ts';
 import { AnswerInput } from '../quiz/AnswerInput.tsx';
+import { SkipButton } from '../quiz/SkipButton.tsx';
 import { useKeyboardShortcuts } from '../quiz/shortcuts.ts';
 import { examApi } from './api.ts';
 
@@ -22,6 +23,7 @@ interface ExamQuestionProps {
 
 export function ExamQuestion({ exam, isBusy, onRespond, children }: ExamQuestionProps) {
   const { attemptId, questionNumber, prompt, input, hasDiagram } = exam;
+  const draftName = `exam/${attemptId}/${questionNumber}`;
   const card = useRef<HTMLElement>(null);
   useKeyboardShortcuts(card);
   useEffect(() => {
@@ -43,12 +45,12 @@ export function ExamQuestion({ exam, isBusy, onRespond, children }: ExamQuestion
       <AnswerInput
         view={{ prompt, input }}
         submitLabel="Submit answer"
-        draftName={`exam/${attemptId}/${questionNumber}`}
+        draftName={draftName}
         onRespond={onRespond}
       >
-        <button type="button" onClick={() => onRespond({ type: 'skip' })}>
+        <SkipButton draftName={draftName} onSkip={() => onRespond({ type: 'skip' })}>
           I don’t know
-        </button>
+        </SkipButton>
         <span className="hint">Your answer is final.</span>
       </AnswerInput>
       <div className="messages stack">{children}</div>

@@ -104,20 +104,21 @@ export function SolutionEditor({
         </span>
         <button
           type="button"
-          title="Try your code on one example, without recording an attempt"
-          disabled={unavailableReason !== undefined || isGrading}
-          onClick={() => send(onRun)}
+          title={isGrading ? undefined : 'Try your code on one example, without recording an attempt'}
+          disabled={unavailableReason !== undefined && !isGrading}
+          onClick={isGrading ? submission.cancel : () => send(onRun)}
         >
-          <Play /> Run
+          {isGrading ? <Square fill="currentColor" /> : <Play />} {isGrading ? 'Cancel' : 'Run'}
         </button>
+        {/* It keeps its place while grading, so that pressing it again can't cancel. */}
         <button
           type="button"
-          className={isGrading ? undefined : 'primary'}
-          title={isGrading ? undefined : 'Ctrl+Enter or ⌘+Enter'}
-          onClick={isGrading ? submission.cancel : submit}
+          className="primary"
+          title="Ctrl+Enter or ⌘+Enter"
+          aria-disabled={isGrading}
+          onClick={submit}
         >
-          {isGrading ? <Square fill="currentColor" /> : <Send />}
-          {isGrading ? 'Cancel' : 'Submit'}
+          <Send /> Submit
         </button>
       </div>
       <DraftNotices draft={draft} />

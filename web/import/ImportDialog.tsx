@@ -1,7 +1,8 @@
 /** Reads a drawing in the browser, and changes nothing until the user has confirmed what it means. */
 import { uniqBy } from 'es-toolkit';
+import { useState } from 'react';
 import { proposeFromDrawing } from '../../src/drawings/board.ts';
-import { importDrawing } from '../../src/drawings/drawing.ts';
+import { type ImportProposal, importDrawing } from '../../src/drawings/drawing.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import type { Drawing } from '../../src/lib/drawing.ts';
 import type { ArrangementBinding } from '../lib/synced-drafts.ts';
@@ -30,6 +31,9 @@ const propose = (source: string | Drawing, pageIndex: number) =>
 export default function ImportDialog({ text, received, onChange, arrangement, onClose }: ImportDialogProps) {
   const file = useImportSource(received, propose);
   const drawing = file.result;
+  // The types that were chosen for each drawing or page outlast Back, and a look at another page.
+  const [choices, setChoices] = useState<Readonly<Record<string, ImportProposal['boxes']>>>({});
+  const drawingKey = JSON.stringify(drawing?.boxes ?? []);
   const isFromWhiteboard = typeof file.source === 'object';
   const confirm = (design: ImportedDesign) => {
     onChange(isFromWhiteboard && !design.text.includes(NEXT_STEP) ? NEXT_STEP + design.text : design.text);
@@ -47,13 +51,14 @@ export default function ImportDialog({ text, received, onChange, arrangement, on
     <SourceDialog
       title={isFromWhiteboard ? 'Start from your drawing' : drawing ? 'Check the import' : 'Import a drawing'}
       file={file}
+      hasChoices={Object.keys(choices).length > 0}
       hint="Your design stays as it is until you confirm."
       onClose={onClose}
     >
       {drawing && (
         <ImportReview
-          key={file.pageIndex}
-          drawing={drawing}
+          choices={choices[drawingKey] ?? drawing.boxes}
+          onChoose={(boxes) => setChoices({ ...choices, [drawingKey]: boxes })}
           text={text}
           onConfirm={confirm}
           cancelLabel={isFromWhiteboard ? 'Skip' : 'Back'}

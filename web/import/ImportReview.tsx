@@ -1,11 +1,12 @@
 import { COMPONENT_TYPES } from '@quorum/judge/notation';
-import { useState } from 'react';
 import { addComponents, describeImportedBox } from '../../src/drawings/components.ts';
 import type { ImportProposal } from '../../src/drawings/drawing.ts';
 import { type ImportedDesign, placeBoxes } from './positions.ts';
 
 interface ImportReviewProps {
-  readonly drawing: ImportProposal;
+  /** The drawing's boxes, with the types that the user has chosen. */
+  readonly choices: ImportProposal['boxes'];
+  onChoose(choices: ImportProposal['boxes']): void;
   /** The current design. */
   readonly text: string;
   onConfirm(design: ImportedDesign): void;
@@ -14,8 +15,14 @@ interface ImportReviewProps {
 }
 
 /** Lists every box with a menu of types. Arrows are not imported, because the flows imply them. */
-export function ImportReview({ drawing, text, onConfirm, cancelLabel, onCancel }: ImportReviewProps) {
-  const [choices, setChoices] = useState(drawing.boxes);
+export function ImportReview({
+  choices,
+  onChoose,
+  text,
+  onConfirm,
+  cancelLabel,
+  onCancel,
+}: ImportReviewProps) {
   const { text: importedText, boxes: rows } = addComponents(text, choices);
   const added = rows.filter(({ isAdded }) => isAdded);
   const confirm = () =>
@@ -38,7 +45,7 @@ export function ImportReview({ drawing, text, onConfirm, cancelLabel, onCancel }
               aria-label={`Type of ${row.label}`}
               value={row.type ?? ''}
               onChange={({ target: { value } }) =>
-                setChoices(choices.with(i, { ...row, type: COMPONENT_TYPES.find((type) => type === value) }))
+                onChoose(choices.with(i, { ...row, type: COMPONENT_TYPES.find((type) => type === value) }))
               }
             >
               {COMPONENT_TYPES.map((type) => (

@@ -60,17 +60,24 @@ interface SourceDialogProps {
   readonly file: ReturnType<typeof useImportSource>;
   /** Says what importing will do. */
   readonly hint: string;
+  /** Whether the user has made choices in the next step, which closing would lose. */
+  readonly hasChoices?: boolean;
   onClose(): void;
   /** The next step, which replaces the form. */
   readonly children: ReactNode;
 }
 
 /** Asks for a file or a pasted text, and for a page if there are several. */
-export function SourceDialog({ title, file, hint, onClose, children }: SourceDialogProps) {
+export function SourceDialog({ title, file, hint, hasChoices, onClose, children }: SourceDialogProps) {
   const { error, pageNames, pageIndex, setPageIndex, open, openFile } = file;
   const [typedText, setTypedText] = useState('');
   return (
-    <Dialog title={title} className="design-import" onClose={onClose}>
+    <Dialog
+      title={title}
+      className="design-import"
+      hasUnsavedInput={hasChoices || typedText.trim() !== ''}
+      onClose={onClose}
+    >
       <div className="stack">
         {pageNames.length > 1 && (
           <label>

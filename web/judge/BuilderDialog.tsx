@@ -14,6 +14,7 @@ import {
   draftTriggers,
   type Entry,
   findLineForStep,
+  flattenEntries,
   listEntries,
   moveToFlow,
   type PatternDraft,
@@ -21,7 +22,9 @@ import {
   wrapInTransaction,
 } from '@quorum/judge/forms';
 import { type Brief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
+import { getElementOrThrow } from '@quorum/util';
 import { useMemo, useState } from 'react';
+import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { LineFormView } from './LineFormView.tsx';
@@ -61,6 +64,8 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
   const [chosenLine, setChosenLine] = useState(
     sized ? `${sized.name}: ${describeComponent(sized)}` : entry?.text,
   );
+  const [isEdited, setEdited] = useState(false);
+  const [isConfirmingBack, setConfirmingBack] = useState(false);
   const stepFlow = task.kind === 'step' ? flow : undefined;
   const line = entry?.line ?? (stepFlow ? findLineForStep(text, stepFlow) : 1);
   const context = useMemo(() => ({ brief, design, line }), [brief, design, line]);
@@ -81,6 +86,25 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
     const withSteps = stepFlow ? addSteps(text, stepFlow, steps) : text;
     onSave(added ? addDeclaration(withSteps, added) : withSteps);
   }
+  function goBack() {
+    setChosenLine(undefined);
+    setEdited(false);
+  }
+  /** Saves the form's changes to a step, and then puts the step in a transaction, or else in another flow. */
+  function relocateStep(step: Entry, edited: string, targetFlow?: Entry) {
+    const result = isEdited ? replaceEntry(text, step, edited) : text;
+    // A step that spanned several lines may now take fewer, which moves whatever follows it.
+    const [before, after] = [flattenEntries(listEntries(text)), flattenEntries(listEntries(result))];
+    const follow = (old: Entry) =>
+      getElementOrThrow(
+        after,
+        before.findIndex((one) => one.line === old.line),
+      );
+    const relocated = targetFlow
+      ? moveToFlow(result, follow(step), follow(targetFlow))
+      : wrapInTransaction(result, follow(step));
+    onSave(isEdited ? addMissingConsumers(relocated, edited) : relocated);
+  }
 
   const isStatement = entry?.kind === 'statement';
   const otherFlows = listEntries(text).filter(
@@ -91,10 +115,43 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
     : `Add a ${task.kind}${stepFlow ? ` to “${stepFlow.text.replace(/:$/, '')}”` : ''}`;
   const isWanted = ({ target }: Draft | PatternDraft) =>
     task.kind === 'edit' || !task.target || target === task.target;
+  const renderActions = (edited: string | undefined) => (
+    <>
+      {task.kind !== 'edit' && !sized && (
+        <button type="button" onClick={isEdited ? () => setConfirmingBack(true) : goBack}>
+          Back
+        </button>
+      )}
+      {isStatement &&
+        flow?.children.some((child) => child.line === line) &&
+        !/^(return|call|send)/.test(edited ?? entry.text) && (
+          <button type="button" disabled={!edited} onClick={() => edited && relocateStep(entry, edited)}>
+            Put in a transaction
+          </button>
+        )}
+      {entry && otherFlows.length > 0 && (
+        <details className="parts" name="parts">
+          <summary>Move to another flow</summary>
+          <fieldset aria-label="Flows" disabled={!edited}>
+            {otherFlows.map((other) => (
+              <button
+                key={other.line}
+                type="button"
+                onClick={() => edited && relocateStep(entry, edited, other)}
+              >
+                <code>{other.text}</code>
+              </button>
+            ))}
+          </fieldset>
+        </details>
+      )}
+    </>
+  );
   return (
     <Dialog
       title={sized ? `Set the size of ${sized.name}` : title}
       className="builder-dialog"
+      hasUnsavedInput={isEdited}
       onClose={onClose}
     >
       {sized?.type === 'service' && (
@@ -117,36 +174,19 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
           showsAdditions={sized !== undefined || chosenLine?.startsWith('call ')}
           listMistakes={listMistakes}
           onSave={(edited) => onSave(apply(edited))}
+          onEdit={() => setEdited(true)}
+          renderActions={renderActions}
+        />
+      )}
+      {isConfirmingBack && (
+        <ConfirmDialog
+          title="Discard your changes?"
+          confirmLabel="Discard"
+          onConfirm={goBack}
+          onClose={() => setConfirmingBack(false)}
         >
-          {task.kind !== 'edit' && !sized && (
-            <button type="button" onClick={() => setChosenLine(undefined)}>
-              Back
-            </button>
-          )}
-          {isStatement &&
-            flow?.children.some((child) => child.line === line) &&
-            !/^(return|call|send)/.test(entry.text) && (
-              <button type="button" onClick={() => onSave(wrapInTransaction(text, entry))}>
-                Put in a transaction
-              </button>
-            )}
-          {entry && otherFlows.length > 0 && (
-            <details className="parts" name="parts">
-              <summary>Move to another flow</summary>
-              <fieldset aria-label="Flows">
-                {otherFlows.map((other) => (
-                  <button
-                    key={other.line}
-                    type="button"
-                    onClick={() => onSave(moveToFlow(text, entry, other))}
-                  >
-                    <code>{other.text}</code>
-                  </button>
-                ))}
-              </fieldset>
-            </details>
-          )}
-        </LineFormView>
+          Your changes to this line haven’t been added to the design.
+        </ConfirmDialog>
       )}
     </Dialog>
   );

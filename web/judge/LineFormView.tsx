@@ -72,8 +72,10 @@ interface LineFormViewProps {
   /** Lists the mistakes that the design would have on this line. They don't keep it from being saved. */
   listMistakes(line: string): readonly string[];
   onSave(line: string): void;
-  /** Further actions, which appear beside the button that saves. */
-  readonly children?: ReactNode;
+  /** Called whenever the learner changes something. */
+  onEdit(): void;
+  /** Further actions, which appear beside the button that saves. `line` is undefined while a value is invalid. */
+  renderActions(line: string | undefined): ReactNode;
 }
 
 /** One line of a design, with a menu for each of its slots. */
@@ -84,7 +86,8 @@ export function LineFormView({
   showsAdditions,
   listMistakes,
   onSave,
-  children,
+  onEdit,
+  renderActions,
 }: LineFormViewProps) {
   const [line, setLine] = useState(() => new LineForm(context, initialLine).complete());
   /** The slot in which the learner is typing a value that the line can't take yet, or has just chosen to type one. */
@@ -104,12 +107,14 @@ export function LineFormView({
   useEffect(() => element.current?.querySelector<HTMLElement>('input, select, [type=submit]')?.focus(), []);
 
   function change(result: string | undefined) {
+    onEdit();
     setTyping(undefined);
     if (result) setLine(updateDefaultName(context, line, result));
   }
   function type(index: number, slot: Slot, value: string) {
     const text = slot === "a 'string'" ? `'${value}'` : value.toLowerCase();
     const result = describeInput(slot).pattern.test(value) ? form.replace(index, { text, slot }) : undefined;
+    onEdit();
     setTyping({ index, slot, value, isValid: result !== undefined });
     if (result) setLine(result);
   }
@@ -169,7 +174,7 @@ export function LineFormView({
         <button type="submit" className="primary" disabled={typing?.isValid === false}>
           {saveLabel}
         </button>
-        {children}
+        {renderActions(typing?.isValid === false ? undefined : line)}
       </div>
     </form>
   );

@@ -19,6 +19,7 @@ import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
 import { useDraft } from '../lib/drafts.ts';
+import { refuseExcessLength } from '../lib/length-limit.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 
 const TranslationReadback = lazy(() => import('./TranslationReadback.tsx'));
@@ -120,7 +121,7 @@ export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonP
               rows={8}
               required
               readOnly={isBusy}
-              maxLength={MAX_DESCRIPTION_LENGTH}
+              ref={refuseExcessLength(message.length, MAX_DESCRIPTION_LENGTH)}
               value={message}
               onChange={(event) => setMessage(event.target.value)}
             />

@@ -10,6 +10,7 @@ import type {
 import { DEEP_DIVE_POINTS_PROMPT } from '../../src/features/practice/browser.ts';
 import { Markdown } from '../components/Markdown.tsx';
 import { useDraft } from '../lib/drafts.ts';
+import { usePendingAction } from '../lib/pending-action.ts';
 
 interface AnswerInputProps {
   readonly view: Pick<QuestionView, 'prompt' | 'input' | 'hint' | 'written'>;
@@ -225,19 +226,23 @@ function TextAnswer({
 }: AnswerInputProps & { readonly field: Extract<QuestionInput, { type: 'text' }> }) {
   const id = useId();
   const [text = view.written?.text ?? '', setText] = useDraft(draftName);
+  const { run, isBusy } = usePendingAction<void>(async () => {
+    if (await onRespond({ type: 'text', text })) setText(undefined);
+  });
   const Field = field.isMultiline ? 'textarea' : 'input';
   return (
     <form
       className="stack"
-      onSubmit={async (event) => {
+      onSubmit={(event) => {
         event.preventDefault();
-        if (await onRespond({ type: 'text', text })) setText(undefined);
+        void run();
       }}
     >
       <label htmlFor={id}>{field.label}</label>
       <Field
         id={id}
         required
+        readOnly={isBusy}
         autoComplete="off"
         aria-describedby={`${id}-hint`}
         value={text}

@@ -17,6 +17,7 @@ import { useSession } from '../lib/session.ts';
 import { AnswerInput } from './AnswerInput.tsx';
 import { quizApi } from './api.ts';
 import { ReportDialog } from './ReportDialog.tsx';
+import { SkipButton } from './SkipButton.tsx';
 import { AnswerResult, OUTCOME_STYLES, Solution } from './Solution.tsx';
 import { useKeyboardShortcuts } from './shortcuts.ts';
 
@@ -119,15 +120,20 @@ function Card({
       {item.position + 1 === view?.outcomes.length ? 'See results' : 'Next question'} <ArrowRight />
     </button>
   );
-  const skipButton = (
-    <button
-      type="button"
+  const draftName = `quiz/${item.sessionId}/${item.position}`;
+  const skipButton = onSkip ? (
+    <button type="button" className="ghost" aria-keyshortcuts="S" onClick={onSkip}>
+      Skip
+    </button>
+  ) : (
+    <SkipButton
       className="ghost"
       aria-keyshortcuts="S"
-      onClick={onSkip ?? (() => respond({ type: 'skip' }))}
+      draftName={draftName}
+      onSkip={() => respond({ type: 'skip' })}
     >
-      {onSkip ? 'Skip' : 'I don’t know'}
-    </button>
+      I don’t know
+    </SkipButton>
   );
 
   if (!view) {
@@ -198,7 +204,7 @@ function Card({
       {solution ? (
         <Solution item={item} view={view} solution={solution} />
       ) : (
-        <AnswerInput view={view} draftName={`quiz/${item.sessionId}/${item.position}`} onRespond={respond}>
+        <AnswerInput view={view} draftName={draftName} onRespond={respond}>
           <button
             type="button"
             className="ghost"
@@ -209,9 +215,13 @@ function Card({
             <Lightbulb /> Hint
           </button>
           {view.isFlashcard && !view.written ? (
-            <button type="button" aria-keyshortcuts="S" onClick={() => respond({ type: 'reveal' })}>
+            <SkipButton
+              aria-keyshortcuts="S"
+              draftName={draftName}
+              onSkip={() => respond({ type: 'reveal' })}
+            >
               Show answer
-            </button>
+            </SkipButton>
           ) : (
             skipButton
           )}

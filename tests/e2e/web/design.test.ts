@@ -383,7 +383,7 @@ it('ignores damaged saved values, and deletes only the user’s own drafts on re
   await page.evaluate(`
     localStorage.setItem('draft/${me.id}/synced/judge/payments', '{"text":1}');
     localStorage.setItem('draft/someone-else/judge/payments', 'Theirs');
-    sessionStorage.setItem('chat-outbox', '{"state":{"entries":5},"version":0}');
+    localStorage.setItem('draft/${me.id}/outbox / 1', '{"event":5}');
   `);
   await page.reload();
   await pollText(page).toBe(DESIGN);

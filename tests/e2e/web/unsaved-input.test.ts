@@ -4,7 +4,10 @@
 /** No press discards input without saying so, and a double click acts once. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { auditViewOn, borrowWorkspace, type Workspace } from '../../support/web/workspace.ts';
+import type { QuestionView, QuizItemRef } from '../../../src/features/practice/api.ts';
+import { DRAFT_LIMITS } from '../../../src/lib/drafts.ts';
+import { getComposer } from '../../support/web/web-driver.ts';
+import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -25,6 +28,12 @@ async function openPage(...args: Parameters<Workspace['openPage']>): Promise<Pag
 
 const getButton = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const press = (page: Page, name: string | RegExp) => getButton(page, name).click();
+
+/** Calls an endpoint as the page's user. */
+async function call<Output>(page: Page, name: string, input: object): Promise<Output> {
+  const data = { id: crypto.randomUUID(), input };
+  return (await page.request.post(`/api/call/${name}`, { data, failOnStatusCode: true })).json();
+}
 
 describe('a dialog', () => {
   it('asks before Escape or Close discards what was typed, and closes at once without it', async () => {
@@ -66,5 +75,110 @@ describe('a coding exercise', () => {
     expect(await page.getByText('You canceled grading').count()).toBe(0);
     await press(page, 'Cancel');
     await page.getByText('You canceled grading').waitFor();
+  });
+});
+
+describe('the judge’s menus', () => {
+  async function addRowLock(name: string): Promise<Page> {
+    const page = await openPage(name, '/problems/ticket-sales?tab=design', { viewport: VIEWPORTS.phone });
+    await getButton(page, /^select /)
+      .first()
+      .click();
+    await page.getByText('Add a part').click();
+    await press(page, /^Row lock/);
+    return page;
+  }
+
+  it('keep a step’s edit when it is put in a transaction, and ask before they close on it', async () => {
+    const page = await addRowLock('Mia');
+    await press(page, 'Close');
+    expect(await auditViewOn('phone', page, 'discard-step')).toEqual([]);
+    await press(page, 'Keep editing');
+    await press(page, 'Put in a transaction');
+    const transaction = page.getByRole('listitem').filter({ hasText: /^transaction:/ });
+    expect(await transaction.textContent()).toContain('for update');
+  });
+
+  it('keep a step’s edit when it moves to another flow', async () => {
+    const page = await addRowLock('Max');
+    await page.getByText('Move to another flow').click();
+    await page.getByRole('group', { name: 'Flows' }).getByRole('button').first().click();
+    await page.getByRole('combobox', { name: 'Flow' }).selectOption('1');
+    expect(await getButton(page, /^select .*for update/).count()).toBe(1);
+  });
+});
+
+describe('a quiz', () => {
+  it('keeps a report that is closed, and asks before a skip discards an answer', async () => {
+    const page = await openPage('Quinn', '/practice');
+    let item: QuizItemRef;
+    do ({ item } = await call<{ item: QuizItemRef }>(page, 'quiz/start', { count: 1 }));
+    while ((await call<QuestionView>(page, 'quiz/question', item)).input.type !== 'text');
+    await page.goto(`/quiz?session=${item.sessionId}&question=1`);
+    const answer = page.locator('.question-card > form').getByRole('textbox');
+    const skip = /^(I don’t know|Show answer)$/;
+    await answer.fill('42');
+    await press(page, 'Report this question');
+    await page.getByLabel('What should it say?').fill('The unit is missing.');
+    await page.keyboard.press('Escape');
+    await press(page, 'Report this question');
+    expect(await page.getByLabel('What should it say?').inputValue()).toBe('The unit is missing.');
+    await press(page, 'Close');
+
+    await press(page, skip);
+    await press(page, 'Cancel');
+    expect(await answer.inputValue()).toBe('42');
+    await press(page, skip);
+    await press(page, 'Discard answer');
+    await answer.waitFor({ state: 'detached' });
+  });
+});
+
+describe('chat', () => {
+  it('sends a message that was written offline in a tab that has been closed', async () => {
+    const closed = await openPage('Cho', '/chat/@');
+    await closed.route('**/api/event', (route) => route.abort());
+    await getComposer(closed).fill('What is a quorum?');
+    await closed.keyboard.press('Enter');
+    await closed.locator('.pending').waitFor();
+    await closed.close();
+    const page = await closed.context().newPage();
+    await page.goto('/chat/@');
+    await page.getByRole('log').getByText('What is a quorum?', { exact: true }).waitFor();
+    await expect.poll(() => page.evaluate('Object.keys(localStorage).join()')).not.toContain('outbox');
+  });
+});
+
+describe('a full account', () => {
+  it('keeps a refused draft in the browser, and saves it once another is deleted', async () => {
+    const page = await openPage('Flo', '/exercises/vector-clock');
+    const text = 'x'.repeat(DRAFT_LIMITS.textLength);
+    for (let i = 0; i < DRAFT_LIMITS.lengthPerLearner / text.length; i++)
+      await call(page, 'settings/save-draft', {
+        name: `exercise/old-${i}/java`,
+        version: 'v1',
+        replaces: [],
+        text,
+      });
+    const editor = page.getByRole('textbox', { name: 'Solution code' });
+    await editor.fill('// My new idea');
+    await page.getByText('Your account is full').waitFor();
+    await page.reload();
+    await page.getByText('Your account is full').waitFor();
+
+    await page.setViewportSize(VIEWPORTS.phone);
+    await press(page, 'Flo: your account');
+    await press(page, 'Manage drafts');
+    const download = page.waitForEvent('download');
+    await press(page, 'Download exercise/old-0/java');
+    expect((await download).suggestedFilename()).toBe('exercise-old-0-java.txt');
+    expect(await auditViewOn('phone', page, 'draft-list')).toEqual([]);
+    await press(page, 'Delete exercise/old-0/java');
+    await press(page, 'Delete draft');
+    await getButton(page, 'Delete exercise/vector-clock/typescript').waitFor();
+    await page.setViewportSize(VIEWPORTS.desktop);
+    await page.reload();
+    await page.getByText('Draft saved').waitFor();
+    expect(await editor.textContent()).toBe('// My new idea');
   });
 });
