@@ -1,5 +1,5 @@
 import { formatThousands } from '@quorum/util';
-import { kebabCase } from 'es-toolkit';
+import { kebabCase, sumBy } from 'es-toolkit';
 import { Download, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { AccountApi } from '../../src/features/account/api.ts';
@@ -65,8 +65,9 @@ function DraftList() {
   return (
     <div className="stack">
       <p className="hint">
-        Your account has {drafts.length} of at most {DRAFT_LIMITS.versionsPerLearner} drafts. The oldest come
-        first.
+        You have {drafts.length} of {DRAFT_LIMITS.versionsPerLearner} drafts, with{' '}
+        {formatThousands(sumBy(drafts, ({ size }) => size))} of{' '}
+        {formatThousands(DRAFT_LIMITS.lengthPerLearner)} characters. The oldest come first.
       </p>
       {error !== undefined && <ErrorMessage error={error} />}
       <ul>

@@ -116,6 +116,7 @@ export function SolutionEditor({
           className="primary"
           title="Ctrl+Enter or ⌘+Enter"
           aria-disabled={isGrading}
+          aria-busy={isGrading}
           onClick={submit}
         >
           <Send /> Submit

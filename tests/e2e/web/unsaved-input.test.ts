@@ -4,16 +4,34 @@
 /** No press discards input without saying so, and a double click acts once. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { QuestionView, QuizItemRef } from '../../../src/features/practice/api.ts';
+import type { SubmissionDetails } from '../../../src/features/design/api.ts';
 import { DRAFT_LIMITS } from '../../../src/lib/drafts.ts';
+import { createSampleCore, type TestCore } from '../../support/app/test-app.ts';
+import { LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
+import { interceptRequests } from '../../support/web/browser.ts';
 import { getComposer } from '../../support/web/web-driver.ts';
-import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
+import { startTestWebApp } from '../../support/web/web-server.ts';
+import {
+  auditViewOn,
+  startWorkspaceBrowser,
+  VIEWPORTS,
+  type Workspace,
+} from '../../support/web/workspace.ts';
 
-let workspace: Workspace;
+let app: TestCore;
+let server: Awaited<ReturnType<typeof startTestWebApp>>;
+let workspace: Awaited<ReturnType<typeof startWorkspaceBrowser>>;
 beforeAll(async () => {
-  workspace = await borrowWorkspace();
+  // The server runs in this process, so that the tests know its questions and can reach its store.
+  app = await createSampleCore({});
+  server = await startTestWebApp({ bot: app.bot, store: app.store.webChat });
+  workspace = await startWorkspaceBrowser(new URL(server.url).origin);
 }, 110_000);
-afterAll(() => workspace?.close());
+afterAll(async () => {
+  await workspace.close();
+  await server.close();
+  await app.close();
+});
 afterEach(async () => {
   for (const page of openPages.splice(0)) await page.context().close();
   expect(workspace.pageErrors.splice(0)).toEqual([]);
@@ -110,13 +128,8 @@ describe('the judge’s menus', () => {
 
 describe('a quiz', () => {
   it('keeps a report that is closed, and asks before a skip discards an answer', async () => {
-    const page = await openPage('Quinn', '/practice');
-    let item: QuizItemRef;
-    do ({ item } = await call<{ item: QuizItemRef }>(page, 'quiz/start', { count: 1 }));
-    while ((await call<QuestionView>(page, 'quiz/question', item)).input.type !== 'text');
-    await page.goto(`/quiz?session=${item.sessionId}&question=1`);
+    const page = await openPage('Quinn', '/quiz?topic=clocks&level=4&count=1');
     const answer = page.locator('.question-card > form').getByRole('textbox');
-    const skip = /^(I don’t know|Show answer)$/;
     await answer.fill('42');
     await press(page, 'Report this question');
     await page.getByLabel('What should it say?').fill('The unit is missing.');
@@ -125,10 +138,10 @@ describe('a quiz', () => {
     expect(await page.getByLabel('What should it say?').inputValue()).toBe('The unit is missing.');
     await press(page, 'Close');
 
-    await press(page, skip);
+    await press(page, 'I don’t know');
     await press(page, 'Cancel');
     expect(await answer.inputValue()).toBe('42');
-    await press(page, skip);
+    await press(page, 'I don’t know');
     await press(page, 'Discard answer');
     await answer.waitFor({ state: 'detached' });
   });
@@ -161,7 +174,9 @@ describe('a full account', () => {
         text,
       });
     const editor = page.getByRole('textbox', { name: 'Solution code' });
-    await editor.fill('// My new idea');
+    await editor.press('ControlOrMeta+a');
+    await page.keyboard.press('Delete');
+    await page.keyboard.insertText('// My new idea');
     await page.getByText('Your account is full').waitFor();
     await page.reload();
     await page.getByText('Your account is full').waitFor();
@@ -180,5 +195,46 @@ describe('a full account', () => {
     await page.reload();
     await page.getByText('Draft saved').waitFor();
     expect(await editor.textContent()).toBe('// My new idea');
+  });
+});
+
+describe('a problem with many submissions', () => {
+  it('opens the earliest, and keeps a dispute of it through Escape and a lost connection', async () => {
+    const page = await openPage('Sue', '/practice');
+    const target = { problem: 'payments', followUp: 0 };
+    const { submission } = await call<SubmissionDetails>(page, 'design/submit', {
+      ...target,
+      text: LOST_CHARGE_DESIGN,
+    });
+    const { me } = await (await page.request.get('/api/start')).json();
+    const learner = await app.store.learners.getOrCreate(
+      { ...me, platform: 'page', workspaceId: 'page' },
+      Date.now(),
+    );
+    for (let i = 0; i < 50; i++)
+      await app.store.designSubmissions.save(learner.id, `later-${i}`, {
+        ...target,
+        at: submission.at,
+        verdict: submission.verdict,
+        text: `# ${i}`,
+      });
+    await page.goto('/problems/payments?tab=submissions');
+    await press(page, 'Show earlier submissions');
+    await page.getByRole('list', { name: 'Submissions' }).getByRole('button').nth(50).click();
+
+    await press(page, 'Dispute this verdict');
+    const note = page.getByLabel('Why is the verdict wrong?');
+    await note.fill('It retries.');
+    const reconnect = await interceptRequests(page, '**/design/dispute', (route) => route.abort());
+    await press(page, 'Send dispute');
+    await page.getByText('Can’t reach the server').waitFor();
+    await page.keyboard.press('Escape');
+    reconnect();
+    await press(page, 'Dispute this verdict');
+    await press(page, 'Send dispute');
+    await page.locator('.badge').getByText('Disputed').waitFor();
+    expect(await app.store.designSubmissions.listDisputed()).toMatchObject([
+      { id: submission.id, note: 'It retries.' },
+    ]);
   });
 });
