@@ -12,6 +12,7 @@ import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
+import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { AnswerInput } from './AnswerInput.tsx';
@@ -67,6 +68,8 @@ function Card({
   const [isBusy, setBusy] = useState(false);
   const [isReporting, setReporting] = useState(false);
   const [responseCount, setResponseCount] = useState(0);
+  const draftName = `quiz/${item.sessionId}/${item.position}`;
+  const [unsubmittedText] = useDraft(draftName);
   const { hasGroup } = useSession();
   useKeyboardShortcuts(card);
 
@@ -120,7 +123,6 @@ function Card({
       {item.position + 1 === view?.outcomes.length ? 'See results' : 'Next question'} <ArrowRight />
     </button>
   );
-  const draftName = `quiz/${item.sessionId}/${item.position}`;
   const skipButton = onSkip ? (
     <button type="button" className="ghost" aria-keyshortcuts="S" onClick={onSkip}>
       Skip
@@ -130,6 +132,7 @@ function Card({
       className="ghost"
       aria-keyshortcuts="S"
       draftName={draftName}
+      keepsText
       onSkip={() => respond({ type: 'skip' })}
     >
       I don’t know
@@ -201,6 +204,11 @@ function Card({
           onLoad={() => (responseCount > 0 || shouldFocus) && revealFeedback(card.current)}
         />
       )}
+      {solution && !isBusy && unsubmittedText?.trim() && (
+        <blockquote className="written">
+          <span className="hint">Not submitted:</span> {unsubmittedText}
+        </blockquote>
+      )}
       {solution ? (
         <Solution item={item} view={view} solution={solution} />
       ) : (
@@ -218,6 +226,7 @@ function Card({
             <SkipButton
               aria-keyshortcuts="S"
               draftName={draftName}
+              keepsText
               onSkip={() => respond({ type: 'reveal' })}
             >
               Show answer

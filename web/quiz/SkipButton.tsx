@@ -5,23 +5,29 @@ import { useDraft } from '../lib/drafts.ts';
 interface SkipButtonProps extends ComponentProps<'button'> {
   /** The one that the question's `AnswerInput` has. */
   readonly draftName: string;
+  /** True if typed text stays on screen afterward, so that only ticks or an order can be lost. */
+  readonly keepsText?: boolean;
   /** Resolves to whether the server accepted the response. */
   onSkip(): Promise<boolean>;
 }
 
-/** Ends a question without an answer, and asks first if the learner has begun one. */
-export function SkipButton({ draftName, onSkip, ...props }: SkipButtonProps) {
+/** Ends a question without an answer, and asks first if one that the learner has begun would be lost. */
+export function SkipButton({ draftName, keepsText, onSkip, ...props }: SkipButtonProps) {
   const [text, setText] = useDraft(draftName);
   const [keys, setKeys] = useDraft(`${draftName}/keys`);
   const [isConfirming, setConfirming] = useState(false);
   async function skip() {
     if (!(await onSkip())) return;
-    setText(undefined);
+    if (!keepsText) setText(undefined);
     setKeys(undefined);
   }
   return (
     <>
-      <button type="button" onClick={text?.trim() || keys ? () => setConfirming(true) : skip} {...props} />
+      <button
+        type="button"
+        onClick={(!keepsText && text?.trim()) || keys ? () => setConfirming(true) : skip}
+        {...props}
+      />
       {isConfirming && (
         <ConfirmDialog
           title="Discard your answer?"

@@ -127,7 +127,7 @@ describe('the judge’s menus', () => {
 });
 
 describe('a quiz', () => {
-  it('keeps a report that is closed, and asks before a skip discards an answer', async () => {
+  it('keeps a report that is closed, and what was typed before a skip', async () => {
     const page = await openPage('Quinn', '/quiz?topic=clocks&level=4&count=1');
     const answer = page.locator('.question-card > form').getByRole('textbox');
     await answer.fill('42');
@@ -139,11 +139,20 @@ describe('a quiz', () => {
     await press(page, 'Close');
 
     await press(page, 'I don’t know');
+    await getButton(page, 'See results').waitFor();
+    await page.getByText('Not submitted: 42').waitFor();
+  });
+
+  it('asks before a skip discards ticks', async () => {
+    const page = await openPage('Quincy', '/quiz?topic=consensus&level=3&count=1');
+    const option = page.getByRole('checkbox').first();
+    await option.check();
+    await press(page, 'I don’t know');
     await press(page, 'Cancel');
-    expect(await answer.inputValue()).toBe('42');
+    expect(await option.isChecked()).toBe(true);
     await press(page, 'I don’t know');
     await press(page, 'Discard answer');
-    await answer.waitFor({ state: 'detached' });
+    await getButton(page, 'See results').waitFor();
   });
 });
 
