@@ -12,11 +12,13 @@ import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
+import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { AnswerInput } from './AnswerInput.tsx';
 import { quizApi } from './api.ts';
 import { ReportDialog } from './ReportDialog.tsx';
+import { SkipButton } from './SkipButton.tsx';
 import { AnswerResult, OUTCOME_STYLES, Solution } from './Solution.tsx';
 import { useKeyboardShortcuts } from './shortcuts.ts';
 
@@ -66,6 +68,8 @@ function Card({
   const [isBusy, setBusy] = useState(false);
   const [isReporting, setReporting] = useState(false);
   const [responseCount, setResponseCount] = useState(0);
+  const draftName = `quiz/${item.sessionId}/${item.position}`;
+  const [unsubmittedText] = useDraft(draftName);
   const { hasGroup } = useSession();
   useKeyboardShortcuts(card);
 
@@ -119,15 +123,20 @@ function Card({
       {item.position + 1 === view?.outcomes.length ? 'See results' : 'Next question'} <ArrowRight />
     </button>
   );
-  const skipButton = (
-    <button
-      type="button"
+  const skipButton = onSkip ? (
+    <button type="button" className="ghost" aria-keyshortcuts="S" onClick={onSkip}>
+      Skip
+    </button>
+  ) : (
+    <SkipButton
       className="ghost"
       aria-keyshortcuts="S"
-      onClick={onSkip ?? (() => respond({ type: 'skip' }))}
+      draftName={draftName}
+      keepsText
+      onSkip={() => respond({ type: 'skip' })}
     >
-      {onSkip ? 'Skip' : 'I don’t know'}
-    </button>
+      I don’t know
+    </SkipButton>
   );
 
   if (!view) {
@@ -195,10 +204,15 @@ function Card({
           onLoad={() => (responseCount > 0 || shouldFocus) && revealFeedback(card.current)}
         />
       )}
+      {solution && !isBusy && unsubmittedText?.trim() && (
+        <blockquote className="written">
+          <span className="hint">Not submitted:</span> {unsubmittedText}
+        </blockquote>
+      )}
       {solution ? (
         <Solution item={item} view={view} solution={solution} />
       ) : (
-        <AnswerInput view={view} draftName={`quiz/${item.sessionId}/${item.position}`} onRespond={respond}>
+        <AnswerInput view={view} draftName={draftName} onRespond={respond}>
           <button
             type="button"
             className="ghost"
@@ -209,9 +223,14 @@ function Card({
             <Lightbulb /> Hint
           </button>
           {view.isFlashcard && !view.written ? (
-            <button type="button" aria-keyshortcuts="S" onClick={() => respond({ type: 'reveal' })}>
+            <SkipButton
+              aria-keyshortcuts="S"
+              draftName={draftName}
+              keepsText
+              onSkip={() => respond({ type: 'reveal' })}
+            >
               Show answer
-            </button>
+            </SkipButton>
           ) : (
             skipButton
           )}

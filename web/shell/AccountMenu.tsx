@@ -5,6 +5,7 @@ import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
+import { ManageDraftsButton } from '../components/ManageDraftsButton.tsx';
 import { TextForm } from '../components/TextForm.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { deleteAllDrafts } from '../lib/draft-sync.ts';
@@ -89,18 +90,19 @@ export function AccountMenu() {
                 ' To export or erase your data, use the privacy command in Discord or Slack.'}
             </p>
             <div className="toolbar">
-              {!isGuestId(me.id) && (
-                <button type="button" onClick={() => runInChat('/privacy export')}>
-                  Export my data
-                </button>
-              )}
+              <ManageDraftsButton />
               <button type="button" onClick={() => setDialog('delete-drafts')}>
                 Delete all drafts
               </button>
               {!isGuestId(me.id) && (
-                <button type="button" onClick={() => runInChat('/privacy erase')}>
-                  Erase my data
-                </button>
+                <>
+                  <button type="button" onClick={() => runInChat('/privacy export')}>
+                    Export my data
+                  </button>
+                  <button type="button" onClick={() => runInChat('/privacy erase')}>
+                    Erase my data
+                  </button>
+                </>
               )}
             </div>
           </section>
