@@ -27,7 +27,7 @@ import {
 } from './completions.ts';
 import { ActionButton } from './MessageBlock.tsx';
 import type { Attachments } from './outbox.ts';
-import { formatChannelTitle, getConversationKey, isPrivateChannel } from './store.ts';
+import { formatChannelTitle, getChatDraftName, isPrivateChannel } from './store.ts';
 import { useSuggestions } from './useSuggestions.ts';
 
 export interface ComposerHandle {
@@ -50,6 +50,7 @@ export interface SendAction {
 interface ComposerProps {
   readonly ref: Ref<ComposerHandle>;
   readonly conversation: ConversationRef;
+  readonly draftName?: string;
   readonly autoFocus?: boolean;
   /** Replaces the default, which mentions commands. */
   readonly placeholder?: string;
@@ -65,6 +66,7 @@ const DRAWING_CAPTION = 'Here is my drawing.';
 export function Composer({
   ref,
   conversation,
+  draftName = getChatDraftName(conversation),
   autoFocus,
   placeholder,
   acceptsDrawings,
@@ -76,8 +78,10 @@ export function Composer({
   const isWide = useIsWideScreen();
   const input = useRef<HTMLTextAreaElement>(null);
   const filePicker = useRef<HTMLInputElement>(null);
-  const [text = '', setDraft] = useDraft(`chat/${getConversationKey(conversation)}`);
-  const [lastSent, setLastSent] = useDraft('chat/last-sent');
+  const [text = '', setDraft] = useDraft(draftName);
+  // A thread may be deleted, as with a story's practice rounds, so what was sent there isn't stored.
+  const [storedLastSent, transientLastSent] = [useDraft('chat/last-sent'), useState<string>()];
+  const [lastSent, setLastSent] = conversation.thread ? transientLastSent : storedLastSent;
   const [caret, setCaret] = useState(text.length);
   const [file, setFile] = useState<File>();
   const [isSuggesting, setSuggesting] = useState(false);

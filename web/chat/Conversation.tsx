@@ -32,6 +32,10 @@ interface ConversationProps {
   readonly isTranscript?: boolean;
   /** Whether an ordinary message can have a drawing's file. */
   readonly acceptsDrawings?: boolean;
+  /** Names the message box's draft, which by default belongs to the conversation. */
+  readonly draftName?: string;
+  /** Takes the place of the message box. */
+  readonly closedNotice?: ReactNode;
   /** Appears above the message box, and can render the blocks of messages. */
   renderControls?(messages: readonly WebChatMessage[]): ReactNode;
   findSendAction?(messages: readonly WebChatMessage[], actions: MessageActions): SendAction | undefined;
@@ -57,6 +61,8 @@ function ConversationView({
   opensAtStart,
   isTranscript,
   acceptsDrawings,
+  draftName,
+  closedNotice,
   renderControls,
   findSendAction,
   isUrgent,
@@ -143,16 +149,19 @@ function ConversationView({
         )}
       </div>
       <MessageActionsContext value={actions}>{renderControls?.(messages)}</MessageActionsContext>
-      <Composer
-        ref={composer}
-        conversation={conversation}
-        autoFocus={autoFocus}
-        placeholder={isTranscript ? 'Type your reply' : undefined}
-        sendAction={findSendAction?.(messages, actions)}
-        acceptsDrawings={acceptsDrawings}
-        onSend={send}
-      />
-      <Confirmation messages={messages} />
+      {closedNotice || (
+        <Composer
+          draftName={draftName}
+          ref={composer}
+          conversation={conversation}
+          autoFocus={autoFocus}
+          placeholder={isTranscript ? 'Type your reply' : undefined}
+          sendAction={findSendAction?.(messages, actions)}
+          acceptsDrawings={acceptsDrawings}
+          onSend={send}
+        />
+      )}
+      <Confirmation messages={messages} actions={actions} />
       {form && <FormDialog signedForm={form} onClose={() => setForm(undefined)} />}
     </div>
   );

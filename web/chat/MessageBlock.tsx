@@ -16,7 +16,7 @@ import type {
   WebMessageBlock,
 } from '../../adapters/web/wire.ts';
 import { findCommandInLine, isClickableCommand } from '../../src/chat/command-links.ts';
-import type { SelectOption } from '../../src/chat/index.ts';
+import type { Button, SelectOption } from '../../src/chat/index.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { RichText, RichTextOverride } from '../components/RichText.tsx';
 import { RETRY_DELAYS_MS } from '../lib/http.ts';
@@ -52,6 +52,16 @@ export const listButtons = ({ blocks }: Pick<WebChatMessage, 'blocks'>) =>
 function getButtonKey({ buttons }: BlockOf<'buttons'>, index: number): string {
   const label = buttons[index]?.label;
   return `${buttons.slice(0, index).filter((earlier) => earlier.label === label).length} ${label}`;
+}
+
+/** A button that finishes an answer first sends what is in the message box, and does nothing if that is refused. */
+export async function pressButton(
+  message: WebChatMessage,
+  { action, role }: Pick<Button, 'action' | 'role'>,
+  actions: MessageActions,
+): Promise<void> {
+  const finishesAnswer = role === 'done' || role === 'send' || role === 'send-or-skip';
+  if (!finishesAnswer || (await actions.sendDraft?.()) !== false) await actions.activate(message, action);
 }
 
 interface BlockProps<Block = WebMessageBlock> {
@@ -97,15 +107,7 @@ export function MessageBlock({ block, message }: BlockProps) {
               key={getButtonKey(block, i)}
               className={style}
               disabled={disabled}
-              onActivate={async () => {
-                // Finishing without the answer would reveal the strong one too early.
-                if (
-                  (role === 'done' || role === 'send' || role === 'send-or-skip') &&
-                  (await actions?.sendDraft?.()) === false
-                )
-                  return;
-                return actions?.activate(message, action);
-              }}
+              onActivate={() => actions && pressButton(message, { action, role }, actions)}
             >
               {label}
             </ActionButton>

@@ -33,6 +33,9 @@ export const useChatStore = create<ChatState>(() => ({
 export const getConversationKey = ({ channel, thread }: ConversationRef): string =>
   `${channel}/${thread ?? ''}`;
 
+export const getChatDraftName = (conversation: ConversationRef): string =>
+  `chat/${getConversationKey(conversation)}`;
+
 export const isSameConversation = (a: ConversationRef, b: ConversationRef): boolean =>
   a.channel === b.channel && a.thread === b.thread;
 

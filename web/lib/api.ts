@@ -29,6 +29,10 @@ export const LOAD_ONCE = { revalidateIfStale: false, revalidateOnFocus: false, r
 /** The `useQuery` options for data that the user may have changed on the page that they have just left. */
 export const ALWAYS_RELOAD = { dedupingInterval: 0 };
 
+/** Whether an endpoint said no, as it does for something that was deleted or is someone else's. */
+export const isRefusal = (error: unknown): boolean =>
+  error instanceof ApiResponseError && [400, 403].includes(error.status);
+
 const POLL_RETRY_DELAY_MS = 2000;
 
 /** Returns the `useQuery` options that reload every `intervalMs` while the tab is visible, even after a lost connection. */
