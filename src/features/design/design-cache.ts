@@ -14,8 +14,6 @@ type DesignCacheContext = Pick<DesignContext, 'learner' | 'cluster'> & {
  */
 const recentDesigns = new LRUCache<string, string>({ max: 500 });
 
-export const getCachedDesign = (id: string): string | undefined => recentDesigns.get(id);
-
 /** Mirrors the caches of other processes, because the click that opens a form can reach any of them. */
 export function subscribeToDesignCacheUpdates(cluster: ClusterCoordination): void {
   cluster.subscribe<{ id: string; text?: string }>('design', ({ id, text }) => recentDesigns.set(id, text));

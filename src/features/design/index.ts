@@ -18,7 +18,6 @@ export type { DesignSubmission, TranslationReview } from './api.ts';
 export { APPLY_SIZES_LABEL, CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
 export {
   evictDesigns,
-  getCachedDesign,
   saveDesign,
   subscribeToDesignCacheUpdates,
 } from './design-cache.ts';

@@ -15,13 +15,7 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { findInterviewProblem, findTopic } from '../../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
-import {
-  buildBriefBlocks,
-  buildBriefSummaryBlocks,
-  buildFullReadbackBlocks,
-  getCachedDesign,
-  saveDesign,
-} from '../../design/index.ts';
+import { buildBriefBlocks, buildBriefSummaryBlocks, buildFullReadbackBlocks } from '../../design/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
@@ -31,7 +25,7 @@ import { listEstimates, SECTIONS } from '../state/agenda.ts';
 import { CLOSED_READBACK_MESSAGE } from '../state/design-machine.ts';
 import { formatList } from '../state/facts.ts';
 import { loadInterview } from '../store/rounds.ts';
-import { loadDesignDraft, saveEnteredDesign } from '../whiteboard/draft.ts';
+import { findOwnDesign, loadDesignDraft, saveEnteredDesign, saveOwnDesign } from '../whiteboard/draft.ts';
 import {
   getLoadedTask,
   isVerdictHeld,
@@ -122,7 +116,7 @@ export const buildQuestionForm = ({ args }: ActionInteraction<InterviewIdArgs>):
 });
 
 /**
- * Builds the design form, prefilled with the user's draft from the room, the cached design or the problem's starter.
+ * Builds the design form, prefilled with the user's draft from the room, their own cached design or the problem's starter.
  * Returns undefined if what it needs is not in memory.
  */
 export function buildInterviewDesignForm(
@@ -134,7 +128,7 @@ export function buildInterviewDesignForm(
 ): Form | undefined {
   const draft = getFormDraft(user, getInterviewDraftName(interviewId));
   const value =
-    draft?.text ?? (designId === '-' ? getLoadedTask(problemId)?.starter : getCachedDesign(designId));
+    draft?.text ?? (designId === '-' ? getLoadedTask(problemId)?.starter : findOwnDesign(designId, user));
   if (value === undefined) return undefined;
   return {
     action: mockInterviewActions.drawn.id({
@@ -229,7 +223,7 @@ export async function showAndCacheInterviewDesign(
   const editAction = mockInterviewActions.draw.id({
     interviewId: record.id,
     unused: '-',
-    designId: await saveDesign(designText, context),
+    designId: await saveOwnDesign(designText, context),
   });
   return privateReply(
     code(designText),

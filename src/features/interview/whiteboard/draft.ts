@@ -1,9 +1,10 @@
 /** The candidate's unsubmitted design, which the room and chat's form both edit. It is one of their account's drafts. */
 
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { saveChatDraftOrWarn } from '../../../bot/form-drafts.ts';
-import type { MessageBlock } from '../../../chat/index.ts';
+import { cacheLearnerFormText, getFormDraft, saveChatDraftOrWarn } from '../../../bot/form-drafts.ts';
+import type { ChatUser, MessageBlock } from '../../../chat/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
+import { saveDesign } from '../../design/index.ts';
 import type { DesignDraft } from '../api.ts';
 import type { InterviewContext } from '../services.ts';
 import { isInterviewOver } from '../state/design.ts';
@@ -22,6 +23,17 @@ export async function loadDesignDraft(
   // A draft can be far longer than a design, and everyone in the room downloads this every second.
   return { text: text.slice(0, MAX_DESIGN_LENGTH), version: newest?.version };
 }
+
+/** Saves the candidate's design, and returns the ID with which only their own form can open it. */
+export async function saveOwnDesign(text: string, context: InterviewContext): Promise<string> {
+  const id = await saveDesign(text, context);
+  await cacheLearnerFormText(context.learner.id, `design/${id}`, text, context);
+  return id;
+}
+
+/** A form opens before its policy is checked, so knowing a design's ID must not be enough. */
+export const findOwnDesign = (id: string, user: ChatUser): string | undefined =>
+  getFormDraft(user, `design/${id}`)?.text;
 
 /**
  * Saves a design that was entered in chat, if the candidate also has a draft from the room. Without one, the room

@@ -21,7 +21,7 @@ import { crossFeatureActions } from '../../../bot/links.ts';
 import type { Button } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
-import { breakLinks, type DesignSubmission, prepareSubmission, saveDesign } from '../../design/index.ts';
+import { breakLinks, type DesignSubmission, prepareSubmission } from '../../design/index.ts';
 import { findMistakesJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
 import { type InterviewState, isInterviewOver } from '../state/design.ts';
@@ -30,6 +30,7 @@ import { isBriefRevealed } from '../state/design-transitions.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
 import { formatChallenge } from './challenge.ts';
+import { saveOwnDesign } from './draft.ts';
 
 export interface DesignTask {
   readonly brief: Brief;
@@ -110,7 +111,7 @@ export async function prepareDesign(
     throw new UserError(`A design can have up to ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
   const { brief } = await loadDesignTask(problem);
   const mistakes = await context.workers.run(findMistakesJob, { brief, text });
-  const cacheId = await saveDesign(text, context);
+  const cacheId = await saveOwnDesign(text, context);
   const toMove = (outcome: EnterDesignMove['outcome']) => ({ ...entry, cacheId, outcome });
   if (mistakes.length > 0)
     return async () => toMove({ kind: 'mistakes', text: formatNotationErrors(mistakes, text) });

@@ -38,6 +38,22 @@ async function enterDesign(text: string, next = 'submit'): Promise<string> {
 const readFormText = () => ana.press(DESIGN_BUTTON).then(() => ana.form.fields[0]?.value);
 const openDebrief = () => play(ana, '/mock end', 'My debrief');
 
+it('opens an entered design only for its author, whoever knows its ID', async () => {
+  await startAtDesign();
+  const design = `${ACCEPTED}\n# Not for anyone else`;
+  await handIn(design, 'check');
+  expect(await readFormText()).toContain('Not for anyone else');
+  const { action } = ana.findControl('Edit design');
+  const ben = group.join('Ben');
+  await startInterview(ben, PROBLEM_ID);
+  await skipToTopic(ben, 'design');
+  const own = await loadOwnInterview(ben);
+  const shown = await ben.forgePress(action.replace('mock:draw:1:', `mock:draw:${own.id}:`));
+  expect(shown).toContain(createStarter(brief).trim());
+  await ben.press('Edit design');
+  expect(ben.form.fields[0]?.value).toBe(createStarter(brief));
+});
+
 it('gives the brief and the starter in the Design section, on request, and not before', async () => {
   await startInterview(ana, PROBLEM_ID);
   expect(await ana.forgePress('mock:brief:1')).toContain('no design brief');
