@@ -250,6 +250,8 @@ const ownActions = defineActions('mock', {
   'sketch-points': z.object({ problemId: z.string() }),
   /** A select supplies the ids of the ticked points, and a button none. */
   sketched: z.object({ problemId: z.string(), tag: uniquenessTagArg }),
+  /** Confirms that `ticks` replace the `earlier` ones. Each has a 1 or a 0 for every point. */
+  resketched: z.object({ problemId: z.string(), ticks: z.string(), earlier: z.string() }),
 });
 
 export const mockInterviewActions = {

@@ -292,13 +292,10 @@ export type InterviewApi = {
     input: SketchResult;
     output: Pick<SketchResult, 'pointIds'> & { readonly notice?: string };
   };
-  /**
-   * Lists the finished sketches. Ticks from an earlier day, or from before the plan asked for the sketch again, are left
-   * out, so that another attempt starts without them.
-   */
+  /** Lists the finished sketches with their latest ticks. `isRepeatDue` is set while the plan asks for another attempt. */
   'mock/sketches': {
     input: NoInput;
-    output: { readonly sketches: readonly (Pick<SketchResult, 'problem'> & Partial<SketchResult>)[] };
+    output: { readonly sketches: readonly (SketchResult & { readonly isRepeatDue: boolean })[] };
   };
   /** Other people's finished design interviews that the user joined and can still read, newest first. */
   'mock/attended': {

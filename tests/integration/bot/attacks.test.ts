@@ -330,6 +330,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'story-list story-write focus-saved', ''],
     ['mock', 'run', 'lock'],
     ['mock', 'answers', ''],
+    ['mock', 'resketched', 'payments:1:0'],
     [
       'mock',
       'section answer-page sketch compare-sketch notes noted sketch-points sketched test-sketch',

@@ -106,14 +106,8 @@ import {
 import { completeProblem, problemChoiceHandlers } from './problem-choice.ts';
 import { presentInventory, storyHandlers } from './saved-stories.ts';
 import { showInterviewSheet, showLobbySheet } from './sheet.ts';
-import {
-  buildNotesForm,
-  saveNotes,
-  showSketchComparison,
-  showSketchPoints,
-  showSketchTask,
-  tickSketchPoints,
-} from './sketch.ts';
+import { buildNotesForm, saveNotes, showSketchComparison, showSketchTask } from './sketch.ts';
+import { replaceSketchTicks, showSketchPoints, tickSketchPoints } from './sketch-check.ts';
 import { requireCurrentPart, showInterviewStatus, showStatus } from './status.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
@@ -374,6 +368,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     'compare-sketch': { policy: allowAll, ackMode: 'private', run: showSketchComparison },
     'sketch-points': { policy: allowAll, ackMode: 'private', run: showSketchPoints },
     sketched: { policy: allowAll, ackMode: 'private', run: tickSketchPoints },
+    resketched: { policy: allowAll, ackMode: 'private', run: replaceSketchTicks },
     review: {
       policy: interviewCandidatePolicy,
       ackMode: 'private',

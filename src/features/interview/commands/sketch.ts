@@ -1,10 +1,9 @@
-/** "Sketch, then read" in chat: the task, the notes, the comparison and the points to tick. */
+/** "Sketch, then read" in chat: the task, the notes and the comparison. */
 
 import { InvalidInputError, truncateAtWord } from '@quorum/util';
-import { upperFirst } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
-import { createBrowserButtons, createContinueButton } from '../../../bot/links.ts';
+import { createBrowserButtons } from '../../../bot/links.ts';
 import {
   buttons,
   type ChatUser,
@@ -28,19 +27,13 @@ import type { InterviewContext } from '../services.ts';
 import { buildDrawingBlocks, createTestButtons } from '../views/drawing.ts';
 import { importSketchNotes, loadDraftDrawing } from '../whiteboard/drawing.ts';
 import { listDesignFigures } from '../whiteboard/model-figures.ts';
-import {
-  assertCanReadAnswer,
-  describeSketchTask,
-  finishSketch,
-  listSketchPoints,
-  revealModelAnswer,
-} from '../whiteboard/sketch.ts';
+import { assertCanReadAnswer, describeSketchTask, revealModelAnswer } from '../whiteboard/sketch.ts';
 import { listAnswerPages } from './model-answer.ts';
 
 /** Notes from a browser can be far longer than a message. */
 const MAX_SHOWN_NOTES_LENGTH = 1500;
 
-async function buildNotesBlocks(
+export async function buildNotesBlocks(
   { id }: Problem,
   { store, learner }: InterviewContext,
 ): Promise<MessageBlock[]> {
@@ -188,46 +181,5 @@ export async function showSketchComparison(
         : []),
       ...createTestButtons(mockInterviewActions['test-sketch'].id({ problemId }), drawing, problem),
     ),
-  );
-}
-
-export async function showSketchPoints(
-  { args }: ActionInteraction<MockInterviewActionArgs<'sketch-points'>>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const problem = requireProblem(args.problemId);
-  const problemId = problem.id;
-  await assertCanReadAnswer(problem, context);
-  await revealModelAnswer(problem, context);
-  const points = listSketchPoints(problem);
-  return privateReply(
-    heading(`Check your sketch: ${problem.title}`),
-    ...(await buildNotesBlocks(problem, context)),
-    text(points.map((point, i) => `${i + 1}. ${point.text}`).join('\n')),
-    {
-      kind: 'select',
-      action: mockInterviewActions.sketched.id({ problemId }),
-      placeholder: 'Tick the points that you had',
-      max: points.length,
-      options: points.map(({ id, term }, i) => ({ value: id, label: `${i + 1}. ${upperFirst(term)}` })),
-    },
-    buttons({ action: mockInterviewActions.sketched.id({ problemId, tag: 'none' }), label: 'None of these' }),
-  );
-}
-
-export async function tickSketchPoints(
-  { args, selectedValues }: ActionInteraction<MockInterviewActionArgs<'sketched'>>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const problem = requireProblem(args.problemId);
-  const { pointIds, notice = '' } = await finishSketch(problem, selectedValues, context);
-  return privateReply(
-    text(
-      `**Sketched and read: ${problem.title}.** You had ${pointIds.length} of ${listSketchPoints(problem).length} key points. ${notice}`.trim(),
-    ),
-    buttons(createContinueButton(), {
-      action: mockInterviewActions.answers.id(),
-      label: 'Model answers',
-    }),
   );
 }

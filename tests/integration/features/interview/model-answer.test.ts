@@ -114,6 +114,27 @@ it('pays for a sketch once, and brings back what it missed, including the hard p
   expect(await listDue()).toEqual([]);
 });
 
+it('shows a sketch’s result on a later day, and asks before another attempt takes a tick away', async () => {
+  const pointIds = getProblem('chat').rubric.agenda.design.points.slice(0, 2);
+  const loadResult = () => ana.callEndpoint('mock/sketches');
+  await openSketch('chat');
+  await play(ana, 'Read the answer', 'Check my sketch');
+  const menu = ana.findControl('Tick the points that you had');
+  await ana.choose(menu, ...pointIds);
+  await group.advance({ days: 1 });
+  expect(await loadResult()).toMatchObject({ sketches: [{ pointIds }] });
+  expect(await ana.press('Check my sketch')).toMatch(/you had 2 of.*1\. ✓.*2\. ✓/s);
+  expect(await ana.press('None of these')).toContain('Replace your result');
+  const replaceWithNone = ana.findControl('Replace my result');
+  expect(await ana.press('Keep my result')).toContain('you had 2 of');
+  expect(await loadResult()).toMatchObject({ sketches: [{ pointIds }] });
+
+  await ana.choose(menu, pointIds[1]!);
+  expect(await ana.press('Replace my result')).toContain('You had 1 of');
+  expect(await ana.press(replaceWithNone), 'it was about another result').toContain('Replace your result');
+  expect(await loadResult()).toMatchObject({ sketches: [{ pointIds: [pointIds[1]] }] });
+});
+
 it('takes a sketch from its notes to its ticked points, which are exported and erased', async () => {
   expect(await openSketch('chat')).toContain('ten minutes');
   await ana.fill('Write notes', { notes: 'Store first, then push.' });

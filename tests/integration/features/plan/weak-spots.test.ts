@@ -192,7 +192,7 @@ describe('a plan', () => {
     member.callEndpoint('plan/save', { interviewDate, level: 4, hoursPerWeek: 7 });
   const countSketches = async () => (await listOpenTasks()).filter(({ kind }) => kind === 'sketch').length;
 
-  it('brings back two weak problems once in its last week, with empty ticks and for no points', async () => {
+  it('brings back two weak problems once in its last week, for no points', async () => {
     for (const problem of ['chat', 'payments', 'ride-hailing'])
       await sketch(problem, (index) => problem === 'chat' && index < 3);
     await savePlan('2027-01-12');
@@ -202,7 +202,6 @@ describe('a plan', () => {
     expect(repeats.toSorted()).toEqual(['payments', 'ride-hailing']);
     await practice('ride-hailing', true);
     expect(await listRepeats()).toEqual(repeats);
-    expect(JSON.stringify(await ana.callEndpoint('mock/sketches'))).not.toContain('pointIds');
 
     await group.advance({ days: 1 });
     const [before, count] = [
@@ -225,15 +224,15 @@ describe('a plan', () => {
     expect(await listRepeats()).toEqual([]);
   });
 
-  it('starts a repeat with empty ticks even if the problem was sketched earlier that day', async () => {
+  it('asks for a repeat even if the problem was sketched earlier that day', async () => {
     await savePlan('2027-01-12');
     await group.advance({ days: 1 });
     await sketch('payments', (index) => index === 0);
     await group.advance({ minutes: 1 });
     expect(await listRepeats()).toEqual(['payments']);
-    expect(await ana.callEndpoint('mock/sketches')).toEqual({ sketches: [{ problem: 'payments' }] });
+    expect(await ana.callEndpoint('mock/sketches')).toMatchObject({ sketches: [{ isRepeatDue: true }] });
     await sketch('payments', () => true);
-    expect(JSON.stringify(await ana.callEndpoint('mock/sketches'))).toContain('pointIds');
+    expect(await ana.callEndpoint('mock/sketches')).toMatchObject({ sketches: [{ isRepeatDue: false }] });
   });
 
   it('has the lesson on stories no later than the first behavioral round, even after a missed day', async () => {

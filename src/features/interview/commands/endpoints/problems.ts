@@ -1,7 +1,6 @@
 /** Describes the problems for the web app. Only an answer has any of the rubric's points. */
 
 import { UserError } from '../../../../bot/command.ts';
-import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import {
   getProblemCatalog,
   MODEL_ANSWER_SECTIONS,
@@ -91,13 +90,11 @@ export async function drawAnswerFigure(
   return encodeImage((await renderFigure(figure, context.workers, theme)).picture);
 }
 
-export async function listSketches({ store, learner, now }: InterviewContext) {
-  const { repeats } = learner.preferences ?? {};
-  const isCurrent = (problem: string, at: number) =>
-    getLearnerStudyDate(learner, at) === getLearnerStudyDate(learner, now()) &&
-    !(repeats?.problemIds.includes(problem) && at < repeats.chosenAt);
+export async function listSketches({ store, learner }: InterviewContext) {
+  const { problemIds = [], chosenAt = 0 } = learner.preferences?.repeats ?? {};
   return (await store.sketches.listByLearner(learner.id)).map(({ problem, at, retickedAt, pointIds }) => ({
     problem,
-    pointIds: isCurrent(problem, retickedAt ?? at) ? pointIds : undefined,
+    pointIds,
+    isRepeatDue: problemIds.includes(problem) && (retickedAt ?? at) < chosenAt,
   }));
 }
