@@ -3,6 +3,8 @@
  * share these types and limits. Coordinates are those of the top left corner, in pixels.
  */
 
+import { unionBy } from 'es-toolkit/array';
+
 export const BOX_SHAPES = ['client', 'service', 'store', 'cache', 'queue', 'third party'] as const;
 export type BoxShape = (typeof BOX_SHAPES)[number];
 
@@ -58,6 +60,13 @@ export function getDrawing(whiteboard: Partial<Drawing> | undefined): Drawing {
   const { boxes = [], arrows = [], notes = [] } = whiteboard ?? {};
   return { boxes, arrows, notes };
 }
+
+/** Adds the boxes, arrows and notes of a `later` version to a drawing, with any changes to them. It removes nothing. */
+export const mergeDrawings = (drawing: Drawing, later: Drawing): Drawing => ({
+  boxes: unionBy(later.boxes, drawing.boxes, ({ id }) => id),
+  arrows: unionBy(later.arrows, drawing.arrows, ({ id }) => id),
+  notes: unionBy(later.notes, drawing.notes, ({ id }) => id),
+});
 
 export const isDrawingEmpty = ({ boxes, notes }: Drawing): boolean => boxes.length + notes.length === 0;
 

@@ -8,6 +8,7 @@ import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { getInterviewDraftName } from '../../src/lib/drafts.ts';
+import type { Drawing } from '../../src/lib/drawing.ts';
 import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
@@ -80,10 +81,10 @@ function DesignPane({
   );
 }
 
-function ReadOnlyBoard({ room }: { readonly room: InterviewRoom }) {
-  const { data, error, mutate } = useInterviewDrawing(room);
+function ReadOnlyBoard({ room, own }: { readonly room: InterviewRoom; readonly own?: Drawing }) {
+  const { drawing, error, mutate } = useInterviewDrawing(room, own);
   if (error) return <ErrorMessage error={error} onRetry={() => mutate()} />;
-  return data ? <DrawingBoard label="Whiteboard" drawing={data} /> : <Loading />;
+  return drawing ? <DrawingBoard label="Whiteboard" drawing={drawing} /> : <Loading />;
 }
 
 /** The candidate's work as everyone else sees it. */
@@ -202,8 +203,9 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
   if (isOver)
     return (
       <DesignPane
-        caption="Your design, as it was at the end"
-        board={<ReadOnlyBoard room={room} />}
+        caption="Your final design"
+        notices={<DraftNotices draft={draft} />}
+        board={<ReadOnlyBoard room={room} own={draft.drawing} />}
         workspace={text !== room.starter && workspace}
       />
     );

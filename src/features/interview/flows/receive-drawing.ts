@@ -19,7 +19,7 @@ import { createButtonFactory } from '../views/design.ts';
 import { buildDrawingBlocks } from '../views/drawing.ts';
 import { hasDiagram, importIntoDraft } from '../whiteboard/drawing.ts';
 
-/** Only the latest ones are kept, so that their links fit in the debrief. */
+/** Later ones get no link, so that the links fit in the debrief. */
 const MAX_ATTACHMENTS = 8;
 /** Such a file may hold anything. Discord turns a long paste into a `.txt`, for example. */
 const GENERAL_FILE_NAME = /\.(txt|md|json|xml)$/i;
@@ -60,11 +60,13 @@ export async function receiveDrawing(
     blocks.push(buildJudgeText(`I couldn’t put that on the whiteboard. ${error.message}`));
   }
   if (unreadCount === 0) return blocks;
-  const url = await saveAttachmentLink(record, context);
-  const outcome = url ? 'Your debrief will link to this message.' : 'It won’t be in your debrief.';
+  const { url, isFull } = await saveAttachmentLink(record, context);
+  const outcome = url
+    ? 'Your debrief will link to this message.'
+    : `It won’t be in your debrief${isFull ? `, which holds ${MAX_ATTACHMENTS} attachments` : ''}.`;
   if (unreadCount < files.length)
     return [...blocks, footnote(`I read one file per message, so I skipped the rest. ${outcome}`)];
-  if (blocks.length > 0) return url ? [...blocks, footnote(outcome)] : blocks;
+  if (blocks.length > 0) return url || isFull ? [...blocks, footnote(outcome)] : blocks;
   if (!isTeamInterview(record.state))
     return [
       text(`I can’t read that attachment. ${outcome} Describe it in words, or send ${DRAWABLE_FILES}.`),
@@ -136,15 +138,14 @@ async function addToWhiteboard(
 async function saveAttachmentLink(
   record: InterviewRecord,
   { store, messenger, channelRef, chatEvent, eventKey }: InterviewContext,
-): Promise<string | undefined> {
+): Promise<{ url?: string; isFull?: boolean }> {
   // The candidate is told that there is no link, and the words in their message still count.
   const url = await messenger(channelRef.platform)
     ?.getMessageUrl?.(channelRef, chatEvent.id)
     .catch(() => undefined);
   const { attachments: earlier = [] } = await store.interviews.getDrawingRecord(record.id);
-  const attachments = uniqBy([...earlier, { event: eventKey, url }], ({ event }) => event).slice(
-    -MAX_ATTACHMENTS,
-  );
+  const attachments = uniqBy([...earlier, { event: eventKey, url }], ({ event }) => event);
+  if (attachments.length > MAX_ATTACHMENTS) return { isFull: true };
   await store.interviews.updateDrawingRecord(record, { attachments });
-  return url;
+  return { url };
 }

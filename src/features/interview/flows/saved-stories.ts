@@ -12,7 +12,6 @@ import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { getRoundKey, getSubject } from '../store/rounds.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';
-import { listPastRounds } from '../views/behavioral-history.ts';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../views/saved-stories.ts';
 import {
   buildStoryInventory,
@@ -27,7 +26,7 @@ const MAX_STORIES = 100;
 export async function loadStoryInventory(context: InterviewContext): Promise<StoryInventory> {
   assertSenderCan('use-saved-stories', context);
   const saved = await context.store.savedStories.listByLearner(context.learner.id);
-  return buildStoryInventory(saved, await listPastRounds(context));
+  return buildStoryInventory(saved, await context.store.behavioralRounds.listByLearner(context.learner.id));
 }
 
 /** @throws UserError unless the story is the requester's. */

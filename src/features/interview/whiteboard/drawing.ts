@@ -4,7 +4,13 @@ import { randomUUID } from 'node:crypto';
 import { compact } from 'es-toolkit';
 import { looksLikeDrawing } from '../../../drawings/formats.ts';
 import { EMPTY_WHITEBOARD, getInterviewDraftName, getSketchDraftName } from '../../../lib/drafts.ts';
-import { type Drawing, describeDrawing, getDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
+import {
+  type Drawing,
+  describeDrawing,
+  getDrawing,
+  isDrawingEmpty,
+  mergeDrawings,
+} from '../../../lib/drawing.ts';
 import { readDrawingJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
 import { isInterviewOver } from '../state/design.ts';
@@ -26,14 +32,16 @@ export async function loadDraftDrawing(
   return getDrawing(newest?.whiteboard);
 }
 
-/** Returns the candidate's drawing, live or as it was at the end, and their messages with files that weren't read. */
+/**
+ * Returns the candidate's drawing, live or as it was at the end, and their messages with files that weren't read. What
+ * reached their draft after the end, as from a browser that was offline, is shown only to them.
+ */
 export async function loadInterviewDrawing({ id, learner, state }: InterviewRecord, viewer: Viewer) {
   const { final, attachments = [] } = await viewer.store.interviews.getDrawingRecord(id);
-  // An interview from before version 4.0 has only the draft, which may have changed since and is therefore private.
-  const readsDraft = !final && (!isInterviewOver(state) || viewer.learner?.id === learner);
+  const readsDraft = !isInterviewOver(state) || viewer.learner?.id === learner;
   return {
     drawing: readsDraft
-      ? await loadDraftDrawing(learner, getInterviewDraftName(id), viewer)
+      ? mergeDrawings(getDrawing(final), await loadDraftDrawing(learner, getInterviewDraftName(id), viewer))
       : getDrawing(final),
     attachmentCount: attachments.length,
     attachmentUrls: attachments.flatMap(({ url }) => url ?? []),

@@ -113,6 +113,25 @@ it('keeps the drawing of an abandoned interview for both people, and later saves
   expect(await play(ana, 'My debrief', 'Details')).toContain(NOTE);
 });
 
+it('gives the candidate, and nobody else, a box that was saved after the end', async () => {
+  await startInterview(ana, 'ticket-sales @Ben');
+  await draw(DRAWING);
+  await ana.run('/mock end');
+  await draw({ ...DRAWING, boxes: [...DRAWING.boxes, createBox('Waitlist')] });
+  expect((await loadDrawing()).boxes.map(({ name }) => name)).toEqual(['Seats', 'Waitlist']);
+  expect(await play(ana, 'My debrief', 'Details')).toContain('Waitlist');
+  expect(await loadDrawing(ben)).toEqual(DRAWING);
+});
+
+it('refuses a ninth attachment, and keeps the first eight', async () => {
+  await ana.run('/mock start chat');
+  for (const i of range(8)) await attach(ana, `${i}.png`, '');
+  const kept = await group.store.interviews.getDrawingRecord(1);
+  const reply = await attach(ana, '8.png', '');
+  expect(await group.store.interviews.getDrawingRecord(1)).toEqual(kept);
+  expect(reply).toContain('holds 8 attachments');
+});
+
 it('shows a team the picture of a file, and says only what applies', async () => {
   await startInterview(ana, 'ticket-sales @Ben');
   expect(await attach(ana, 'one.mmd', MERMAID)).not.toContain('What you drew');

@@ -1,4 +1,4 @@
-import { difference } from 'es-toolkit';
+import { difference, range } from 'es-toolkit';
 import { beforeEach, expect, it } from 'vitest';
 import { LEADERSHIP_PRINCIPLES } from '../../../../src/content/problems/index.ts';
 import type { SavedStory, StoryInventory } from '../../../../src/features/interview/api.ts';
@@ -163,6 +163,25 @@ it('merges, exports and erases stories, and keeps them from an assistant', async
   await play(ana, '/privacy erase', /^Erase|^Yes/);
   expect(await group.store.savedStories.listByLearner(id)).toEqual([]);
   await expect(ana.press('Edit')).rejects.toThrow('deleted');
+});
+
+it('refuses a story when it is full, gives its text back, and keeps every story of two linked accounts', async () => {
+  const elsewhere = group.join('Ana', {}, { platform: 'discord' });
+  for (const i of range(100)) await ana.callEndpoint('mock/write-story', { ...STORY, title: `Story ${i}` });
+  await expect(write(ana)).rejects.toThrow(/up to 100 stories.*Brazil/s);
+  await write(elsewhere);
+  await linkAccounts(elsewhere, ana);
+  await expect(ana.callEndpoint('mock/write-story', STORY)).rejects.toThrow('up to 100 stories');
+  expect((await loadInventory()).saved).toHaveLength(101);
+});
+
+it('lists a told story however many rounds follow it', { tags: 'slow' }, async () => {
+  await startInterview(ana, 'behavioral');
+  await ana.say('Our logs cost too much.');
+  await ana.run('/mock end');
+  await write(ana);
+  for (const _ of range(100)) await ana.callEndpoint('mock/practice-story', { id: 1 });
+  expect((await loadInventory()).unsaved).toMatchObject([{ title: 'Our logs cost too much.' }]);
 });
 
 it.each(GUEST_PLATFORMS)(
