@@ -6,12 +6,21 @@ import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { PendingPage } from '../components/Page.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { ALWAYS_RELOAD, pollEvery } from '../lib/api.ts';
+import { Uncached } from '../stories/Uncached.tsx';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { StartForm } from './StartForm.tsx';
 
 const POLL_INTERVAL_MS = 4000;
 
 export default function InterviewListPage() {
+  return (
+    <Uncached>
+      <InterviewList />
+    </Uncached>
+  );
+}
+
+function InterviewList() {
   const query = interviewApi.useQuery('mock/interviews', {}, pollEvery(POLL_INTERVAL_MS));
   const problems = interviewApi.useQuery('mock/problems', {});
   const attended = interviewApi.useQuery('mock/attended', {}, ALWAYS_RELOAD).data?.interviews ?? [];

@@ -8,14 +8,23 @@ import { PendingPage } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { todayApi } from '../today/api.ts';
-import { storyApi } from './api.ts';
+import { FOLLOW_CHANGES, storyApi } from './api.ts';
 import { formatAssessment, PrivacyNotice } from './StoryParts.tsx';
+import { Uncached } from './Uncached.tsx';
 
 type ListedStory = StoryInventory['saved' | 'unsaved'][number];
 
 /** Lists the user's stories under each principle that they show, and the principles that have none. */
 export default function StoryListPage() {
-  const query = storyApi.useQuery('mock/stories', {}, ALWAYS_RELOAD);
+  return (
+    <Uncached>
+      <StoryList />
+    </Uncached>
+  );
+}
+
+function StoryList() {
+  const query = storyApi.useQuery('mock/stories', {}, FOLLOW_CHANGES);
   if (!query.data) return <PendingPage query={query} />;
   const { saved, unsaved, covered, missing } = query.data;
   const actions = (

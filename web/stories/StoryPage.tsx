@@ -8,11 +8,14 @@ import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { showToast } from '../components/Toasts.tsx';
-import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { isRefusal } from '../lib/api.ts';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
-import { storyApi } from './api.ts';
+import { useSession } from '../lib/session.ts';
+import { FOLLOW_CHANGES, storyApi } from './api.ts';
+import { deleteOrphanedDrafts, useDeletedStoryCheck } from './deleted-stories.ts';
 import { formatAssessment, PrivacyNotice } from './StoryParts.tsx';
+import { Uncached } from './Uncached.tsx';
 
 type Draft = Omit<SavedStory, 'id'>;
 
@@ -22,17 +25,27 @@ const isDraft = ({ title, text, revision, principles }: Draft): boolean =>
 /** Edits a saved story, or at `/stories/new` writes one. */
 export default function StoryPage() {
   const { story: id } = useParams();
+  return (
+    <Uncached key={id}>
+      <Story id={id} />
+    </Uncached>
+  );
+}
+
+function Story({ id }: { readonly id: string | undefined }) {
   const isNew = id === 'new';
-  const inventory = storyApi.useQuery('mock/stories', {}, ALWAYS_RELOAD);
-  const saved = storyApi.useQuery('mock/story', isNew ? null : { id: Number(id) || 0 }, ALWAYS_RELOAD);
+  const inventory = storyApi.useQuery('mock/stories', {});
+  const saved = storyApi.useQuery('mock/story', isNew ? null : { id: Number(id) || 0 }, FOLLOW_CHANGES);
+  const isGone = isRefusal(saved.error);
+  useDeletedStoryCheck(isGone);
   if (!inventory.data) return <PendingPage query={inventory} />;
-  if (!isNew && !saved.data) return <PendingPage query={saved} />;
+  if (!isNew && (!saved.data || isGone)) return <PendingPage query={saved} />;
   return (
     <Page
       title={isNew ? 'Write a story' : 'Edit your story'}
       actions={<Link href="/stories">All stories</Link>}
     >
-      <StoryEditor key={id} saved={saved.data} inventory={inventory.data} reload={() => saved.mutate()} />
+      <StoryEditor saved={saved.data} inventory={inventory.data} reload={() => saved.mutate()} />
     </Page>
   );
 }
@@ -47,6 +60,7 @@ interface StoryEditorProps {
 function useStoryEditor({ saved, reload }: StoryEditorProps) {
   const [, navigate] = useLocation();
   const [params] = useSearchParams();
+  const { me } = useSession();
   const [draft, setDraft] = useJsonDraft(`story/${saved?.id ?? 'new'}`, isDraft);
   const story = draft ??
     saved ?? { title: '', text: '', revision: '', principles: params.getAll('principle') };
@@ -65,6 +79,7 @@ function useStoryEditor({ saved, reload }: StoryEditorProps) {
     else if (!saved || isOutdated) await storyApi.call('mock/write-story', story);
     else await storyApi.call('mock/edit-story', { ...story, id: saved.id }).finally(reload);
     setDraft(undefined);
+    if (action === 'delete') void deleteOrphanedDrafts(me.id);
     showToast(action === 'save' ? 'Saved to My stories.' : 'The story is deleted.');
     navigate('/stories');
   });
@@ -83,7 +98,7 @@ function useStoryEditor({ saved, reload }: StoryEditorProps) {
 
 function StoryEditor(props: StoryEditorProps) {
   const { saved, inventory } = props;
-  const { story, change, discard, isOutdated, run, isBusy, error } = useStoryEditor(props);
+  const { story, change, discard, isOutdated, run, isBusy = false, error } = useStoryEditor(props);
   const assessment = inventory.saved.find(({ id }) => id === saved?.id)?.assessment;
   return (
     <form
@@ -99,9 +114,9 @@ function StoryEditor(props: StoryEditorProps) {
             <p>{formatAssessment(assessment)}</p>
           </div>
         )}
-        <TextFields story={story} onChange={change} />
+        <TextFields isSaving={isBusy} story={story} onChange={change} />
       </div>
-      <PrincipleFields names={inventory.principles} story={story} onChange={change} />
+      <PrincipleFields isSaving={isBusy} names={inventory.principles} story={story} onChange={change} />
       <div className="stack">
         {error !== undefined && <ErrorMessage error={error} />}
         {isOutdated && (
@@ -128,17 +143,20 @@ function StoryEditor(props: StoryEditorProps) {
 
 interface FieldProps {
   readonly story: Draft;
+  /** The page closes once the story is saved, so an edit made meanwhile would be lost. */
+  readonly isSaving: boolean;
   onChange(changes: Partial<Draft>): void;
 }
 
 /** The fields have no `maxLength`, because a browser would silently cut off pasted text. */
-function TextFields({ story, onChange }: FieldProps) {
+function TextFields({ story, isSaving, onChange }: FieldProps) {
   return (
     <>
       <label htmlFor="story-title">Title</label>
       <input
         id="story-title"
         required
+        readOnly={isSaving}
         value={story.title}
         onChange={({ target }) => onChange({ title: target.value })}
       />
@@ -151,6 +169,7 @@ function TextFields({ story, onChange }: FieldProps) {
         aria-describedby="story-prompt"
         required
         rows={12}
+        readOnly={isSaving}
         value={story.text}
         onChange={({ target }) => onChange({ text: target.value })}
       />
@@ -158,9 +177,14 @@ function TextFields({ story, onChange }: FieldProps) {
   );
 }
 
-function PrincipleFields({ names, story, onChange }: FieldProps & { readonly names: readonly string[] }) {
+function PrincipleFields({
+  names,
+  story,
+  isSaving,
+  onChange,
+}: FieldProps & { readonly names: readonly string[] }) {
   return (
-    <fieldset>
+    <fieldset disabled={isSaving}>
       <legend>Leadership Principles that it shows</legend>
       {names.map((name) => (
         <label key={name}>

@@ -1,0 +1,64 @@
+/** A story can be deleted in chat or on another device, so this browser asks the server which of its drafts to drop. */
+import { useEffect } from 'react';
+import { useChatStore } from '../chat/store.ts';
+import { interviewApi } from '../interviews/api.ts';
+import { isRefusal } from '../lib/api.ts';
+import { getDraftKey } from '../lib/drafts.ts';
+import { ApiResponseError, requestJson } from '../lib/http.ts';
+import { useSession } from '../lib/session.ts';
+import { listStoredKeys, writeStoredText } from '../lib/storage.ts';
+import { storyApi } from './api.ts';
+
+/** Each pattern matches the names of some drafts, and captures what `load` needs to find their subject. */
+const DRAFT_KINDS: readonly { readonly pattern: RegExp; load(...captures: string[]): Promise<unknown> }[] = [
+  {
+    pattern: /^(?:story\/|form\/[^/]+\/mock:story-edit:)(\d+)/,
+    load: (id) => storyApi.call('mock/story', { id: Number(id) }),
+  },
+  {
+    pattern: /^(?:room\/behavioral|form\/[^/]+\/mock:star-answer):(\d+)/,
+    load: (id) => interviewApi.call('mock/behavioral-room', { roundId: Number(id) }),
+  },
+  {
+    pattern: /^chat\/(@[^/]+)\/(.+)/,
+    load: (channel, thread) => requestJson(`api/history?${new URLSearchParams({ channel, thread })}`),
+  },
+];
+
+async function isGone(error: unknown): Promise<boolean> {
+  if (!isRefusal(error) && !(error instanceof ApiResponseError && error.status === 404)) return false;
+  // A browser that has been signed out is refused too, and must keep its drafts.
+  return storyApi.call('mock/stories', {}).then(
+    () => true,
+    () => false,
+  );
+}
+
+/** Deletes this browser's drafts of deleted stories and of their practice rounds. It never rejects. */
+export async function deleteOrphanedDrafts(userId: string): Promise<void> {
+  const prefix = getDraftKey(userId, '');
+  for (const key of listStoredKeys(prefix))
+    for (const { pattern, load } of DRAFT_KINDS) {
+      const captures = pattern.exec(key.slice(prefix.length))?.slice(1);
+      if (captures && (await load(...captures).then(() => false, isGone))) writeStoredText(key, undefined);
+    }
+}
+
+/** Checks the drafts now, whenever the window regains the focus, and whenever chat loses a message, as with a story. */
+export function watchDeletedStories(userId: string, signal: AbortSignal): void {
+  const check = () => void deleteOrphanedDrafts(userId);
+  check();
+  window.addEventListener('focus', check, { signal });
+  const unsubscribe = useChatStore.subscribe(({ messages }, before) => {
+    if (messages.size < before.messages.size) check();
+  });
+  signal.addEventListener('abort', unsubscribe);
+}
+
+/** Checks the drafts once a page finds that its story or round is gone. */
+export function useDeletedStoryCheck(isMissing: boolean): void {
+  const userId = useSession().me.id;
+  useEffect(() => {
+    if (isMissing) void deleteOrphanedDrafts(userId);
+  }, [isMissing, userId]);
+}
