@@ -309,7 +309,9 @@ export type ButtonRole =
   | 'move'
   /** It finishes an answer, so the room first sends what is in the message box. */
   | 'done'
-  /** It does the same, and takes the place of the room's Send button, so that an answer takes one press. */
+  /** It moves a team on. The room treats it as `done` for the candidate, and sends nothing for anyone else. */
+  | 'next'
+  /** It is like `done`, and takes the place of the room's Send button, so that an answer takes one press. */
   | 'send'
   /** It is like `send`, but with an empty message box it would skip the question. */
   | 'send-or-skip'

@@ -20,6 +20,10 @@ export function AskAboutInterview({ round }: { readonly round: DebriefRef }) {
     await mutate((earlier = []) => [...earlier, { ...answer, question }]);
     setDraft('');
   });
+  function close() {
+    setDraft('');
+    setOpen(false);
+  }
   if (!notice) return null;
   return (
     <>
@@ -27,7 +31,7 @@ export function AskAboutInterview({ round }: { readonly round: DebriefRef }) {
         Ask about this interview
       </button>
       {isOpen && (
-        <Dialog title="Ask about this interview" onClose={() => setOpen(false)}>
+        <Dialog title="Ask about this interview" onClose={close}>
           <div className="stack">
             <p className="hint">
               <Markdown source={notice} isInline />

@@ -137,16 +137,17 @@ let tickQueue = Promise.resolve();
 /** Shows a tick at once, and saves ticks one request at a time, so that an earlier one can't overwrite a later one. */
 function useTicks({ round, row }: RowProps) {
   const [state, setState] = useState<{ unsavedIds?: string[]; isSaved?: boolean; error?: unknown }>({});
+  const { mutate } = interviewApi.useQuery('mock/debrief', round, LOAD_ONCE);
   function save(pointIds: string[]) {
     const settle = (result: typeof state) =>
       setState((latest) => (latest.unsavedIds === pointIds ? result : latest));
     setState({ unsavedIds: pointIds });
     tickQueue = tickQueue
       .then(() => interviewApi.call('mock/assess', { ...round, rowId: row.id, pointIds }))
-      .then((debrief) => interviewApi.setQueryData('mock/debrief', round, debrief))
+      .then((debrief) => mutate(debrief, { revalidate: false }))
       .then(
         () => settle({ isSaved: true }),
-        (error) => settle({ error }),
+        (error) => settle({ unsavedIds: pointIds, error }),
       );
   }
   const savedIds = row.points.flatMap((point) => (point.canTick && isMade(point) ? point.id : []));
@@ -184,11 +185,11 @@ function Points({ round, row }: RowProps) {
             </button>
           )}
           <span className="hint" role="status">
-            {unsavedIds ? 'Saving…' : isSaved && 'Saved'}
+            {error ? 'Not saved' : unsavedIds ? 'Saving…' : isSaved && 'Saved'}
           </span>
         </div>
       )}
-      {error !== undefined && <ErrorMessage error={error} />}
+      {error !== undefined && <ErrorMessage error={error} onRetry={() => save([...tickedIds])} />}
     </fieldset>
   );
 }

@@ -9,10 +9,12 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { PendingPage, RedirectPage } from '../components/Page.tsx';
 import { Tabs } from '../components/Tabs.tsx';
-import { pollEvery } from '../lib/api.ts';
-import { ApiResponseError, isTransientError } from '../lib/http.ts';
+import { isRefusal, pollEvery } from '../lib/api.ts';
+import { isTransientError } from '../lib/http.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useSession } from '../lib/session.ts';
+import { useDeletedStoryCheck } from '../stories/deleted-stories.ts';
+import { Uncached } from '../stories/Uncached.tsx';
 import { Agenda } from './Agenda.tsx';
 import { AskAboutInterview } from './AskAboutInterview.tsx';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
@@ -21,10 +23,12 @@ import { Debrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
 import { FocusReminder } from './FocusReminder.tsx';
 import { GuidePane } from './GuidePane.tsx';
-import { CompareDrawingButton, InterviewDrawing } from './InterviewDrawing.tsx';
+import { CompareDrawingButton, OwnDrawing } from './InterviewDrawing.tsx';
 import { NextTurn } from './RoomLink.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
 import type { Seat } from './Transcript.tsx';
+import { UnsentMessage } from './UnsentMessage.tsx';
+import { useHeldEnding } from './useHeldEnding.ts';
 
 const POLL_INTERVAL_MS = 1000;
 /** For an interview on another platform, each poll may have to ask that platform who can read the channel. */
@@ -44,14 +48,17 @@ export default function InterviewRoomPage() {
     const error = 'That isn’t the address of an interview. Choose one from the Interview page.';
     return <PendingPage query={{ error, mutate() {} }} />;
   }
-  const Room = isBehavioral ? BehavioralRoom : DesignRoom;
-  return <Room key={digits} id={Number(digits)} />;
+  if (!isBehavioral) return <DesignRoom key={digits} id={Number(digits)} />;
+  return (
+    <Uncached key={digits}>
+      <BehavioralRoom id={Number(digits)} />
+    </Uncached>
+  );
 }
 
 /** The server words a refusal for chat, and suggests commands that can't be typed on this page. */
 function PendingRoom({ error, retry }: { readonly error: unknown; retry(): unknown }) {
-  const isRefused = error instanceof ApiResponseError && [400, 403].includes(error.status);
-  const shown = isRefused
+  const shown = isRefusal(error)
     ? 'This interview is private or no longer available. Choose or start one on the Interview page.'
     : error;
   return <PendingPage query={{ error: shown, mutate: retry }} />;
@@ -89,6 +96,16 @@ function EndBar({ round, seat, children }: EndBarProps) {
   );
 }
 
+/** A message that comes or goes may be the next story, the end or another round, which shouldn't wait for a poll. */
+function useReloadOnMessage(reload: () => unknown, isEnabled: boolean): void {
+  useEffect(() => {
+    if (!isEnabled) return;
+    return useChatStore.subscribe(({ messages }, before) => {
+      if (messages.size !== before.messages.size) reload();
+    });
+  }, [reload, isEnabled]);
+}
+
 function DesignRoom({ id }: { readonly id: number }) {
   const [intervalMs, setIntervalMs] = useState(POLL_INTERVAL_MS);
   const query = useSWR(
@@ -108,12 +125,15 @@ function DesignRoom({ id }: { readonly id: number }) {
   useEffect(() => {
     if (needsConversation) setTab('conversation');
   }, [needsConversation]);
-  if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
+  const shown = useHeldEnding(query.data, ({ room }) => room.clock.status === 'over');
+  useReloadOnMessage(query.mutate, query.data?.room.clock.status === 'over');
+  if (!shown) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
 
-  const { room, receivedAt } = query.data;
+  const { room, receivedAt } = shown;
   const { role, lacksModel } = room;
   const seat = { interviewId: id, role, status: room.clock.status, lacksModel };
   const isOver = seat.status === 'over';
+  const showsDebrief = isOver && role === 'candidate' && !wantsTranscript;
   const hasGuide = room.role !== 'candidate' && room.role !== 'onlooker';
   const panes = [
     {
@@ -159,9 +179,10 @@ function DesignRoom({ id }: { readonly id: number }) {
       </RoomHeader>
       {query.error && <ErrorMessage error={query.error} />}
       {!isOver && role === 'candidate' && <FocusReminder round={{ interviewId: id }} />}
-      {isOver && role === 'candidate' && !wantsTranscript ? (
+      {'channel' in room.venue && <UnsentMessage venue={room.venue} showsDebrief={showsDebrief} />}
+      {showsDebrief ? (
         <Debrief round={{ interviewId: id }}>
-          <InterviewDrawing room={room} />
+          <OwnDrawing room={room} />
         </Debrief>
       ) : isWide ? (
         <div className="room-panes">
@@ -222,17 +243,13 @@ function BehavioralRoom({ id }: { readonly id: number }) {
     pollEvery(REMOTE_POLL_INTERVAL_MS),
   );
   const wantsTranscript = useWantsTranscript();
-  // A new message may be the next story or the end, which shouldn't wait for a poll.
-  const { mutate } = query;
-  useEffect(
-    () =>
-      useChatStore.subscribe(({ messages }, before) => {
-        if (messages.size > before.messages.size) void mutate();
-      }),
-    [mutate],
-  );
-  if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
-  const { venue, title, timeText, interviewId, role, lacksModel, ...progress } = query.data;
+  const shown = useHeldEnding(query.data, ({ isOver }) => isOver);
+  useReloadOnMessage(query.mutate, true);
+  const isGone = isRefusal(query.error);
+  useDeletedStoryCheck(isGone);
+  if (!shown || isGone) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
+  const { venue, title, timeText, interviewId, role, lacksModel, ...progress } = shown;
+  const showsDebrief = progress.isOver && role === 'candidate' && !wantsTranscript;
   const seat: Seat = { role, lacksModel, status: progress.isOver ? 'over' : 'running' };
   if (interviewId !== undefined) return <RedirectPage href={`/interviews/${interviewId}`} replace />;
   return (
@@ -241,7 +258,8 @@ function BehavioralRoom({ id }: { readonly id: number }) {
         {progress.isOver ? <ViewSwitch seat={seat} /> : <StoryProgress {...progress} />}
       </RoomHeader>
       {!progress.isOver && role === 'candidate' && <FocusReminder round={{ roundId: id }} />}
-      {progress.isOver && role === 'candidate' && !wantsTranscript ? (
+      {'channel' in venue && <UnsentMessage venue={venue} showsDebrief={showsDebrief} />}
+      {showsDebrief ? (
         <Debrief round={{ roundId: id }} />
       ) : (
         <div className="room-panes">

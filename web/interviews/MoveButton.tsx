@@ -1,11 +1,12 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, use, useState } from 'react';
 import type { InterviewApi } from '../../src/features/interview/api.ts';
-import { ActionButton } from '../chat/MessageBlock.tsx';
+import { ActionButton, MessageActionsContext } from '../chat/MessageBlock.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { flushDrafts } from '../lib/draft-sync.ts';
 import { interviewApi } from './api.ts';
+import { END_COMMAND } from './messages.ts';
 
 type Move = InterviewApi['mock/move']['input'];
 
@@ -27,9 +28,20 @@ export function MoveButton({ move, onMoved, ...props }: MoveButtonProps) {
   return <ActionButton {...props} onActivate={() => sendMove(move).then(onMoved)} />;
 }
 
+interface EndButtonProps {
+  readonly interviewId: number;
+  readonly isCandidate: boolean;
+}
+
 /** It asks first, because it sits next to the buttons that are pressed all the time. */
-export function EndButton({ interviewId }: { readonly interviewId: number }) {
+export function EndButton({ interviewId, isCandidate }: EndButtonProps) {
   const [isAsking, setAsking] = useState(false);
+  const actions = use(MessageActionsContext);
+  async function end() {
+    if (!isCandidate) await sendMove({ interviewId, type: 'end' });
+    // A command waits for the candidate's last messages, which a move could overtake.
+    else if (await actions?.sendDraft?.()) actions?.send(END_COMMAND);
+  }
   return (
     <>
       <button type="button" className="ghost" onClick={() => setAsking(true)}>
@@ -39,7 +51,7 @@ export function EndButton({ interviewId }: { readonly interviewId: number }) {
         <ConfirmDialog
           title="End the interview?"
           confirmLabel="End interview"
-          onConfirm={() => sendMove({ interviewId, type: 'end' })}
+          onConfirm={end}
           onClose={() => setAsking(false)}
         >
           It can’t be resumed. The debrief covers what has been asked so far. Unless you’ve discussed the

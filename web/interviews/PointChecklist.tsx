@@ -101,6 +101,7 @@ function PointChecklist({ menu, noneRow, list, message, interviewId }: PointChec
   const { saved, indexes, isLoading, error, queue, save } = useOwnTicks(interviewId, menu.action);
   async function moveOn() {
     await queue.current;
+    if ((await actions?.sendDraft?.()) === false) return;
     return indexes.length > 0
       ? actions?.activate(message, menu.action, indexes.map(String))
       : actions?.activate(message, noneRow.buttons[0]?.action ?? menu.action);

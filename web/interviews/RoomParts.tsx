@@ -56,11 +56,7 @@ interface VenuePaneProps {
 export function VenuePane({ venue, seat }: VenuePaneProps) {
   // The thread opens a moment after the interview is created.
   if ('channel' in venue)
-    return venue.thread ? (
-      <Transcript channel={venue.channel} thread={venue.thread} {...seat} />
-    ) : (
-      <Loading />
-    );
+    return venue.thread ? <Transcript {...venue} thread={venue.thread} {...seat} /> : <Loading />;
   return (
     <div className="elsewhere stack">
       <MessagesSquare />

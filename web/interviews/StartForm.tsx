@@ -1,3 +1,4 @@
+import { formatThousands } from '@quorum/util';
 import { Lock, Play, Users } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
 import { Link, useLocation, useSearchParams } from 'wouter';
@@ -12,9 +13,9 @@ import { sendEvent } from '../chat/outbox.ts';
 import { useChatStore } from '../chat/store.ts';
 import { useMessages } from '../chat/useMessages.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { RedirectPage } from '../components/Page.tsx';
 import { RichText } from '../components/RichText.tsx';
 import { pollEvery } from '../lib/api.ts';
+import { useDraft } from '../lib/drafts.ts';
 import { createRequestId } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { todayApi } from '../today/api.ts';
@@ -71,6 +72,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
   const linkedProblem = problems.find(({ id, aliases }) => [id, ...aliases].includes(linkedName));
   const [round, setRound] = useState(findRoundKind(params.get('round')) ?? 'design');
   const [isOwnQuestion, setIsOwnQuestion] = useState(false);
+  const [question = '', setQuestion] = useDraft('interview/own-question');
   const [channel, setChannel] = useState('');
   const [request, setRequest] = useState<InterviewStartRequest>();
   const [error, setError] = useState<unknown>();
@@ -88,16 +90,26 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
   const [chosenLevel, setChosenLevel] = useState(params.get('level'));
   const levels = new Map(problems.map(({ level, levelName }) => [level, levelName]));
 
+  function open(path: string) {
+    if (isOwnQuestion && !isBehavioral) setQuestion(undefined);
+    navigate(path);
+  }
+
   async function start(event: SubmitEvent<HTMLFormElement>) {
     event.preventDefault();
     const options = readOptions(new FormData(event.currentTarget));
+    const { length } = options.question ?? '';
+    if (length > MAX_OWN_QUESTION_LENGTH)
+      return setError(
+        `Your question can have up to ${formatThousands(MAX_OWN_QUESTION_LENGTH)} characters, but it has ${formatThousands(length)}. Please shorten it.`,
+      );
     const next = { id: createRequestId(), channel: channel || `@${session.me.id}` };
     setRequest(next);
     setError(undefined);
     try {
       if (isShared) {
         const { lobbyId } = await interviewApi.call('mock/invite', options, { conversation: { channel } });
-        navigate(`/invitations/${lobbyId}`);
+        open(`/invitations/${lobbyId}`);
       } else await sendEvent({ ...next, kind: 'write', text: await buildStartCommand(options) });
     } catch (reason) {
       setRequest(undefined);
@@ -191,7 +203,14 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
       {isOwnQuestion && !isBehavioral && (
         <label className="stack">
           Your question
-          <textarea name="question" rows={3} required maxLength={MAX_OWN_QUESTION_LENGTH} />
+          {/* It has no `maxLength`, because a browser would silently cut off pasted text. */}
+          <textarea
+            name="question"
+            rows={3}
+            required
+            value={question}
+            onChange={({ target }) => setQuestion(target.value || undefined)}
+          />
         </label>
       )}
       <div className="toolbar start">
@@ -216,20 +235,20 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
         </p>
       )}
       {error !== undefined && <ErrorMessage error={error} />}
-      {request && <StartResult key={request.id} {...request} />}
+      {request && <StartResult key={request.id} {...request} onStarted={open} />}
     </form>
   );
 }
 
 /** Opens the room once the bot has opened a thread. A refusal is shown here. */
-function StartResult({ id, channel }: InterviewStartRequest) {
+function StartResult({ id, channel, onStarted }: InterviewStartRequest & { onStarted(path: string): void }) {
   const reply = useMessages({ channel }).messages.find(({ from, event }) => from.bot && event === id);
   const hasThread = reply?.replies?.title !== undefined;
-  const { data } = interviewApi.useQuery('mock/find-room', hasThread ? {} : null, {
+  interviewApi.useQuery('mock/find-room', hasThread ? {} : null, {
     conversation: { channel, thread: reply?.id },
     ...pollEvery(ROOM_POLL_INTERVAL_MS),
+    onSuccess: ({ roomId }) => roomId && onStarted(`/interviews/${roomId}`),
   });
-  if (data?.roomId) return <RedirectPage href={`/interviews/${data.roomId}`} replace={false} />;
   if (!reply || hasThread) return null;
   return (
     <div className="callout warning prose" role="alert">

@@ -1,9 +1,9 @@
 /** The interview's thread, without what the room shows elsewhere. */
 
 import { memo } from 'react';
-import type { ConversationRef, WebChatMessage } from '../../adapters/web/wire.ts';
+import type { WebChatMessage } from '../../adapters/web/wire.ts';
 import type { ButtonRole } from '../../src/chat/index.ts';
-import type { InterviewClock, InterviewRoom } from '../../src/features/interview/api.ts';
+import type { InterviewClock, InterviewRoom, WebVenue } from '../../src/features/interview/api.ts';
 import { parseTypedControl } from '../../src/features/interview/browser.ts';
 import type { SendAction } from '../chat/Composer.tsx';
 import { Conversation } from '../chat/Conversation.tsx';
@@ -17,7 +17,9 @@ import { useIsWideScreen } from '../lib/media-query.ts';
 import { EndButton, MoveButton } from './MoveButton.tsx';
 import { hasControls, listTranscript } from './messages.ts';
 import { findChecklist, renderChecklistBlock } from './PointChecklist.tsx';
+import { getRoomDraftName, useAdoptChatDraft } from './room-draft.ts';
 import { SetupTip } from './SetupTip.tsx';
+import { useRoundMessages } from './useRoundMessages.ts';
 
 /** The user's place in a room. */
 export interface Seat extends Pick<InterviewRoom, 'role' | 'lacksModel'> {
@@ -30,12 +32,18 @@ export interface Seat extends Pick<InterviewRoom, 'role' | 'lacksModel'> {
 export const Transcript = memo(function Transcript({
   channel,
   thread,
+  roundKey,
+  since,
+  until,
   ...seat
-}: Required<ConversationRef> & Seat) {
+}: WebVenue & { readonly thread: string } & Seat) {
   const isWide = useIsWideScreen();
   const { role, status, lacksModel } = seat;
   const isOver = status === 'over';
   const isAnswering = role === 'candidate' && !isOver;
+  const venue = { channel, thread, roundKey, since, until };
+  const selectRound = useRoundMessages(venue);
+  useAdoptChatDraft(venue, !isOver);
   return (
     <MessageBlockOverride value={(block, message) => renderChecklistBlock(block, message, seat)}>
       <Conversation
@@ -44,13 +52,21 @@ export const Transcript = memo(function Transcript({
         autoFocus={isWide && isAnswering}
         opensAtStart={isOver && role === 'onlooker'}
         isTranscript
+        draftName={getRoomDraftName(venue)}
+        closedNotice={
+          until !== undefined && (
+            <p className="room-controls hint">
+              This conversation is closed, because another interview followed it.
+            </p>
+          )
+        }
         acceptsDrawings={isAnswering && seat.interviewId !== undefined}
         isUrgent={hasControls}
         filterMessages={(messages) =>
-          listTranscript(messages, { thread, isInterviewer: role === 'interviewer', isOver })
+          listTranscript(selectRound(messages), { thread, isInterviewer: role === 'interviewer', isOver })
         }
         renderControls={(messages) =>
-          !isOver && <Controls {...seat} message={messages.findLast(hasControls)} />
+          !isOver && <Controls {...seat} message={selectRound(messages).findLast(hasControls)} />
         }
         findSendAction={isAnswering ? findSendAction : undefined}
       />
@@ -92,7 +108,7 @@ function Controls({ interviewId, role, status, message }: Seat & { readonly mess
   const blocks = message.blocks.filter((block) => block.role === 'interview-controls');
   const offered = listButtons({ blocks });
   // One way to skip is enough, until More has listed every control.
-  const hasSkip = ['turn', 'more'].every((wanted) => offered.some((button) => button.role === wanted));
+  const hasSkip = ['done', 'more'].every((wanted) => offered.some((button) => button.role === wanted));
   const buttons = offered
     .filter((button) => !(hasSkip && canSkipQuestion(button)))
     .map((button) => (canSkipQuestion(button) ? { ...button, label: 'Nothing to add' } : button))
@@ -102,7 +118,10 @@ function Controls({ interviewId, role, status, message }: Seat & { readonly mess
         button.role === 'more' ||
         (canLead && button !== sendButton && button.role !== 'chat-only' && button.role !== 'stop'),
     )
-    .map((button) => (sendButton ? { ...button, style: undefined } : button));
+    .map((button) => (sendButton ? { ...button, style: undefined } : button))
+    .map((button) =>
+      role === 'candidate' && button.role === 'next' ? { ...button, role: 'done' as const } : button,
+    );
   return (
     <fieldset className="room-controls" aria-label="Interview controls">
       {/* A checklist has its own button for moving on. */}
@@ -118,7 +137,7 @@ function Controls({ interviewId, role, status, message }: Seat & { readonly mess
               Pause
             </MoveButton>
           )}
-          <EndButton interviewId={interviewId} />
+          <EndButton interviewId={interviewId} isCandidate={role === 'candidate'} />
         </div>
       )}
     </fieldset>

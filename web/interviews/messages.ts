@@ -8,7 +8,10 @@ type Role = BlockRole | ButtonRole | undefined;
 /** These are pinned by the message box, or shown elsewhere in the room. */
 const RELOCATED_ROLES: readonly Role[] = ['chat-only', 'interview-controls', 'send', 'send-or-skip'];
 /** These belong to one turn, and are removed once it is past. */
-const TURN_ROLES: readonly Role[] = ['turn', 'done', 'stop', 'assessment'];
+const TURN_ROLES: readonly Role[] = ['turn', 'done', 'next', 'stop', 'assessment'];
+
+/** The candidate's End button sends this. */
+export const END_COMMAND = '/mock end';
 
 const hasRole = ({ blocks }: WebChatMessage, role: BlockRole): boolean =>
   blocks.some((block) => block.role === role);
@@ -47,7 +50,7 @@ export function listTranscript(
   for (const [i, message] of [...messages.entries()].reverse()) {
     const { id, from } = message;
     // The message that opened the thread only announces the interview.
-    if (id === thread || hasRole(message, 'debrief')) continue;
+    if (id === thread || hasRole(message, 'debrief') || message.typed === END_COMMAND) continue;
     if (!from.bot) laterBlocks = [];
     const blocks = listShownBlocks(
       message,

@@ -118,10 +118,20 @@ export interface RoomSubmission {
   readonly isDisputed: boolean;
 }
 
+/** A thread can hold several rounds, as after Swap roles. Times are in epoch milliseconds. */
+export interface WebVenue {
+  readonly channel: string;
+  readonly thread?: string;
+  /** Both parts of an Amazon round have the same. See `getRoundKey`. */
+  readonly roundKey: string;
+  /** When the round started. */
+  readonly since: number;
+  /** When the thread's next round started, if there is one. */
+  readonly until?: number;
+}
+
 /** Where the participants talk: in a thread of the web app, or on another platform. */
-export type InterviewVenue =
-  | { readonly channel: string; readonly thread?: string }
-  | { readonly platformName: string; readonly url?: string };
+export type InterviewVenue = WebVenue | { readonly platformName: string; readonly url?: string };
 
 export interface ChecklistItem {
   readonly id: string;
@@ -345,7 +355,7 @@ export type InterviewApi = {
   /** Finds the room of the interview that is running in the request's conversation. */
   'mock/find-room': { input: NoInput; output: { readonly roomId?: string } };
   'mock/room': { input: InterviewInput; output: InterviewRoom };
-  /** Returns the candidate's drawing, live or as it was at the end. It is empty if they drew nothing. */
+  /** Returns the candidate's drawing, live or as it was at the end. Only they get later edits. It is empty if they drew nothing. */
   'mock/drawing': { input: InterviewInput; output: { readonly drawing: Drawing } };
   'mock/behavioral-room': { input: { readonly roundId: number }; output: BehavioralRoom };
   'mock/sheet': { input: InterviewInput; output: { readonly pages: readonly SheetPage[] } };

@@ -153,9 +153,11 @@ export async function leaveRound(before: BehavioralRound, context: InterviewCont
       );
 }
 
-export function askToEndRound(round: BehavioralRound, { now, chatEvent }: InterviewContext): Reply {
+export function askToEndRound(round: BehavioralRound, { now, chatEvent, learner }: InterviewContext): Reply {
   if (isRoundOver(round.state, now())) throw new UserError(describeEnd(round.state));
-  return (round.partner || chatEvent.private ? privateReply : reply)(...buildEndConfirmation(round));
+  return (round.partner || chatEvent.private ? privateReply : reply)(
+    ...buildEndConfirmation(round, round.learner === learner.id),
+  );
 }
 
 const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent']>, string>> = {

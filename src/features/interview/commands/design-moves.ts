@@ -218,7 +218,11 @@ export async function askBeforeEnding(id: number, context: InterviewContext): Pr
   if (await wasSavedBefore(record, context)) return playMove(id, { type: 'end' }, context);
   assertCanMove(record.state, 'end');
   return (isTeamInterview(record.state) || context.chatEvent.private ? privateReply : reply)(
-    ...buildEndQuestion('End the interview now?', mockInterviewActions.quit.id({ interviewId: id })),
+    ...buildEndQuestion(
+      'End the interview now?',
+      mockInterviewActions.quit.id({ interviewId: id }),
+      record.learner === context.learner.id,
+    ),
   );
 }
 

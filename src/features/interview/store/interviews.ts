@@ -1,6 +1,20 @@
 /** Storage for mock interviews, including their state and transcript. */
 
-import { and, desc, eq, getTableColumns, inArray, isNull, max, ne, type SQL, sql } from 'drizzle-orm';
+import {
+  and,
+  desc,
+  eq,
+  getTableColumns,
+  gt,
+  inArray,
+  isNull,
+  like,
+  max,
+  min,
+  ne,
+  type SQL,
+  sql,
+} from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { selectDraftVersions } from '../../../infra/db/repositories/drafts.ts';
@@ -31,6 +45,7 @@ import { type Drawing, getDrawing } from '../../../lib/drawing.ts';
 import { type InterviewState, isInterviewOver, isTeamInterview } from '../state/design.ts';
 import { formatReplyText, type InterviewEffect } from '../state/effects.ts';
 import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../state/participants.ts';
+import { behavioralTables } from './behavioral-rounds.ts';
 
 export interface InterviewRecord {
   readonly id: number;
@@ -409,6 +424,20 @@ export function createInterviewRepository(database: Database) {
             ),
           ),
       ),
+    /** Returns when the first interview or behavioral round after the time `after` started in a thread, if any did. */
+    async findNextStartInThread(thread: string, after: number): Promise<number | undefined> {
+      const starts = await database.read((db) =>
+        pipelineQueries(
+          [interviews, behavioralTables(db).behavioralRounds].map((rounds) =>
+            db
+              .select({ at: min(rounds.at) })
+              .from(rounds)
+              .where(and(like(sql`${rounds.channelRef}`, `%"thread":"${thread}"%`), gt(rounds.at, after))),
+          ),
+        ),
+      );
+      return starts.flatMap(([row]) => row?.at ?? []).sort((a, b) => a - b)[0];
+    },
     async getDrawingRecord(id: number): Promise<DrawingRecord> {
       const [row] = await database.read((db) => db.select().from(drawings).where(eq(drawings.interview, id)));
       return row ? omitNulls(row) : {};

@@ -144,10 +144,14 @@ const createPrivateButton = (roundId: number): Button => ({
   label: 'Continue in private',
 });
 
-export const buildEndConfirmation = ({ id: roundId, state }: BehavioralRound): MessageBlock[] =>
+export const buildEndConfirmation = (
+  { id: roundId, state }: BehavioralRound,
+  isCandidate: boolean,
+): MessageBlock[] =>
   buildEndQuestion(
     `End this round${state.amazon ? ' without its design' : ''}?`,
     behavioralActions['star-end'].id({ roundId }),
+    isCandidate,
   );
 
 function createAnswerButton({ id: roundId, state }: BehavioralRound): Button {
@@ -174,7 +178,7 @@ const createJoinButton = (roundId: number): Button => ({
 export function listPartnerControls(round: BehavioralRound, reader?: 'candidate' | 'partner'): Button[] {
   const control = bindControls(round);
   return compact<Button | false>([
-    { ...control('next', getNextLabel(round)), style: 'primary' },
+    { ...control('next', getNextLabel(round)), style: 'primary', role: 'next' },
     reader !== 'candidate' && {
       action: behavioralActions['star-guide'].id({ roundId: round.id }),
       label: 'Partner guide',
@@ -195,13 +199,14 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   if (partner) return [buttons(...listPartnerControls(round))];
   const story = getCurrentStory(state);
   const control = bindControls(round);
-  const next = control('next', getNextLabel(round));
+  const moveOn = (...args: Parameters<typeof control>): Button => ({ ...control(...args), role: 'done' });
+  const next = moveOn('next', getNextLabel(round));
   const answer = createAnswerButton(round);
-  const [rephrase, skip] = [control('rephrase', 'Rephrase'), control('skip', 'Skip')];
+  const [rephrase, skip] = [control('rephrase', 'Rephrase'), moveOn('skip', 'Skip')];
   // A saved story has only one question for each of its principles.
   const hasAnother =
     state.savedStoryId === undefined || findNextQuestionId(state, story.number) !== undefined;
-  const another = hasAnother ? [control('another', 'Another question')] : [];
+  const another = hasAnother ? [moveOn('another', 'Another question')] : [];
   const done: Button = { ...control('done', 'Done'), role: 'send' };
   const tell = { action: storyActions['story-tell'].id({ roundId: id }), label: 'Tell it as written' };
   const offersSavedStory = state.savedStoryId !== undefined && story.messages.length === 0;

@@ -8,12 +8,18 @@ import { type Button, buttons, type MessageBlock, text } from '../../../chat/ind
 export const highlightFirst = (...list: readonly (Button | false | undefined)[]): Button[] =>
   compact(list).map((button, i) => (i === 0 ? { ...button, style: 'primary' } : button));
 
-/** Asks before ending an interview or a round. `action` ends it. */
-export function buildEndQuestion(question: string, action: string): MessageBlock[] {
+/** Asks before ending an interview or a round. `action` ends it, after a candidate's last answer is sent. */
+export function buildEndQuestion(question: string, action: string, isCandidate: boolean): MessageBlock[] {
   const consequence = 'It can’t be resumed.';
   return [
     text(`${question} ${consequence} To keep going, ignore this message.`),
-    buttons({ action, label: 'End now', style: 'danger', confirmation: { question, consequence } }),
+    buttons({
+      action,
+      label: 'End now',
+      style: 'danger',
+      role: isCandidate ? 'done' : undefined,
+      confirmation: { question, consequence },
+    }),
   ];
 }
 

@@ -22,6 +22,7 @@ import {
   getPosition,
   type InterviewState,
   isLedByQuorum,
+  isTeamInterview,
   type PushbackDismissal,
 } from '../state/design.ts';
 import type { InterviewControlAction } from '../state/design-machine.ts';
@@ -182,12 +183,9 @@ export const createFeedbackButton = ({ id, state }: InterviewRecord, label = 'Gi
 /** `advance` is the same button in an interviewer's guide. */
 export function createNextButton({ id, state }: InterviewRecord, name: 'next' | 'advance' = 'next'): Button {
   const action = mockInterviewActions[name].id({ interviewId: id, position: getPosition(state) });
-  if (state.design.awaiting.kind === 'prediction') return { action, role: 'turn', label: 'Show result' };
-  return {
-    role: 'turn',
-    action,
-    label: isLastTopic(state) ? 'Finish' : 'Next topic',
-  };
+  const role = isTeamInterview(state) ? 'next' : 'done';
+  if (state.design.awaiting.kind === 'prediction') return { action, role, label: 'Show result' };
+  return { action, role, label: isLastTopic(state) ? 'Finish' : 'Next topic' };
 }
 
 /** The room's Verdict panel has a button of its own for this. */

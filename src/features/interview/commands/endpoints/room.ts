@@ -1,6 +1,6 @@
 /** Serves the interview room, which browsers poll. Everything comes from the database, so any process can answer. */
 
-import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
+import { toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
 import type { RequestedMove } from '../../flows/design-turn.ts';
@@ -16,7 +16,13 @@ import { isAssessing } from '../../state/design-machine.ts';
 import { isLobbyOpen } from '../../state/lobby-rules.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { getRoundKey, getRoundRole, requireInterviewProblem } from '../../store/rounds.ts';
+import {
+  getRoundKey,
+  getRoundRole,
+  loadWholeRound,
+  type RoundPart,
+  requireInterviewProblem,
+} from '../../store/rounds.ts';
 import { loadInterviewDisplayNames } from '../../views/names.ts';
 import { loadDesignDraft } from '../../whiteboard/draft.ts';
 import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../whiteboard/submission.ts';
@@ -43,7 +49,7 @@ export async function describeRoom(
     ownTicks: role === 'candidate' ? findOwnTicks(record) : undefined,
     role,
     people: people.map(({ name, role }) => ({ name, role })),
-    venue: describeVenue(record.channelRef, context),
+    venue: await describeVenue(record, context),
     section: SECTIONS[getSectionId(state)].title,
     checklist: listChecklist(state, problem, {
       isForInterviewer: role !== 'candidate' && role !== 'onlooker',
@@ -95,21 +101,31 @@ async function describeSubmission(
   };
 }
 
-function describeVenue(channelRef: ChannelRef, { messenger }: InterviewContext): InterviewVenue {
+async function describeVenue(part: RoundPart, context: InterviewContext): Promise<InterviewVenue> {
+  const { store, messenger } = context;
+  const { channelRef } = part;
   const { platform, channel, thread } = channelRef;
-  return platform === 'page'
-    ? { channel, thread }
-    : { platformName: PLATFORM_TRAITS[platform].name, url: messenger(platform)?.getChannelUrl?.(channelRef) };
+  if (platform !== 'page')
+    return {
+      platformName: PLATFORM_TRAITS[platform].name,
+      url: messenger(platform)?.getChannelUrl?.(channelRef),
+    };
+  const { first, last, isOver } = await loadWholeRound(part, context);
+  const until = isOver && thread ? await store.interviews.findNextStartInThread(thread, last.at) : undefined;
+  return { channel, thread, roundKey: getRoundKey(part), since: first.at, until };
 }
 
-export function describeBehavioralRoom(round: BehavioralRound, context: InterviewContext): BehavioralRoom {
-  const { state, channelRef, partner } = round;
+export async function describeBehavioralRoom(
+  round: BehavioralRound,
+  context: InterviewContext,
+): Promise<BehavioralRoom> {
+  const { state, partner } = round;
   const role = getRoundRole(round, context) ?? 'onlooker';
   const getTitle = (number: number) =>
     findQuestion(state.stories.findLast((story) => story.number === number)?.questionId ?? '')?.principle
       .name ?? `Story ${number}`;
   return {
-    venue: describeVenue(channelRef, context),
+    venue: await describeVenue(round, context),
     role: role === 'partner' ? 'interviewer' : role,
     lacksModel: !context.interviewerModel && !partner,
     title: nameRound(state).title,
