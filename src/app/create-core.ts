@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { createAllowlist } from '../bot/allowlist.ts';
 import type { Command } from '../bot/command.ts';
+import { subscribeToFormDrafts } from '../bot/form-drafts.ts';
 import { createBot } from '../bot/index.ts';
 import { routeEvent } from '../bot/route.ts';
 import { loadHomeChannels } from '../bot/visibility.ts';
@@ -22,7 +23,6 @@ import { loadRecordingLibrary } from '../content/recordings/index.ts';
 import { createAssistantTokens, createGuestSessions } from '../features/account/index.ts';
 import { createSubjectResolver } from '../features/course/index.ts';
 import { createDailyScheduler, type DailyScheduler, followGroupTimezone } from '../features/daily/index.ts';
-import { subscribeToDesignCacheUpdates } from '../features/design/index.ts';
 import { type CertificateKeyStore, openCertificateKeyStore } from '../features/exam/index.ts';
 import { buildRoutine } from '../features/help/index.ts';
 import { rankWeakProblems } from '../features/interview/index.ts';
@@ -102,7 +102,7 @@ export async function createAppCore(
   for (const problem of loadRecordingLibrary().loadErrors)
     log.warn({ problem }, 'skipped an invalid recording');
   const cluster = await openAppCluster(databaseUrl, log, { now }).catch(throwDatabaseConfigError);
-  subscribeToDesignCacheUpdates(cluster);
+  subscribeToFormDrafts(cluster);
   const learning = createLearningService({
     store,
     bank,

@@ -1,6 +1,5 @@
 import { clearFormDrafts } from '../../bot/form-drafts.ts';
 import { refreshThreadAnswers } from '../daily/index.ts';
-import { evictDesigns } from '../design/index.ts';
 import { type InterviewServices, withdrawFromInterviews } from '../interview/index.ts';
 import type { AccountContext } from './services.ts';
 import { listWebUserIds } from './web-users.ts';
@@ -15,7 +14,6 @@ export async function eraseAccount(context: AccountContext & InterviewServices):
   await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
   const identities = await store.learners.listIdentities(learner.id);
   const webUserIds = await listWebUserIds(learner.id, store);
-  const designIds = await store.designs.listIds(learner.id);
   const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id]);
   await withdrawFromInterviews(learner.id, context);
   // The web app's data is erased first. If the process stops between the two steps, the learner still exists
@@ -25,6 +23,5 @@ export async function eraseAccount(context: AccountContext & InterviewServices):
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);
   await clearFormDrafts(identities, context);
-  evictDesigns(designIds, context);
   return refreshThreadAnswers(answerMessageIds, context);
 }

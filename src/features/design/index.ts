@@ -7,7 +7,7 @@
  * 2. `judge/submissions.ts` handles submissions by the rules in `judge/rules.ts`, and `judge/verdicts.ts` runs the judge.
  *    `judge/rechecks.ts` runs it again on the solutions that an earlier version accepted. `judge/scoring.ts` awards points.
  * 3. `jobs.ts` declares the work that leaves the main thread. `worker.ts` draws, and `text-handlers.ts` parses and judges.
- * 4. `design-cache.ts` keeps the designs that buttons and forms refer to by a short id, through `store/designs.ts`.
+ * 4. `saved-designs.ts` keeps the designs that buttons and forms refer to by a short id, through `store/designs.ts`.
  * 5. `api.ts` describes the web app's views, which `commands/judge-endpoints.ts` serves.
  * 6. `own-problems/library.ts` keeps the problems that users write, and `judge/targets.ts` lets all of the above use them.
  * 7. `judge/attack.ts` lets a learner break their own rejected design. `/puzzle` is in the `puzzles` feature.
@@ -16,11 +16,6 @@
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
 export { APPLY_SIZES_LABEL, CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
-export {
-  evictDesigns,
-  saveDesign,
-  subscribeToDesignCacheUpdates,
-} from './design-cache.ts';
 export { reviewTranslationJob } from './jobs.ts';
 export { buildImportReply } from './judge/drafts.ts';
 export { describeFixVerdict, judgeListedDesign, presentListedDesign } from './judge/listed-designs.ts';
@@ -40,6 +35,7 @@ export {
 } from './judge/verdicts.ts';
 export { breakLinks } from './own-problems/escape.ts';
 export { findOwnProblemStatement } from './own-problems/library.ts';
+export { saveDesign } from './saved-designs.ts';
 export type { DesignServices } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';

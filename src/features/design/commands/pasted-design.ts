@@ -6,8 +6,8 @@ import { fitButtonLabel } from '../../../bot/links.ts';
 import { buttons, footnote, type Reply, reply, text } from '../../../chat/index.ts';
 import { looksLikeDrawing } from '../../../drawings/formats.ts';
 import { judgeActions } from '../actions.ts';
-import { saveDesign } from '../design-cache.ts';
 import { recognizeDesignJob } from '../jobs.ts';
+import { saveDesign } from '../saved-designs.ts';
 import type { DesignContext } from '../services.ts';
 
 const MAX_SUBMIT_BUTTONS = 3;

@@ -37,7 +37,6 @@ import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
 import { formatFollowUp, getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
-import { loadOwnDesign } from '../design-cache.ts';
 import { attackSubmission } from '../judge/attack.ts';
 import {
   buildImportReply,
@@ -55,6 +54,7 @@ import {
 } from '../judge/submissions.ts';
 import type { TargetRequest } from '../judge/targets.ts';
 import { buildNotationReply } from '../notation-help.ts';
+import { loadOwnDesign } from '../saved-designs.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 import {
   buildAnswerReply,
