@@ -24,10 +24,10 @@ import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
 import { FocusReminder } from './FocusReminder.tsx';
 import { GuidePane } from './GuidePane.tsx';
 import { CompareDrawingButton, OwnDrawing } from './InterviewDrawing.tsx';
+import { LeftOutText } from './LeftOutText.tsx';
 import { NextTurn } from './RoomLink.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
 import type { Seat } from './Transcript.tsx';
-import { UnsentMessage } from './UnsentMessage.tsx';
 import { useHeldEnding } from './useHeldEnding.ts';
 
 const POLL_INTERVAL_MS = 1000;
@@ -179,7 +179,7 @@ function DesignRoom({ id }: { readonly id: number }) {
       </RoomHeader>
       {query.error && <ErrorMessage error={query.error} />}
       {!isOver && role === 'candidate' && <FocusReminder round={{ interviewId: id }} />}
-      {'channel' in room.venue && <UnsentMessage venue={room.venue} showsDebrief={showsDebrief} />}
+      {'channel' in room.venue && <LeftOutText venue={room.venue} showsDebrief={showsDebrief} />}
       {showsDebrief ? (
         <Debrief round={{ interviewId: id }}>
           <OwnDrawing room={room} />
@@ -258,7 +258,7 @@ function BehavioralRoom({ id }: { readonly id: number }) {
         {progress.isOver ? <ViewSwitch seat={seat} /> : <StoryProgress {...progress} />}
       </RoomHeader>
       {!progress.isOver && role === 'candidate' && <FocusReminder round={{ roundId: id }} />}
-      {'channel' in venue && <UnsentMessage venue={venue} showsDebrief={showsDebrief} />}
+      {'channel' in venue && <LeftOutText venue={venue} showsDebrief={showsDebrief} />}
       {showsDebrief ? (
         <Debrief round={{ roundId: id }} />
       ) : (

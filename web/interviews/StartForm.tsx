@@ -1,4 +1,3 @@
-import { formatThousands } from '@quorum/util';
 import { Lock, Play, Users } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
 import { Link, useLocation, useSearchParams } from 'wouter';
@@ -17,6 +16,7 @@ import { RichText } from '../components/RichText.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { createRequestId } from '../lib/http.ts';
+import { refuseExcessLength } from '../lib/length-limit.ts';
 import { useSession } from '../lib/session.ts';
 import { todayApi } from '../today/api.ts';
 import { interviewApi } from './api.ts';
@@ -98,11 +98,6 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
   async function start(event: SubmitEvent<HTMLFormElement>) {
     event.preventDefault();
     const options = readOptions(new FormData(event.currentTarget));
-    const { length } = options.question ?? '';
-    if (length > MAX_OWN_QUESTION_LENGTH)
-      return setError(
-        `Your question can have up to ${formatThousands(MAX_OWN_QUESTION_LENGTH)} characters, but it has ${formatThousands(length)}. Please shorten it.`,
-      );
     const next = { id: createRequestId(), channel: channel || `@${session.me.id}` };
     setRequest(next);
     setError(undefined);
@@ -203,11 +198,11 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
       {isOwnQuestion && !isBehavioral && (
         <label className="stack">
           Your question
-          {/* It has no `maxLength`, because a browser would silently cut off pasted text. */}
           <textarea
             name="question"
             rows={3}
             required
+            ref={refuseExcessLength(question.length, MAX_OWN_QUESTION_LENGTH)}
             value={question}
             onChange={({ target }) => setQuestion(target.value || undefined)}
           />

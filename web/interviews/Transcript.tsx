@@ -34,6 +34,7 @@ export const Transcript = memo(function Transcript({
   thread,
   roundKey,
   since,
+  endedAt,
   until,
   ...seat
 }: WebVenue & { readonly thread: string } & Seat) {
@@ -41,8 +42,8 @@ export const Transcript = memo(function Transcript({
   const { role, status, lacksModel } = seat;
   const isOver = status === 'over';
   const isAnswering = role === 'candidate' && !isOver;
-  const venue = { channel, thread, roundKey, since, until };
-  const selectRound = useRoundMessages(venue);
+  const venue = { channel, thread, roundKey, since, endedAt, until };
+  const selectRound = useRoundMessages(venue, seat.interviewId);
   useAdoptChatDraft(venue, !isOver);
   return (
     <MessageBlockOverride value={(block, message) => renderChecklistBlock(block, message, seat)}>

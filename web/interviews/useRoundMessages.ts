@@ -2,13 +2,29 @@ import { useState } from 'react';
 import useSWRImmutable from 'swr/immutable';
 import type { WebChatMessage } from '../../adapters/web/wire.ts';
 import type { WebVenue } from '../../src/features/interview/api.ts';
+import { listButtons } from '../chat/MessageBlock.tsx';
 import { isReplyToOwnEvent } from '../chat/outbox.ts';
 import { getConversationKey, listMessages, useChatStore } from '../chat/store.ts';
 import { loadHistory } from '../chat/useMessages.ts';
 
+/** Matches the controls of a closing card and of feedback, which may be posted while the next round is running. */
+const FEEDBACK_ACTION = /^mock:(star-)?(?:card|summary|feedback|points):(\d+)/;
+
+/** Returns a key such as `12` or `behavioral:5`. */
+function findNamedRound({ blocks }: WebChatMessage): string | undefined {
+  for (const { action } of [
+    ...listButtons({ blocks }),
+    ...blocks.filter((block) => block.kind === 'select'),
+  ]) {
+    const [, isBehavioral, id] = FEEDBACK_ACTION.exec(action) ?? [];
+    if (id) return isBehavioral ? `behavioral:${id}` : id;
+  }
+  return undefined;
+}
+
 /** Returns a function that picks one round's messages out of a thread, which may have held others before and since. */
-export function useRoundMessages(venue: WebVenue) {
-  const { since, until } = venue;
+export function useRoundMessages(venue: WebVenue, interviewId: number | undefined) {
+  const { roundKey, since, until } = venue;
   const key = getConversationKey(venue);
   const oldestSeq = useChatStore(({ histories }) => histories[key]?.oldestSeq);
   const streamEpoch = useChatStore((state) => state.streamEpoch);
@@ -25,10 +41,12 @@ export function useRoundMessages(venue: WebVenue) {
 
   // A finished room still has buttons, such as Give feedback, whose replies belong to it.
   const [knownAtOpening] = useState(() => useChatStore.getState().messages);
-  const isLateReply = (message: WebChatMessage) =>
-    isReplyToOwnEvent(message) && !knownAtOpening.has(message.id);
-  return (messages: readonly WebChatMessage[]): WebChatMessage[] =>
-    messages.filter(
-      (message) => message.at >= since && (until === undefined || message.at < until || isLateReply(message)),
-    );
+  function isInRound(message: WebChatMessage): boolean {
+    if (message.at < since) return false;
+    const named = findNamedRound(message);
+    if (named) return named === roundKey || named === String(interviewId);
+    if (until === undefined || message.at < until) return true;
+    return isReplyToOwnEvent(message) && !knownAtOpening.has(message.id);
+  }
+  return (messages: readonly WebChatMessage[]): WebChatMessage[] => messages.filter(isInRound);
 }

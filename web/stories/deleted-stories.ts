@@ -1,6 +1,8 @@
 /** A story can be deleted in chat or on another device, so this browser asks the server which of its drafts to drop. */
 import { useEffect } from 'react';
-import { useChatStore } from '../chat/store.ts';
+import { removeFromOutbox } from '../chat/outbox.ts';
+import { isPrivateChannel, useChatStore } from '../chat/store.ts';
+import { deleteUnsentMessage, readUnsentMessages } from '../chat/unsent-messages.ts';
 import { interviewApi } from '../interviews/api.ts';
 import { isRefusal } from '../lib/api.ts';
 import { getDraftKey } from '../lib/drafts.ts';
@@ -8,6 +10,9 @@ import { ApiResponseError, requestJson } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { listStoredKeys, writeStoredText } from '../lib/storage.ts';
 import { storyApi } from './api.ts';
+
+const loadThread = (channel: string, thread: string) =>
+  requestJson(`api/history?${new URLSearchParams({ channel, thread })}`);
 
 /** Each pattern matches the names of some drafts, and captures what `load` needs to find their subject. */
 const DRAFT_KINDS: readonly { readonly pattern: RegExp; load(...captures: string[]): Promise<unknown> }[] = [
@@ -21,7 +26,7 @@ const DRAFT_KINDS: readonly { readonly pattern: RegExp; load(...captures: string
   },
   {
     pattern: /^chat\/(@[^/]+)\/(.+)/,
-    load: (channel, thread) => requestJson(`api/history?${new URLSearchParams({ channel, thread })}`),
+    load: loadThread,
   },
 ];
 
@@ -42,6 +47,13 @@ export async function deleteOrphanedDrafts(userId: string): Promise<void> {
       const captures = pattern.exec(key.slice(prefix.length))?.slice(1);
       if (captures && (await load(...captures).then(() => false, isGone))) writeStoredText(key, undefined);
     }
+  for (const entry of readUnsentMessages(userId)) {
+    const { event } = entry;
+    if (event.kind !== 'write' || !event.thread || !isPrivateChannel(event.channel)) continue;
+    if (!(await loadThread(event.channel, event.thread).then(() => false, isGone))) continue;
+    removeFromOutbox(event.id);
+    deleteUnsentMessage(userId, entry);
+  }
 }
 
 /** Checks the drafts now, whenever the window regains the focus, and whenever chat loses a message, as with a story. */

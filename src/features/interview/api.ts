@@ -126,6 +126,7 @@ export interface WebVenue {
   readonly roundKey: string;
   /** When the round started. */
   readonly since: number;
+  readonly endedAt?: number;
   /** When the thread's next round started, if there is one. */
   readonly until?: number;
 }

@@ -4,6 +4,7 @@
 /** What a member typed, drew or ticked survives the press that ends or advances a round, and goes with a deleted story. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { MAX_MESSAGE_LENGTH } from '../../../adapters/web/limits.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
 import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
@@ -20,7 +21,6 @@ afterEach(async () => {
 const pages: Page[] = [];
 async function openPage(...args: Parameters<Workspace['openPage']>): Promise<Page> {
   const page = await workspace.openPage(...args);
-  page.context().setDefaultTimeout(20_000); // TEMP
   pages.push(page);
   return page;
 }
@@ -68,6 +68,7 @@ it('gives each interview of a pair its own conversation', async () => {
   const { candidate: first, interviewer: second } = await startPair('Imani', 'Joaquin');
   await say(first, 'Said in the first interview');
   await press(second, 'End', 'End interview');
+  await getDebrief(first).waitFor();
   await press(first, 'Swap roles');
   await getBox(first).fill('Left in the first room');
   const firstRoom = first.url();
@@ -77,7 +78,16 @@ it('gives each interview of a pair its own conversation', async () => {
   expect(await second.getByRole('log').innerText()).not.toContain('Said in the first');
   await waitForText(first, 'This conversation is closed');
   expect(await getBox(first).count()).toBe(0);
+
+  await second.goBack();
+  await press(second, 'Give feedback');
+  await second.getByRole('radio', { name: 'Hire', exact: true }).check();
+  await second.getByLabel('What worked').fill('Clear keys.');
+  await press(second, 'Send');
+  await waitForText(first, 'has arrived in the private debrief');
   await first.getByRole('link', { name: 'Open the next interview' }).click();
+  await waitForText(first, 'Said in the second interview');
+  expect(await first.getByRole('log').innerText()).not.toContain('has arrived');
   expect(await getBox(first).inputValue()).toBe('');
 
   // The second interview fills the thread's latest page.
@@ -99,6 +109,8 @@ it('keeps a candidate’s offline box, unsent answer and open form when the inte
   await candidate.context().setOffline(true);
   await press(candidate, 'Add a service');
   await candidate.keyboard.insertText('Waitlist');
+  await getBox(candidate).fill('Sent while offline');
+  await candidate.keyboard.press('Enter');
   await getBox(candidate).fill('One more thing about retries');
   await press(candidate, 'Import');
   await candidate.getByLabel('Or paste').fill('flowchart LR');
@@ -112,6 +124,7 @@ it('keeps a candidate’s offline box, unsent answer and open form when the inte
   await press(candidate, 'Close', 'Discard');
   await getDebrief(candidate).locator('.react-flow__node', { hasText: 'Waitlist' }).waitFor();
   await candidate.getByLabel('Unsent message').getByText('One more thing about retries').waitFor();
+  await candidate.getByLabel('Late message').getByText('Sent while offline').waitFor();
   expect(await auditViewOn('phone', candidate, 'unsent-message')).toEqual([]);
 }, 120_000);
 
@@ -161,8 +174,9 @@ it('keeps a question of one’s own through a reload, and doesn’t cut off a lo
   await page.reload();
   await page.getByLabel('Problem').selectOption('my-question');
   expect(await page.getByLabel('Your question').inputValue()).toHaveLength(1400);
-  await press(page, 'Start interview');
-  await waitForText(page, 'but it has 1,400');
+  expect(await page.evaluate(`document.querySelector('textarea').validationMessage`)).toContain(
+    'yours has 1,400',
+  );
 }, 120_000);
 
 it('replaces a sketch’s result only with a new attempt, even from a tab that was already open', async () => {
@@ -195,6 +209,9 @@ it('shows and stores nothing of a deleted story, in another tab, on another devi
   await writeStory(page);
   await press(page, 'Practice this story');
   await say(page, 'From memory: Brazil couldn’t pay.');
+  await getBox(page).fill('Brazil '.repeat(MAX_MESSAGE_LENGTH));
+  await page.keyboard.press('Enter');
+  await waitForText(page, 'Not sent.');
   await getBox(page).fill('More about Brazil');
   const tab = await page.context().newPage();
   await tab.goto(page.url());

@@ -8,7 +8,7 @@ import { UserError } from '../../../bot/command.ts';
 import { getRemainingReplyDelayMs } from '../language-model/debounce.ts';
 import { computeReply } from '../language-model/reply.ts';
 import type { InterviewContext } from '../services.ts';
-import { type InterviewState, isTeamInterview } from '../state/design.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../state/design.ts';
 import { applyInterviewMove, type InterviewMove } from '../state/design-machine.ts';
 import type { Transition } from '../state/effects.ts';
 import {
@@ -106,6 +106,7 @@ export async function takeMessage(
           text,
           eventKey,
           reading: await readCandidateMessage(text, before.state, problem, context),
+          wasInTime: !isInterviewOver(before.state),
         }
       : { type: 'enter-design', text: design, shouldSubmit: true };
   const saved = await saveMove(id, move, context, spoken);

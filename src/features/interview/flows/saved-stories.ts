@@ -150,7 +150,7 @@ async function deleteWebMessages(
 ): Promise<void> {
   const threads = new Set(rounds.flatMap(({ channelRef }) => channelRef.thread ?? []));
   for (const { id, thread, blocks } of await store.webChat.exportUserMessages(userId))
-    if (threads.has(thread ?? '') || STORY_CONTROL_PATTERN.test(JSON.stringify(blocks)))
+    if (threads.has(thread ?? id) || STORY_CONTROL_PATTERN.test(JSON.stringify(blocks)))
       await store.webChat.delete(id);
 }
 

@@ -52,6 +52,8 @@ export type InterviewMove =
       readonly text: string;
       readonly eventKey: string;
       readonly reading: MessageReading;
+      /** It arrived before the end, which may have come while it was being read. */
+      readonly wasInTime?: boolean;
     }
   /** A question for the fact sheet, which is no part of the answer. */
   | { readonly type: 'ask'; readonly text: string; readonly reading: MessageReading }
@@ -118,6 +120,8 @@ export function applyInterviewMove(
   move: InterviewMove,
   now: number,
 ): Transition {
+  if (move.type === 'message' && move.wasInTime && isInterviewOver(before))
+    return { interview: recordAnswer(before, move.text), effects: [] };
   assertCanMove(before, move.type);
   // A double click, or a press that is repeated because the platform reported a failure, must not skip a question.
   const isStale = 'position' in move && move.position !== undefined && move.position !== getPosition(before);

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
@@ -14,6 +14,18 @@ async function startPair(problemId: string) {
 
 const forgeJoinAsInterviewer = (member: Member) =>
   member.forge({ kind: 'press', action: 'mock:join:1:interviewer' });
+
+it('keeps an answer that is still being read when the interviewer ends the interview', async () => {
+  const { group, ana, ben } = await startPair('ticket-sales');
+  const run = group.workers.run.bind(group.workers);
+  vi.spyOn(group.workers, 'run').mockImplementationOnce(async (...args) => {
+    await ben.callEndpoint('mock/move', { interviewId: 1, type: 'end' });
+    return run(...args);
+  });
+  await ana.say('How many seats does a venue have?');
+  const debrief = JSON.stringify(await ana.callEndpoint('mock/debrief', { interviewId: 1 }));
+  expect(debrief).toContain('How many seats does a venue have?');
+});
 
 it("gives a pair's interviewer a guide that the candidate cannot see, while the bot stays silent", async () => {
   const { ana, ben, ina, opening } = await startPair('ticket-sales');

@@ -19,6 +19,7 @@ import type { InterviewRecord } from '../../store/interviews.ts';
 import {
   getRoundKey,
   getRoundRole,
+  isDesign,
   loadWholeRound,
   type RoundPart,
   requireInterviewProblem,
@@ -112,7 +113,15 @@ async function describeVenue(part: RoundPart, context: InterviewContext): Promis
     };
   const { first, last, isOver } = await loadWholeRound(part, context);
   const until = isOver && thread ? await store.interviews.findNextStartInThread(thread, last.at) : undefined;
-  return { channel, thread, roundKey: getRoundKey(part), since: first.at, until };
+  const lastMoveAt = isDesign(last) ? last.state.clock.since : last.state.activeAt;
+  return {
+    channel,
+    thread,
+    roundKey: getRoundKey(part),
+    since: first.at,
+    endedAt: isOver ? lastMoveAt : undefined,
+    until,
+  };
 }
 
 export async function describeBehavioralRoom(
