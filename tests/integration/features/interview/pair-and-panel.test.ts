@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import type { WebVenue } from '../../../../src/features/interview/api.ts';
 import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
@@ -14,6 +15,22 @@ async function startPair(problemId: string) {
 
 const forgeJoinAsInterviewer = (member: Member) =>
   member.forge({ kind: 'press', action: 'mock:join:1:interviewer' });
+
+it('tells a finished room when the next interview took over its thread', async () => {
+  const group = await openSampleGroup({ platform: 'page' });
+  const [ana, ben, ina] = [group.join('Ana'), group.join('Ben'), group.join('Ina')];
+  const loadVenue = async (interviewId: number) =>
+    (await ana.callEndpoint<{ venue: WebVenue }>('mock/room', { interviewId })).venue;
+  await startInterview(ana, 'chat @Ben');
+  await ana.run('/mock end');
+  await group.advance({ minutes: 1 });
+  await ina.run('/mock start chat');
+  expect((await loadVenue(1)).until, 'the other interview has its own thread').toBeUndefined();
+  await group.advance({ minutes: 1 });
+  await play(ben, 'Swap roles', 'Start');
+  const [first, second] = [await loadVenue(1), await loadVenue(3)];
+  expect([first.until, second.since, second.thread]).toEqual([group.now, group.now, first.thread]);
+});
 
 it('keeps an answer that is still being read when the interviewer ends the interview', async () => {
   const { group, ana, ben } = await startPair('ticket-sales');
