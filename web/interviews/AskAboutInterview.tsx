@@ -5,6 +5,7 @@ import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
+import { useDraft } from '../lib/drafts.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { interviewApi } from './api.ts';
 
@@ -12,18 +13,15 @@ import { interviewApi } from './api.ts';
 export function AskAboutInterview({ round }: { readonly round: DebriefRef }) {
   const notice = interviewApi.useQuery('mock/debrief', round, LOAD_ONCE).data?.askNotice;
   const [isOpen, setOpen] = useState(false);
-  const [draft, setDraft] = useState('');
+  const roundKey = 'roundId' in round ? `behavioral:${round.roundId}` : round.interviewId;
+  const [draft = '', setDraft] = useDraft(`room/${roundKey}/question`);
   // The server doesn't keep the answers, so the cache holds them while the user looks at the transcript.
   const { data: answers = [], mutate } = useSWR<(Passage & { question: string })[]>(['answers', round], null);
   const { run, isBusy, error } = usePendingAction(async (question: string) => {
     const answer = await interviewApi.callSlow('mock/ask-about', { ...round, question });
     await mutate((earlier = []) => [...earlier, { ...answer, question }]);
-    setDraft('');
+    setDraft(undefined);
   });
-  function close() {
-    setDraft('');
-    setOpen(false);
-  }
   if (!notice) return null;
   return (
     <>
@@ -31,7 +29,7 @@ export function AskAboutInterview({ round }: { readonly round: DebriefRef }) {
         Ask about this interview
       </button>
       {isOpen && (
-        <Dialog title="Ask about this interview" onClose={close}>
+        <Dialog title="Ask about this interview" hasUnsavedInput={false} onClose={() => setOpen(false)}>
           <div className="stack">
             <p className="hint">
               <Markdown source={notice} isInline />
@@ -51,7 +49,7 @@ export function AskAboutInterview({ round }: { readonly round: DebriefRef }) {
               rows={3}
               value={draft}
               readOnly={isBusy}
-              onChange={({ target }) => setDraft(target.value)}
+              onChange={({ target }) => setDraft(target.value || undefined)}
             />
             {error !== undefined && <ErrorMessage error={error} />}
             <div className="toolbar">

@@ -90,7 +90,9 @@ it('shows a rejection with its trace, and that the model is taking a turn', asyn
   await interceptRequests(page, '**/mock/ask-about', (ask) =>
     ask.fulfill({ body: `${JSON.stringify({ output })}\n` }),
   );
-  for (const name of ['Close', 'Show transcript', 'Ask about this interview', 'Ask']) await press(name);
+  for (const name of ['Close', 'Show transcript', 'Ask about this interview']) await press(name);
+  expect(await page.getByLabel('Your question').inputValue()).toBe('Why an outbox?');
+  await press('Ask');
   await page.getByText(output.text).waitFor();
   for (const name of ['Close', 'Show debrief', 'Ask about this interview']) await press(name);
   await page.getByText(output.text).waitFor();
