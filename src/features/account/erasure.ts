@@ -1,6 +1,5 @@
 import { clearFormDrafts } from '../../bot/form-drafts.ts';
 import { refreshThreadAnswers } from '../daily/index.ts';
-import { evictDesigns } from '../design/index.ts';
 import { type InterviewServices, withdrawFromInterviews } from '../interview/index.ts';
 import type { AccountContext } from './services.ts';
 import { eraseLearnerData } from './store/privacy.ts';
@@ -14,13 +13,11 @@ export async function eraseAccount(context: AccountContext & InterviewServices):
   const { store, learner } = context;
   await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
   const identities = await store.learners.listIdentities(learner.id);
-  const designIds = await store.designs.listIds(learner.id);
   const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id]);
   await withdrawFromInterviews(learner.id, context);
   await eraseLearnerData(store, learner.id, context.now(), context.eventKey);
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);
   await clearFormDrafts(identities, context);
-  evictDesigns(designIds, context);
   return refreshThreadAnswers(answerMessageIds, context);
 }

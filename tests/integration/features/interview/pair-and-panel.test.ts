@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import type { WebVenue } from '../../../../src/features/interview/api.ts';
 import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
@@ -14,6 +15,34 @@ async function startPair(problemId: string) {
 
 const forgeJoinAsInterviewer = (member: Member) =>
   member.forge({ kind: 'press', action: 'mock:join:1:interviewer' });
+
+it('tells a finished room when the next interview took over its thread', async () => {
+  const group = await openSampleGroup({ platform: 'page' });
+  const [ana, ben, ina] = [group.join('Ana'), group.join('Ben'), group.join('Ina')];
+  const loadVenue = async (interviewId: number) =>
+    (await ana.callEndpoint<{ venue: WebVenue }>('mock/room', { interviewId })).venue;
+  await startInterview(ana, 'chat @Ben');
+  await ana.run('/mock end');
+  await group.advance({ minutes: 1 });
+  await ina.run('/mock start chat');
+  expect((await loadVenue(1)).until, 'the other interview has its own thread').toBeUndefined();
+  await group.advance({ minutes: 1 });
+  await play(ben, 'Swap roles', 'Start');
+  const [first, second] = [await loadVenue(1), await loadVenue(3)];
+  expect([first.until, second.since, second.thread]).toEqual([group.now, group.now, first.thread]);
+});
+
+it('keeps an answer that is still being read when the interviewer ends the interview', async () => {
+  const { group, ana, ben } = await startPair('ticket-sales');
+  const run = group.workers.run.bind(group.workers);
+  vi.spyOn(group.workers, 'run').mockImplementationOnce(async (...args) => {
+    await ben.callEndpoint('mock/move', { interviewId: 1, type: 'end' });
+    return run(...args);
+  });
+  await ana.say('How many seats does a venue have?');
+  const debrief = JSON.stringify(await ana.callEndpoint('mock/debrief', { interviewId: 1 }));
+  expect(debrief).toContain('How many seats does a venue have?');
+});
 
 it("gives a pair's interviewer a guide that the candidate cannot see, while the bot stays silent", async () => {
   const { ana, ben, ina, opening } = await startPair('ticket-sales');
