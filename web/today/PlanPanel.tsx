@@ -68,6 +68,7 @@ function GoalForm({ overview: { plan, goal, levels, hoursRange }, onSaved }: Pla
   const [isSaving, setIsSaving] = useState(false);
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
+    if (isSaving) return;
     const form = new FormData(event.currentTarget);
     // A form that has saved stays busy, because the plan that replaces it can take a moment to load.
     setIsSaving(true);

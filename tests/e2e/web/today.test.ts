@@ -82,7 +82,13 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     expect(await page.locator('main .primary').count()).toBe(1);
     expect(await auditView(page, 'today-new')).toEqual([]);
     await page.getByRole('link', { name: 'Make a study plan' }).click();
+    await page.getByLabel('Hours per week').fill('7');
+    await page.route('**/plan/save', (route) => route.abort());
     await page.getByRole('button', { name: 'Create my plan' }).click();
+    await page.locator('form').getByRole('alert').waitFor();
+    expect(await page.getByLabel('Hours per week').inputValue()).toBe('7');
+    await page.unroute('**/plan/save');
+    await page.getByRole('button', { name: 'Create my plan' }).dblclick();
     await page.getByRole('heading', { name: 'Week 1 of 4' }).waitFor();
     const planned = await page.getByRole('link', { name: /Start$/ }).getAttribute('href');
     await page.getByRole('link', { name: 'Today', exact: true }).click();
