@@ -185,8 +185,16 @@ function decodeUser(raw: DiscordInteraction): ChatUser {
     id: user.id,
     name: getDisplayName(user, raw.member),
     ...getManagerFlagsFromPermissions(raw.member && BigInt(raw.member.permissions)),
+    ...(raw.member && mayBeRestricted(raw.member) && { isRestricted: true }),
   };
 }
+
+const WRITING_PERMISSIONS = PermissionFlagsBits.SendMessages | PermissionFlagsBits.SendMessagesInThreads;
+
+/** An interaction has the member's permissions in its channel, with every overwrite applied. A timeout may have run out. */
+const mayBeRestricted = (member: NonNullable<DiscordInteraction['member']>): boolean =>
+  (BigInt(member.permissions) & WRITING_PERMISSIONS) !== WRITING_PERMISSIONS ||
+  Boolean(member.communication_disabled_until || member.pending);
 
 export const getDisplayName = (user: APIUser, member?: { readonly nick?: string | null }): string =>
   member?.nick ?? user.global_name ?? user.username;
@@ -198,10 +206,11 @@ export const getDisplayName = (user: APIUser, member?: { readonly nick?: string 
  */
 export function getManagerFlagsFromPermissions(
   permissions: bigint | undefined,
-): Pick<ChatUser, 'isManager' | 'managesChannelOnly'> {
-  const { Administrator, ManageGuild, ManageChannels } = PermissionFlagsBits;
+): Pick<ChatUser, 'isManager' | 'managesChannelOnly' | 'isModerator'> {
+  const { Administrator, ManageGuild, ManageChannels, ManageMessages } = PermissionFlagsBits;
   if (permissions === undefined || permissions & (Administrator | ManageGuild)) return { isManager: true };
-  return permissions & ManageChannels ? { isManager: true, managesChannelOnly: true } : { isManager: false };
+  if (permissions & ManageChannels) return { isManager: true, managesChannelOnly: true };
+  return permissions & ManageMessages ? { isManager: false, isModerator: true } : { isManager: false };
 }
 
 /** Provides server information that a message does not include. */

@@ -178,7 +178,7 @@ function createEventPipeline(
   const followUpTracker = createDiscordFollowUpTracker(options.cluster);
   const api = addPlainTextFallback(createDiscordApi(clients, id, followUpTracker), log);
   const guilds = createGuildCache(api, botUserId, receivesEventsFor);
-  const messenger = createDiscordMessenger(guilds, api, messageContentIntent, log);
+  const messenger = createDiscordMessenger(guilds, api, messageContentIntent, log, now);
   const inFlight = trackInFlightWork(inbox);
   const files = createDiscordAttachmentOpener(options.apiUrl, options.fileTimeoutMs);
   // Discord sends an interaction to every session, and accepts one acknowledgment. A single refusal could be a glitch.

@@ -112,6 +112,7 @@ export const DISCORD_ERROR_CODES = {
   missingAccess: 50001,
   cannotMessagePerson: 50007,
   missingPermissions: 50013,
+  wrongChannelType: 50024,
   invalidWebhookToken: 50027,
   threadArchived: 50083,
   noSharedServer: 50278,

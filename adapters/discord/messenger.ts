@@ -5,6 +5,7 @@ import {
   MessageNotFoundError,
   type Messenger,
   type PostedMessage,
+  ThreadNotFoundError,
 } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
 import {
@@ -25,6 +26,7 @@ import {
   findReasonCannotNotify,
   findReasonCannotPost,
   findReasonMembersCannotWrite,
+  findWriteRefusal,
   isInAnyGuild,
 } from './permissions.ts';
 import { deleteMultipartDiscordPost, editMultipartDiscordPost } from './rewrite.ts';
@@ -50,12 +52,20 @@ export interface DiscordMessenger extends Messenger {
   ): Promise<void>;
 }
 
+/** A thread is a channel to Discord, and it is also deleted with its parent. */
+const detectDeletedThread = <T>({ thread }: ChannelRef, call: Promise<T>): Promise<T> =>
+  call.catch((cause: unknown) => {
+    const isDeleted = thread !== undefined && hasDiscordErrorCode(cause, DISCORD_ERROR_CODES.unknownChannel);
+    throw isDeleted ? new ThreadNotFoundError({ cause }) : cause;
+  });
+
 /** Creates the messenger for messages that are not responses to an interaction. */
 export function createDiscordMessenger(
   guilds: GuildCache,
   api: DiscordApi,
   intent: DiscordApplication['messageContentIntent'],
   log: AppLogger,
+  now: () => number = Date.now,
 ): DiscordMessenger {
   const { botUserId } = guilds;
   const getChannelId = (channelRef: ChannelRef) => channelRef.thread ?? channelRef.channel;
@@ -79,7 +89,7 @@ export function createDiscordMessenger(
   async function openThread(
     channelRef: ChannelRef,
     message: APIMessage,
-    { title, firstMessage, firstMessageWithoutThread = firstMessage, onOpened }: ReplyThread,
+    { title, firstMessage, firstMessageWithoutThread = firstMessage, onOpened, onUnsupported }: ReplyThread,
     key: string,
     fallback: (first: readonly MessageBlock[]) => Promise<void>,
   ): Promise<void> {
@@ -102,9 +112,12 @@ export function createDiscordMessenger(
       if (firstMessage.length > 0) await send(channel, { blocks: firstMessage }, `${key}:thread`);
     } catch (error) {
       if (!(error instanceof DiscordAPIError)) throw error;
+      if (hasDiscordErrorCode(error, DISCORD_ERROR_CODES.wrongChannelType)) onUnsupported?.();
       log.warn(
         { ...toRedactedErrorLogFields(error), channel: message.channel_id },
-        'threads are unavailable here; posted in the channel instead',
+        firstMessageWithoutThread.length > 0
+          ? 'threads are unavailable here; posting in the channel instead'
+          : 'Discord refused to create a thread',
       );
       await postWithoutThread(firstMessageWithoutThread);
     }
@@ -115,7 +128,7 @@ export function createDiscordMessenger(
     reply: Reply,
     key = reply.dedupeKey ?? randomUUID(),
   ): Promise<PostedMessage> {
-    const message = await send(getChannelId(channelRef), reply, key);
+    const message = await detectDeletedThread(channelRef, send(getChannelId(channelRef), reply, key));
     if (reply.thread)
       await openThread(channelRef, message, reply.thread, key, async (first) => {
         await send(getChannelId(channelRef), { blocks: first }, `${key}:thread`);
@@ -169,9 +182,8 @@ export function createDiscordMessenger(
     channelRef: ChannelRef,
     dedupeKey: string,
   ): Promise<PostedMessage | undefined> {
-    const found = (await api.listRecentMessages(getChannelId(channelRef))).find(
-      (m) => m.author.id === botUserId && extractDedupeKey(m) === dedupeKey,
-    );
+    const recent = await detectDeletedThread(channelRef, api.listRecentMessages(getChannelId(channelRef)));
+    const found = recent.find((m) => m.author.id === botUserId && extractDedupeKey(m) === dedupeKey);
     return found && { channelRef, messageId: found.id };
   }
 
@@ -199,6 +211,8 @@ export function createDiscordMessenger(
     checkCanNotify: (roleId, channelRef) => findReasonCannotNotify(roleId, channelRef, api, botUserId),
     checkCanListen: (channelRef) => findListeningLimit(channelRef, api, guilds, intent),
     checkMembersCanWrite: (channelRef, userIds) => findReasonMembersCannotWrite(channelRef, userIds, api),
+    findWriteRefusal: (userId, channelRef) =>
+      detectDeletedThread(channelRef, findWriteRefusal(userId, channelRef, api, now())),
     getChannelAccess: (user, channelRef) => fetchChannelAccess(user, channelRef, api),
     isWorkspaceMember: async ({ workspaceId, id }) =>
       (await findGuildMember(workspaceId, id, api)) !== undefined,

@@ -10,7 +10,7 @@ import {
   PermissionsBitField,
 } from 'discord.js';
 import { memoize } from 'es-toolkit/function';
-import type { ChannelAccess, ListeningLimit } from '../../src/chat/adapter.ts';
+import type { ChannelAccess, ListeningLimit, WriteRefusal } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser } from '../../src/chat/index.ts';
 import { type DiscordApi, hasDiscordErrorCode } from './api.ts';
 import type { DiscordApplication } from './application.ts';
@@ -20,6 +20,7 @@ import { DISCORD_ERROR_CODES } from './limits.ts';
 type ChannelReader = Pick<DiscordApi, 'getChannel'>;
 
 const TEXT_CHANNEL_TYPES: readonly ChannelType[] = Constants.GuildTextBasedChannelTypes;
+const VOICE_CHANNEL_TYPES: readonly ChannelType[] = Constants.VoiceBasedChannelTypes;
 const CREATE_THREADS_PERMISSION = [PermissionFlagsBits.CreatePublicThreads, 'Create Public Threads'] as const;
 
 /** Implements `Messenger.checkCanPost` for Discord. */
@@ -208,6 +209,39 @@ export async function findReasonMembersCannotWrite(
   return isBlocked
     ? `Members need the Send Messages in Threads permission in #${channel.name}. A server manager can fix this in the channel's settings.`
     : undefined;
+}
+
+/**
+ * Implements `Messenger.findWriteRefusal` for Discord.
+ *
+ * @param now In epoch milliseconds.
+ * @see https://docs.discord.com/developers/topics/permissions#permissions-for-timed-out-members
+ */
+export async function findWriteRefusal(
+  userId: string,
+  { workspaceId, channel: channelId, thread }: ChannelRef,
+  api: DiscordApi,
+  now: number,
+): Promise<WriteRefusal | undefined> {
+  const [member, guild, channel] = await Promise.all([
+    findGuildMember(workspaceId, userId, api),
+    api.getGuild(workspaceId),
+    api.getChannel(channelId),
+  ]);
+  if (!member) return 'departed';
+  const { Administrator, ViewChannel, SendMessages, SendMessagesInThreads } = PermissionFlagsBits;
+  const granted = computePermissions(userId, member.roles, guild, channel);
+  if (granted & Administrator) return undefined;
+  if (!(granted & ViewChannel)) return 'denied';
+  if (Date.parse(member.communication_disabled_until ?? '') > now) return 'timed-out';
+  const isInThread = thread !== undefined && !VOICE_CHANNEL_TYPES.includes(channel.type);
+  const needed = isInThread ? SendMessagesInThreads : SendMessages;
+  const everyone = computePermissions('', [], guild, channel);
+  // Many mute roles deny only Send Messages. That counts in threads too, unless it is how a private channel admits readers.
+  const muting = everyone & ViewChannel ? needed | SendMessages : needed;
+  // A pending member has yet to accept the server's rules.
+  if (member.pending || everyone & muting & ~granted) return 'muted';
+  return granted & needed ? undefined : 'read-only';
 }
 
 /** Returns a member's permission bits in a channel. */

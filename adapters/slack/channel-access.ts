@@ -1,6 +1,7 @@
 /** Finds out whether the bot and other users can read a channel, and write in it. */
+import type { webApi } from '@slack/bolt';
 import * as z from 'zod';
-import type { ChannelAccess, ListeningLimit } from '../../src/chat/adapter.ts';
+import type { ChannelAccess, ListeningLimit, WriteRefusal } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser } from '../../src/chat/index.ts';
 import {
   describeSlackError,
@@ -49,6 +50,13 @@ export async function findActiveUser(id: string, client: SlackWebClient) {
   return user?.deleted ? undefined : user;
 }
 
+/** Guests and users of other workspaces see only the channels that they were added to. */
+const isOpenTo = (
+  user: NonNullable<webApi.UsersInfoResponse['user']>,
+  channel: webApi.ConversationsInfoResponse['channel'],
+  { workspaceId }: ChannelRef,
+): boolean => user.team_id === workspaceId && !user.is_restricted && !channel?.is_private;
+
 /** Implements `Messenger.getChannelAccess` for Slack. */
 export async function fetchChannelAccess(
   person: ChatUser,
@@ -58,15 +66,13 @@ export async function fetchChannelAccess(
   const user = await findActiveUser(person.id, client);
   if (!user) return 'departed';
   const { channel } = await client.conversations.info({ channel: channelRef.channel });
-  // Guests and users of other workspaces see only the channels that they were added to.
-  const isFullMember = user.team_id === channelRef.workspaceId && !user.is_restricted;
-  if (isFullMember && !channel?.is_private) return 'granted';
+  if (isOpenTo(user, channel, channelRef)) return 'granted';
   return (await isChannelMember(person, channelRef, client)) ? 'granted' : 'denied';
 }
 
 /** Implements `Messenger.isChannelMember` for Slack. */
 export async function isChannelMember(
-  { id }: ChatUser,
+  { id }: Pick<ChatUser, 'id'>,
   { channel }: ChannelRef,
   client: SlackWebClient,
 ): Promise<boolean> {
@@ -81,18 +87,44 @@ export async function isChannelMember(
 }
 
 /**
- * Matches a channel whose threads only administrators and listed users may write in. Slack's SDK has no type for this
- * field, and its other values are undocumented, so any of them counts as no restriction.
+ * Matches a posting permission that admits only administrators and listed users. Slack's SDK has no type for it, and its
+ * other values are undocumented, so any of them counts as no restriction.
  */
-const restrictedThreadsSchema = z.object({
+const restrictionSchema = z
+  .object({
+    type: z.array(z.enum(['admin', 'owner'])).min(1),
+    user: z.array(z.string()).default([]),
+    subteam: z.tuple([]).optional(),
+  })
+  .optional()
+  .catch(undefined);
+
+const channelRestrictionsSchema = z.object({
   properties: z.object({
-    threads_restricted_to: z.object({
-      type: z.array(z.enum(['admin', 'owner'])).min(1),
-      user: z.array(z.string()).default([]),
-      subteam: z.tuple([]).optional(),
-    }),
+    posting_restricted_to: restrictionSchema,
+    threads_restricted_to: restrictionSchema,
   }),
 });
+
+const readRestrictions = (channel: unknown) => channelRestrictionsSchema.safeParse(channel).data?.properties;
+
+/** Implements `Messenger.findWriteRefusal` for Slack, which can't mute one member except by a channel's posting permissions. */
+export async function findWriteRefusal(
+  id: string,
+  channelRef: ChannelRef,
+  client: SlackWebClient,
+): Promise<WriteRefusal | undefined> {
+  const [user, { channel }] = await Promise.all([
+    findActiveUser(id, client),
+    client.conversations.info({ channel: channelRef.channel }),
+  ]);
+  if (!user) return 'departed';
+  if (!isOpenTo(user, channel, channelRef) && !(await isChannelMember({ id }, channelRef, client)))
+    return 'denied';
+  const restriction =
+    readRestrictions(channel)?.[channelRef.thread ? 'threads_restricted_to' : 'posting_restricted_to'];
+  return restriction && !user.is_admin && !restriction.user.includes(id) ? 'read-only' : undefined;
+}
 
 /** Implements `Messenger.checkMembersCanWrite` for Slack. */
 export async function findReasonMembersCannotWrite(
@@ -101,7 +133,7 @@ export async function findReasonMembersCannotWrite(
   client: SlackWebClient,
 ): Promise<string | undefined> {
   const { channel } = await client.conversations.info({ channel: channelRef.channel });
-  const restriction = restrictedThreadsSchema.safeParse(channel).data?.properties.threads_restricted_to;
+  const restriction = readRestrictions(channel)?.threads_restricted_to;
   if (!restriction) return undefined;
   const unlisted = userIds?.filter((id) => !restriction.user.includes(id));
   const users = unlisted && (await Promise.all(unlisted.map((id) => findActiveUser(id, client))));

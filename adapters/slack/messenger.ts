@@ -1,6 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import type { AppLogger, Messenger, PostedMessage } from '../../src/chat/adapter.ts';
+import {
+  type AppLogger,
+  type Messenger,
+  type PostedMessage,
+  THREAD_NOT_FOUND_MESSAGE,
+  ThreadNotFoundError,
+} from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
 import { describeMissingFile, sendOrSimplify } from '../../src/chat/refusal.ts';
 import { retry } from '../../src/lib/retry.ts';
@@ -99,6 +105,20 @@ export function createSlackMessenger(services: {
   const { resolveConversation, findByMetadata, findFromEarlierProcess, findSharedFile, fetchMessageRecord } =
     createSlackHistorySearch(client, botIdentity, now);
 
+  // Reading a thread to see whether it exists would use up the history's rate limit, so `checkCanPost` relies on this.
+  const deletedThreads = new LRUCache<string, true>({ max: 200 });
+  const getThreadKey = ({ channel, thread }: ChannelRef) => `${channel} ${thread}`;
+  const throwThreadNotFound = (channelRef: ChannelRef, cause?: unknown): never => {
+    deletedThreads.set(getThreadKey(channelRef), true);
+    throw new ThreadNotFoundError({ cause });
+  };
+  const detectDeletedThread = <T>(channelRef: ChannelRef, call: Promise<T>): Promise<T> =>
+    call.catch((cause: unknown) =>
+      getSlackErrorCode(cause) === 'thread_not_found'
+        ? throwThreadNotFound(channelRef, cause)
+        : Promise.reject(cause),
+    );
+
   const postMessage = async (
     channelRef: ChannelRef,
     message: SlackMessage,
@@ -134,6 +154,12 @@ export function createSlackMessenger(services: {
     );
     if (sent.ts) api.onCreated?.({ ts: sent.ts });
     const { channel = channelRef.channel, ts = '' } = sent;
+    // Slack may accept a reply to a deleted message, and post it in the channel (https://github.com/slack-go/slack/issues/1571).
+    // Only the answer to a request may stay there.
+    if (!target && channelRef.thread !== undefined && 'message' in sent && !sent.message?.thread_ts) {
+      await client.chat.delete({ channel, ts });
+      throwThreadNotFound(channelRef);
+    }
     updater.remember(channel, ts, { images: readImages(message.blocks) });
     return { channel, ts };
   };
@@ -270,7 +296,7 @@ export function createSlackMessenger(services: {
   };
 
   const findByDedupeKey = async (channelRef: ChannelRef, dedupeKey: string) => {
-    const ts = await findFromEarlierProcess(channelRef, 'marker', dedupeKey);
+    const ts = await detectDeletedThread(channelRef, findFromEarlierProcess(channelRef, 'marker', dedupeKey));
     return ts === undefined ? undefined : { channelRef, messageId: ts };
   };
 
@@ -289,7 +315,8 @@ export function createSlackMessenger(services: {
   return {
     uploadImages,
     hasNewImage: (blocks) => blocks.some((block) => block.kind === 'image' && !uploads.isUploaded(block)),
-    post,
+    post: (channelRef, reply, target) =>
+      target ? post(channelRef, reply, target) : detectDeletedThread(channelRef, post(channelRef, reply)),
     postMessage,
     edit,
     async delete({ channelRef, messageId }) {
@@ -317,6 +344,7 @@ export function createSlackMessenger(services: {
       postActions.forceFetch(`${posted.channelRef.channel} ${posted.messageId}`, { context: posted }),
     async checkCanPost(channelRef) {
       if (botIdentity.missingScopes.includes('chat:write')) return formatMissingScopeError('chat:write');
+      if (deletedThreads.has(getThreadKey(channelRef))) return THREAD_NOT_FOUND_MESSAGE;
       if (channelRef.isDirect)
         return (await isForeignConversation(channelRef.channel, client))
           ? FOREIGN_CONVERSATION_ERROR

@@ -23,6 +23,7 @@ import {
   findActiveUser,
   findListeningLimit,
   findReasonMembersCannotWrite,
+  findWriteRefusal,
   isChannelMember,
 } from './channel-access.ts';
 import { getMessageTimestamp } from './decode.ts';
@@ -201,6 +202,7 @@ function createUninstalledMessenger(reason: string): Messenger & SlackCalls {
     listActions: refuse,
     findByDedupeKey: refuse,
     checkMembersCanWrite: refuse,
+    findWriteRefusal: refuse,
     isChannelMember: refuse,
     getChannelAccess: refuse,
     isWorkspaceMember: refuse,
@@ -232,6 +234,7 @@ function createWorkspaceCalls({ messenger, api: { client }, botIdentity }: Slack
       }),
     checkCanListen: (channelRef) => findListeningLimit(channelRef, client, botIdentity),
     checkMembersCanWrite: (channelRef, userIds) => findReasonMembersCannotWrite(channelRef, userIds, client),
+    findWriteRefusal: (userId, channelRef) => findWriteRefusal(userId, channelRef, client),
     isChannelMember: (user, channelRef) => isChannelMember(user, channelRef, client),
     getChannelAccess: (user, channelRef) => fetchChannelAccess(user, channelRef, client),
     isWorkspaceMember: async ({ id }) => (await findActiveUser(id, client)) !== undefined,

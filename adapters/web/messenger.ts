@@ -1,4 +1,10 @@
-import { MessageNotFoundError, type Messenger, type PostedMessage } from '../../src/chat/adapter.ts';
+import {
+  MessageNotFoundError,
+  type Messenger,
+  type PostedMessage,
+  THREAD_NOT_FOUND_MESSAGE,
+  ThreadNotFoundError,
+} from '../../src/chat/adapter.ts';
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import type { ChannelRef } from '../../src/chat/index.ts';
 import { getDirectMessageChannelName, isDirectChannel } from '../../src/chat/web-store.ts';
@@ -23,7 +29,7 @@ export function createWebMessenger(store: WebServices['store'], messages: WebMes
       : await hasChannel(store, channelRef.channel);
     if (!exists) return `There is no channel named “${channelRef.channel.slice(0, 40)}”.`;
     if (channelRef.thread !== undefined && !(await store.get(channelRef.thread)))
-      return 'That thread is no longer available.';
+      return THREAD_NOT_FOUND_MESSAGE;
     return undefined;
   };
 
@@ -36,6 +42,7 @@ export function createWebMessenger(store: WebServices['store'], messages: WebMes
     platform: 'page',
     async post(channelRef, reply) {
       const reason = await checkCanPost(channelRef);
+      if (reason === THREAD_NOT_FOUND_MESSAGE) throw new ThreadNotFoundError();
       if (reason) throw new Error(`cannot post: ${reason}`);
       return toPostedMessage(await messages.post(channelRef, reply));
     },

@@ -18,7 +18,7 @@ import { type AuthorizationPolicy, PermissionError, type RequestContext, UserErr
 
 type AccessContext = Pick<RequestContext, 'user' | 'channelRef'>;
 
-const isSameChannel = (one: ChannelRef, other: ChannelRef): boolean =>
+export const isSameChannel = (one: ChannelRef, other: ChannelRef): boolean =>
   getWorkspaceScope(one) === getWorkspaceScope(other) && one.channel === other.channel;
 
 /** Whether this is a thread that some members of its channel may be unable to read. */
@@ -33,7 +33,7 @@ export const isRequestFromChannel = (channel: ChannelRef, { channelRef }: Access
   isSameChannel(channel, channelRef) &&
   (channel.thread === channelRef.thread || !mayBePrivateThread(channel));
 
-interface ChannelAccessServices {
+export interface ChannelAccessServices {
   readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };
   messenger(platform: Platform): Messenger | undefined;
 }
@@ -126,6 +126,11 @@ export const canManageChannel = (channel: ChannelRef, context: AccessContext): b
   isSameChannel(channel, context.channelRef)
     ? context.user.isManager === true || context.channelRef.isDirect === true
     : isWorkspaceAdmin(getWorkspaceScope(channel), context);
+
+/** Whoever may delete messages in a channel may also moderate what the bot publishes there for its members. */
+export const canModerateChannel = (channel: ChannelRef, context: AccessContext): boolean =>
+  canManageChannel(channel, context) ||
+  (context.user.isModerator === true && isSameChannel(channel, context.channelRef));
 
 export const adminsOnlyPolicy: AuthorizationPolicy<unknown, unknown> = {
   audienceDescription: 'administrators of this server or workspace',

@@ -59,7 +59,7 @@ import {
 import type { BotServices } from './services.ts';
 import { createThreadRouter } from './threads.ts';
 import { setLearnerTimezone } from './timezone-prompt.ts';
-import { createReplyPresenter, isReplyPrivate } from './visibility.ts';
+import { assertCanShareHere, createReplyPresenter, isReplyPrivate } from './visibility.ts';
 import { createWorkspaceHooks } from './workspaces.ts';
 
 /**
@@ -157,6 +157,7 @@ export function createBot<Services extends BotServices>(
       createContext(event, match.command, onProgress),
       'action' in match && match.action.policy.prefetch?.(match.interaction, services),
     ]);
+    await assertCanShareHere(match, context);
     const reply = await runWithLearnerRemovalRecovery(context, (current) =>
       'run' in match ? match.run(current) : match.action.run(match.interaction, current),
     );

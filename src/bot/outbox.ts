@@ -24,6 +24,7 @@ import {
   type Messenger,
   type PostedMessage,
   PostRefusedError,
+  ThreadNotFoundError,
 } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Platform, Reply } from '../chat/index.ts';
@@ -64,7 +65,10 @@ interface MessageContent {
 export interface MessageKind<Services, Details = unknown> {
   /** It is stored, so changing it takes a migration. */
   readonly name: string;
-  /** Set if a message isn't posted until those that were enqueued before it for its subject have been, even if one fails. */
+  /**
+   * Set if a message isn't posted until those that were enqueued before it for its subject have been, even if one fails.
+   * They all go to one place, so they are canceled together if that thread is deleted.
+   */
   readonly isOrdered?: boolean;
   /**
    * Returns `undefined` if there is nothing left to say: the message isn't sent, and one that was stays as it is. A result
@@ -77,8 +81,9 @@ export interface MessageKind<Services, Details = unknown> {
   /** Someone has deleted the message, so its edits have stopped. Enqueue it again to replace it. */
   onDeleted?(message: OutboxMessage<Details>, services: Services): Promise<unknown>;
   /**
-   * The message can't be posted: its recipient takes no direct messages, the retries have run out, or the bot may not post
-   * in the channel that it was enqueued for, which `reason` then explains. Without this callback, that is retried too.
+   * The message can't be posted: its recipient takes no direct messages, the retries have run out, its thread was
+   * deleted, or the bot may not post in the channel that it was enqueued for. `reason` explains the last two. Without this
+   * callback, the last is retried too.
    */
   onUndeliverable?(message: OutboxMessage<Details>, services: Services, reason?: string): Promise<unknown>;
 }
@@ -88,6 +93,8 @@ const FIRST_RETRY_DELAY_MS = 30_000;
 const MAX_RETRY_DELAY_MS = 30 * MINUTE_MS;
 /** With these delays, this many attempts span about a day. */
 const MAX_ATTEMPTS = 54;
+
+export const isLastAttempt = ({ attemptCount }: OutboxMessage): boolean => attemptCount >= MAX_ATTEMPTS;
 
 /**
  * Returns how long to wait after a failed attempt. The first seven attempts span about half an hour, and each further
@@ -156,7 +163,7 @@ export async function deliverMessage<Services extends OutboxServices>(
     const message = await store.outbox.claim(due.id, now(), now() + computeRetryDelayMs(due.attemptCount));
     if (!message) return;
     await send(kind, message, messenger, services).catch(async (error: unknown) => {
-      const { channelRef, messageId, attemptCount } = message;
+      const { channelRef, messageId } = message;
       if (error instanceof MessageNotFoundError)
         return drop(message, services, () => kind.onDeleted?.(message, services));
       const mayBeBlocked = channelRef && messageId === null && kind.onUndeliverable;
@@ -164,7 +171,12 @@ export async function deliverMessage<Services extends OutboxServices>(
       const reason =
         mayBeBlocked && (refusal ?? (await messenger.checkCanPost(channelRef).catch(() => undefined)));
       if (reason) return giveUp(kind, message, services, reason);
-      if (attemptCount >= MAX_ATTEMPTS) await giveUp(kind, message, services);
+      // A message that its kind only routes to a thread may be given another place next time.
+      if (error instanceof ThreadNotFoundError && channelRef?.thread !== undefined) {
+        if (kind.isOrdered) await store.outbox.removeUnposted(message);
+        return giveUp(kind, message, services, error.message);
+      }
+      if (isLastAttempt(message)) await giveUp(kind, message, services);
       throw error;
     });
   };

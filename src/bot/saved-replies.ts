@@ -26,6 +26,7 @@ import { bindActionHandlers } from './action-handlers.ts';
 import { defineActions } from './action-id.ts';
 import { assertSenderCan } from './assistant-policy.ts';
 import { type ActionInteraction, type Command, type RequestContext, UserError } from './command.ts';
+import { assertCanPublish } from './publishing.ts';
 import { deserializeBlocks, serializeBlocks } from './reply-serialization.ts';
 import type { BotServices } from './services.ts';
 
@@ -108,6 +109,8 @@ async function shareReply(interaction: Interaction, context: Context): Promise<R
   const { id, channelRef, content, sharedBy } = await requireSavedReply('share', interaction, context);
   const channel = formatChannelTag(channelRef.channel);
   const isInChannel = isRequestFromChannel(channelRef, context);
+  // A press in the channel has passed `assertCanShareHere`.
+  if (!isInChannel && sharedBy !== eventKey) await assertCanPublish(channelRef, context);
   const claimant = isInChannel || sharedBy === eventKey ? eventKey : UNFINISHED_SHARE;
   if (!(await store.savedReplies.claim(id, claimant)))
     throw new UserError(`This has already been shared in ${channel}.`);

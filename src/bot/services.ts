@@ -6,6 +6,7 @@ import type {
   Learner,
   LearnerRepository,
   SavedReplyRepository,
+  SharingStopRepository,
   ThreadBindingRepository,
   WorkspaceMembershipRepository,
 } from '../infra/db/index.ts';
@@ -16,6 +17,7 @@ export interface BotStore extends TimezoneStore {
   readonly learners: LearnerRepository;
   readonly deliveries: DeliveryRepository;
   readonly savedReplies: SavedReplyRepository;
+  readonly sharingStops: SharingStopRepository;
   readonly threads: ThreadBindingRepository;
   readonly workspaces: WorkspaceMembershipRepository;
 }

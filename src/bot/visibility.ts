@@ -17,6 +17,12 @@ import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { getWorkspaceScope } from '../infra/db/index.ts';
 import type { Command, RequestContext } from './command.ts';
 import { COMMAND_BUTTON_PREFIX } from './command-buttons.ts';
+import {
+  assertCanPublish,
+  buildRefusalNote,
+  findOwnWriteRefusal,
+  type PublishRefusal,
+} from './publishing.ts';
 import type { RouteMatch } from './route.ts';
 import { buildPublicBlocks, createShareButton } from './saved-replies.ts';
 import type { BotServices } from './services.ts';
@@ -80,8 +86,38 @@ function creditRequest(match: HandlerMatch, { chatEvent: event, learner }: Reque
 }
 
 /**
+ * Checks a button that shares the member's work in the channel, before its handler records that as done.
+ *
+ * @throws UserError if they may not share there.
+ */
+export async function assertCanShareHere(
+  match: HandlerMatch,
+  context: RequestContext & BotServices,
+): Promise<void> {
+  if (isAlwaysPublic(match) && !match.command.isGroupActivity)
+    await assertCanPublish(context.channelRef, context);
+}
+
+/**
+ * Says why a reply that would be public must not be. A form's reply may repeat what was entered, so it is always checked.
+ * Any other is checked only if its event casts doubt, because asking the platform would slow every reply, and not if it
+ * only redraws a message.
+ */
+async function findReplyRefusal(
+  { command }: HandlerMatch,
+  isEdit: boolean,
+  context: RequestContext & BotServices,
+): Promise<PublishRefusal | undefined> {
+  const isForm = context.chatEvent.kind === 'submit';
+  if (!isForm && (isEdit || !context.user.isRestricted)) return undefined;
+  const refusal = await findOwnWriteRefusal(context.channelRef, context);
+  // In a read-only channel, a group can still run its activity with buttons.
+  return refusal === 'read-only' && command.isGroupActivity && !isForm ? undefined : refusal;
+}
+
+/**
  * Creates the last step of every handler. It sets the reply's visibility, shortens it if a channel will see it, and
- * otherwise offers to share it.
+ * otherwise offers to share it. A reply stays private if its requester couldn't write there.
  */
 export function createReplyPresenter(services: BotServices, log: AppLogger) {
   const usableHomes = new LRUCache<string, boolean>({ max: 1000, ttl: 5 * MINUTE_MS });
@@ -124,6 +160,9 @@ export function createReplyPresenter(services: BotServices, log: AppLogger) {
     }
     const visible = isPrivate || (isEdit && channelRef.isDirect) ? { ...full, private: !isEdit } : full;
     if (channelRef.isDirect || full.isRejection || full.blocks.length === 0) return visible;
+
+    const refusal = !isPrivate && !full.private && (await findReplyRefusal(match, isEdit, context));
+    if (refusal) return { ...full, private: true, blocks: [...full.blocks, buildRefusalNote(refusal)] };
 
     const buildBlocks = async (): Promise<readonly MessageBlock[]> => {
       if (!isPrivate && !full.private)

@@ -253,6 +253,15 @@ export interface PostedMessage {
 /** The message that was to be edited has been deleted, or its thread or channel has. */
 export class MessageNotFoundError extends Error {}
 
+/** The thread that a call was for has been deleted, so no retry can succeed. The message explains it to a user. */
+export class ThreadNotFoundError extends Error {
+  constructor(options?: ErrorOptions) {
+    super(THREAD_NOT_FOUND_MESSAGE, options);
+  }
+}
+
+export const THREAD_NOT_FOUND_MESSAGE = 'That thread is no longer available.';
+
 /** A channel has refused a post for a reason that `checkCanPost` can't see. The message explains it to a user. */
 export class PostRefusedError extends Error {}
 
@@ -261,6 +270,7 @@ export interface Messenger {
   readonly platform: Platform;
   /** Returns false while users cannot reach the bot on this platform, even if posting still works. */
   isReady?(): boolean;
+  /** @throws ThreadNotFoundError if the thread is gone. */
   post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage>;
   /**
    * Edits a message. If the reply has a thread, it is opened under the message, or reused if it already
@@ -279,7 +289,11 @@ export interface Messenger {
    * the message is first looked up by its deduplication key so that it is not sent twice.
    */
   sendDirect(user: ChatUser, reply: Reply, isRetry?: boolean): Promise<PostedMessage | undefined>;
-  /** Finds the message with this deduplication key in the channel's recent history. */
+  /**
+   * Finds the message with this deduplication key in the channel's recent history.
+   *
+   * @throws ThreadNotFoundError if the thread is gone.
+   */
   findByDedupeKey(channelRef: ChannelRef, dedupeKey: string): Promise<PostedMessage | undefined>;
   /** Reads the action IDs of a message's buttons and menus. It rejects if the message can't be read. */
   listActions?(posted: PostedMessage): Promise<readonly string[]>;
@@ -309,6 +323,12 @@ export interface Messenger {
    * @param userIds Whom to check. By default, it checks whether any ordinary member can.
    */
   checkMembersCanWrite?(channelRef: ChannelRef, userIds?: readonly string[]): Promise<string | undefined>;
+  /**
+   * Asks the platform why a user couldn't write in this channel or thread right now, and resolves to undefined if they
+   * could. Every thread has its channel's rules, so the thread need not exist. It is absent on platforms where everyone
+   * can write, and it rejects if the platform gives no answer.
+   */
+  findWriteRefusal?(userId: string, channelRef: ChannelRef): Promise<WriteRefusal | undefined>;
   /**
    * Asks the platform whether a user has joined the channel, without which a mention there doesn't notify them. It is
    * absent on platforms where being able to read a channel is enough, and it rejects if the platform gives no answer.
@@ -355,3 +375,6 @@ export interface ListeningLimit {
 
 /** `denied` is for a member who cannot see the channel, and `departed` for a user who left or was deactivated. */
 export type ChannelAccess = 'granted' | 'denied' | 'departed';
+
+/** Why a user can't write somewhere. `read-only` applies to ordinary members in general, and the others to this one. */
+export type WriteRefusal = Exclude<ChannelAccess, 'granted'> | 'timed-out' | 'muted' | 'read-only';

@@ -44,6 +44,10 @@ export interface ChatUser {
   readonly isManager?: boolean;
   /** True if the user manages only this channel, like anyone who creates a channel in Slack. */
   readonly managesChannelOnly?: true;
+  /** True if the user is no manager, but may delete other people's messages in this channel. */
+  readonly isModerator?: true;
+  /** True if the user may be unable to write in this channel or its threads. See `reportsRestrictions` in `platforms.ts`. */
+  readonly isRestricted?: true;
 }
 
 export type NamedUser = Pick<ChatUser, 'id' | 'name'>;
@@ -223,6 +227,8 @@ export interface ReplyThread {
    * channel's thread cannot be created.
    */
   onOpened?(channelRef: ChannelRef): Promise<void>;
+  /** Called instead if this kind of channel has no threads, so that trying again would be useless. */
+  onUnsupported?(): void;
 }
 
 export type MessageBlock = BlockContent & { readonly role?: BlockRole };

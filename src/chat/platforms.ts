@@ -14,6 +14,8 @@ interface PlatformTraits {
   readonly isBotGuest?: true;
   /** True if any thread may be hidden from members of its channel. Only the platform knows who can read it. */
   readonly hasMembersOnlyThreads?: true;
+  /** True if every command, press and form says whether its sender can write in the channel (`ChatUser.isRestricted`). */
+  readonly reportsRestrictions?: true;
   /** True if practice in private counts for the member's group. Slack's direct messages already belong to a workspace. */
   readonly creditsMembersGroup?: true;
   /** True if there are no threads, so that what would open one continues in the same conversation. */
@@ -75,6 +77,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     managerDescription: 'a member with the Manage Channels or Manage Server permission',
     isBotGuest: true,
     hasMembersOnlyThreads: true,
+    reportsRestrictions: true,
     hidesTimezone: true,
     showsDedupeKey: true,
     mentionableGroup: { name: 'role', mentionPattern: /^<@&(\d{1,20})>$/ },

@@ -34,6 +34,7 @@ const WORKSPACE_GETTERS: { readonly [M in MessengerMethod]: (...args: MessengerA
   checkCanNotify: (_roleId, channelRef) => channelRef.workspaceId,
   checkCanListen: (channelRef) => channelRef.workspaceId,
   checkMembersCanWrite: (channelRef) => channelRef.workspaceId,
+  findWriteRefusal: (_userId, channelRef) => channelRef.workspaceId,
   isChannelMember: (_user, channelRef) => channelRef.workspaceId,
   getChannelAccess: (_user, channelRef) => channelRef.workspaceId,
   isWorkspaceMember: (user) => user.workspaceId,

@@ -227,6 +227,42 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       expect(await outbox.get(first.id)).toMatchObject({ messageId: 'm3', dueAt: 0 });
     });
 
+    it('lists a schedule’s authors, and withholds a stopped one’s answers only from open posts', async () => {
+      const { dailyPosts, discussions, sharingStops } = store;
+      const at = TEST_NOON_MS;
+      const { id, channelRef } = await store.schedules.save(createScheduleSettings(), at);
+      const claim = async (day: string) => (await dailyPosts.claim([createDailyPostClaim(id, day)]))[0]!.id;
+      const closed = await claim('2026-11-22');
+      await dailyPosts.markPosted(closed, 'm1');
+      await dailyPosts.closeDue('page', at + 2 * DAY_MS, 9);
+      const open = await claim('2026-11-23');
+      await dailyPosts.markPosted(open, 'm2');
+      const write = async (name: string, postId: number, isShared = true) => {
+        const { id: learner } = await store.learners.getOrCreate(createChatUser(name), at);
+        await discussions.saveAnswer(postId, { learner, text: name, isShared, mayBePosted: isShared, at });
+        return learner;
+      };
+      await discussions.removeAnswer(closed, await write('Removed', closed));
+      await write('Private', open, false);
+      await write('Ana', closed);
+      const ana = await write('Ana', open);
+      expect((await discussions.listAuthors(id, 'page:page')).map(({ name }) => name)).toEqual([
+        'Ana',
+        'Removed',
+      ]);
+
+      expect([
+        await sharingStops.add(ana, channelRef, at),
+        await sharingStops.add(ana, channelRef, at),
+      ]).toEqual([true, false]);
+      expect(await sharingStops.list(channelRef)).toEqual([{ learner: ana, name: 'Ana' }]);
+      expect(await sharingStops.has(ana, { ...channelRef, channel: 'other' })).toBe(false);
+      await discussions.withholdOpenAnswers(id, ana);
+      expect(await discussions.findAnswer(open, ana)).toMatchObject({ isShared: false, refusal: 'stopped' });
+      expect(await discussions.withholdAnswer(open, ana, 'muted')).toBe(false);
+      expect(await discussions.withholdAnswer(closed, ana, 'muted')).toBe(true);
+    });
+
     it('keeps the first answer, and refreshes a post when a learner answers or hides', async () => {
       const ana = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
       const { id } = await store.schedules.save(createScheduleSettings(), TEST_NOON_MS);

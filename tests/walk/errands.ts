@@ -138,5 +138,12 @@ export const ERRANDS: readonly Errand[] = [
     'O Read the answers?, O Remove an answer.*?',
     ...['A', 'B', 'C'].map((role) => editAnswer(role, 'channel')),
   ),
+  defineWithdrawal(
+    'a stopped member',
+    1,
+    'O Read the answers?, O Remove an answer.*?, O Stop its author from sharing?',
+    ...['A', 'B', 'C'].map((role) => editAnswer(role, 'channel')),
+    'O Allow sharing again?',
+  ),
   defineWithdrawal('an erased answer', 1, ERASE),
 ];

@@ -48,6 +48,7 @@ import { createModelUsageRepository } from '../../infra/db/repositories/model-us
 import { createOutboxRepository } from '../../infra/db/repositories/outbox.ts';
 import { createRatingRepository } from '../../infra/db/repositories/ratings.ts';
 import { createSavedReplyRepository } from '../../infra/db/repositories/saved-replies.ts';
+import { createSharingStopRepository } from '../../infra/db/repositories/sharing-stops.ts';
 import { createThreadBindingRepository } from '../../infra/db/repositories/threads.ts';
 import { createWebChatRepository } from '../../infra/db/repositories/web-chat/index.ts';
 import { createWorkspaceMembershipRepository } from '../../infra/db/repositories/workspaces.ts';
@@ -88,6 +89,7 @@ export function createStore(opened: Database) {
     drafts: createDraftRepository(database),
     threads: createThreadBindingRepository(database),
     savedReplies: createSavedReplyRepository(database),
+    sharingStops: createSharingStopRepository(database),
     practiceSessions: createPracticeSessionRepository(database),
     installations: createSlackInstallationStore(database),
     interviews: createInterviewRepository(database),

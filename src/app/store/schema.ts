@@ -39,6 +39,7 @@ import { modelUsageTables } from '../../infra/db/repositories/model-usage.ts';
 import { outboxTables } from '../../infra/db/repositories/outbox.ts';
 import { ratingTables } from '../../infra/db/repositories/ratings.ts';
 import { savedReplyTables } from '../../infra/db/repositories/saved-replies.ts';
+import { sharingStopTables } from '../../infra/db/repositories/sharing-stops.ts';
 import { threadTables } from '../../infra/db/repositories/threads.ts';
 import { webChatTables } from '../../infra/db/repositories/web-chat/tables.ts';
 import { workspaceTables } from '../../infra/db/repositories/workspaces.ts';
@@ -85,6 +86,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   questionReportTables,
   runConfigTables,
   savedReplyTables,
+  sharingStopTables,
   webChatTables,
   workspaceTables,
 ];

@@ -9,6 +9,7 @@ import type {
   DeliveryRepository,
   DraftRepository,
   LearnerRepository,
+  SharingStopRepository,
   WorkspaceMembershipRepository,
 } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
@@ -35,6 +36,7 @@ import type { WorkspaceExpiryRepository } from './store/workspace-expiry.ts';
 interface AccountStore extends OutboxStore {
   readonly deliveries: DeliveryRepository;
   readonly learners: LearnerRepository & PrivacyRepository;
+  readonly sharingStops: SharingStopRepository;
   readonly workspaces: WorkspaceMembershipRepository & WorkspaceExpiryRepository;
   readonly accountLinks: AccountLinkRepository;
   readonly guestSessions: GuestSessionRepository;

@@ -9,6 +9,8 @@ export type DailyPostArgs = z.output<typeof dailyPostArgs>;
 /** `kind` keeps its place, because the IDs of posted buttons have it. One with another kind has expired. */
 const discussionArgs = z.object({ kind: z.literal('post'), postId: integerArg });
 
+const sharingArgs = z.object({ scheduleId: integerArg, learner: integerArg.optional() });
+
 /** An empty id means the current channel, which may not have a schedule yet. */
 const optionalScheduleId = z.union([z.literal(''), integerArg]).default('');
 
@@ -41,8 +43,11 @@ export const dailyActions = {
     'delete-answer': discussionArgs,
     /** A select supplies the answer's author. */
     unshare: discussionArgs,
-    /** Lists a channel's discussions. A select supplies the one to open. */
-    moderate: z.object({ scheduleId: integerArg }),
+    /** Lists a channel's discussions, and a page of its members. A select supplies the discussion to open. */
+    moderate: z.object({ scheduleId: integerArg, page: integerArg.optional() }),
+    /** A select supplies the member, unless the button names them. */
+    'stop-sharing': sharingArgs,
+    'allow-sharing': sharingArgs,
     /** Shows the menu that supplies the value of `next-unit`. */
     season: z.object({ scheduleId: integerArg }),
     'next-unit': z.object({ scheduleId: integerArg }),

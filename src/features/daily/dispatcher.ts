@@ -8,6 +8,7 @@ import { ANNOUNCEMENTS } from './announce.ts';
 import { isScheduleIdle, pauseIdleSchedule, pauseNotice } from './auto-pause.ts';
 import { blockedNotice } from './blocked-channel.ts';
 import { threadMessage } from './discussion/thread.ts';
+import { withheldAnswer } from './discussion/withheld-answers.ts';
 import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
 import { createRateLimitedMessenger, createWorkQueues, type WorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
@@ -40,6 +41,7 @@ const MAX_CONCURRENT_MESSAGES = 2;
 const MESSAGE_KINDS = [
   dailyPostMessage,
   threadMessage,
+  withheldAnswer,
   ...ANNOUNCEMENTS,
   pauseNotice,
   blockedNotice,

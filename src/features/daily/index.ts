@@ -16,6 +16,7 @@
  * 8. `season/` posts the workspace's season: `next-post.ts` asks its calendar what is due, `present.ts` shows that,
  *   `move.ts` gives it to another channel, and `status.ts` tells organizers where it stands.
  * 9. `discussion/` has members' answers to a follow-up, and the thread that shows them once the post has closed.
+ *   `withheld-answers.ts` keeps one private if its author couldn't write there.
  */
 
 export { dailyActions, SET_UP_BUTTON } from './actions.ts';

@@ -25,6 +25,7 @@ const API_CALL_COUNTS: { readonly [M in MessengerMethod]?: (...args: MessengerAr
   checkCanNotify: () => 3,
   checkCanListen: () => 3,
   checkMembersCanWrite: (_channelRef, userIds = []) => 2 + userIds.length,
+  findWriteRefusal: () => 3,
   getChannelAccess: () => 3,
   isMemberOfAny: (_user, workspaceIds) => workspaceIds.length,
 };

@@ -5,7 +5,12 @@ import type { AppLogger, Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
-import type { DeliveryRepository, Learner, LearnerRepository } from '../../infra/db/index.ts';
+import type {
+  DeliveryRepository,
+  Learner,
+  LearnerRepository,
+  SharingStopRepository,
+} from '../../infra/db/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerPolicyStore, CourseServices } from '../course/index.ts';
@@ -31,6 +36,7 @@ export interface DailyStore extends OutboxStore, ExposureStore {
   readonly schedules: ScheduleRepository;
   readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;
   readonly discussions: DiscussionRepository;
+  readonly sharingStops: SharingStopRepository;
   readonly learners: LearnerRepository;
   readonly answers: AnswerRepository;
   readonly puzzlePlays: PuzzlePlayRepository;

@@ -1,6 +1,6 @@
 /** Shows whether a group is taking part. Every member may see the counts, which the weekly board publishes too. */
 
-import { canManageChannel } from '../../bot/access.ts';
+import { canManageChannel, canModerateChannel } from '../../bot/access.ts';
 import { createSubcommandButton } from '../../bot/command-buttons.ts';
 import {
   buttons,
@@ -76,6 +76,9 @@ export async function showTurnout(context: DailyContext): Promise<Reply> {
             label: 'Edit schedule',
           }),
         ]
+      : []),
+    ...(schedule && user.isModerator && canModerateChannel(schedule.channelRef, context)
+      ? [buttons(createModerateButton(schedule.id))]
       : []),
   );
 }

@@ -3,11 +3,11 @@
  * the edit, and the scheduler delivers it, so a burst of answers costs one edit a minute.
  */
 
-import { deliverDueMessages, type MessageKind } from '../../bot/outbox.ts';
+import { deliverDueMessages, isLastAttempt, type MessageKind } from '../../bot/outbox.ts';
 import { buttons, type ChannelRef, type MessageBlock, text } from '../../chat/index.ts';
 import { ONLY_MESSAGE } from '../../infra/db/index.ts';
 import { dailyActions } from './actions.ts';
-import { planThread } from './discussion/thread.ts';
+import { planThread, withholdRefusedAnswers } from './discussion/thread.ts';
 import { enqueueThreadMessages } from './discussion/thread-answers.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
 import { buildChannelPost } from './post.ts';
@@ -20,7 +20,8 @@ import { DAILY_POST } from './store/stale-messages.ts';
 /** Its subject is a post. A closed one offers the solution, and opens its thread if it gets one. */
 export const dailyPostMessage: MessageKind<DailyPostingServices> = {
   name: DAILY_POST,
-  async render({ subject, messageId }, services) {
+  async render(message, services) {
+    const { subject, messageId } = message;
     const { store, now } = services;
     const post = await store.dailyPosts.get(Number(subject));
     const schedule = post && (await store.schedules.get(post.schedule));
@@ -33,10 +34,15 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
     const isOpen = post.revealedAt === undefined;
     const canOpenThread =
       !isOpen && !isRepost && (post.threadOpenedAt ?? schedule.channelRef.thread) === undefined;
+    if (canOpenThread) await withholdRefusedAnswers(id, services);
     const thread = canOpenThread ? await planThread(post, services) : undefined;
     let opened: ChannelRef | undefined;
     const onOpened = async (place: ChannelRef) => {
       opened = place;
+    };
+    let isUnsupported = false;
+    const onUnsupported = () => {
+      isUnsupported = true;
     };
     return {
       blocks: await (isOpen ? buildChannelPost(post, schedule, services) : buildClosedPost(post, services)),
@@ -45,9 +51,18 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
       isFinal: !isRepost,
       edit: {
         dedupeKey: getPostDedupeKey(post),
-        thread: thread && { title: thread.title, firstMessage: [], onOpened },
+        thread: thread && { title: thread.title, firstMessage: [], onOpened, onUnsupported },
       },
       async onSent(posted) {
+        if (thread && !opened && !isUnsupported) {
+          // The post has closed, and this has the outbox repeat its edit.
+          if (!isLastAttempt(message))
+            throw new Error('The post has closed, but its thread couldn’t be created.');
+          services.log?.warn(
+            { postId: id },
+            'gave up on creating a thread; its answers stay behind the post’s button',
+          );
+        }
         if (isRepost) await store.dailyPosts.markReposted(id, posted.messageId);
         // The decision is final, or an edit weeks later could open a thread for a late answer.
         if (canOpenThread) await store.dailyPosts.markThreadOpened(id, now());

@@ -12,6 +12,7 @@ import type {
   Learner,
   LearnerRepository,
   RatingRepository,
+  SharingStopRepository,
   ThreadBindingRepository,
 } from '../../infra/db/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
@@ -42,6 +43,7 @@ interface InterviewStore
   readonly lobbies: LobbyRepository;
   readonly sketches: SketchRepository;
   readonly learners: LearnerRepository;
+  readonly sharingStops: SharingStopRepository;
   readonly leaderboards: LeaderboardRepository;
   readonly schedules: { findByChannel(channelRef: ChannelRef): Promise<object | undefined> };
   readonly threads: ThreadBindingRepository;

@@ -15,6 +15,7 @@ export type * from './repositories/outbox.ts';
 export { ONLY_MESSAGE } from './repositories/outbox.ts';
 export type * from './repositories/ratings.ts';
 export type * from './repositories/saved-replies.ts';
+export type * from './repositories/sharing-stops.ts';
 export type * from './repositories/threads.ts';
 export type * from './repositories/workspaces.ts';
 export * from './scope.ts';

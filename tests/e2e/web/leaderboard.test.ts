@@ -10,7 +10,7 @@ import { TestGroup } from '../../support/group/index.ts';
 import { answerPost, play } from '../../support/group/steps.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
-it('draws a week of seven posts as a table whose marks have names, on its page and in the chat, and adds an answer from Today', async () => {
+it('draws a week of seven posts as a table whose marks have names, on its page and in the chat, adds an answer from Today, and shares a follow-up that was private', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-board-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const DATABASE_URL = `file:${join(folder, 'quorum.db')}`;
@@ -68,4 +68,21 @@ it('draws a week of seven posts as a table whose marks have names, on its page a
   await daily.locator('.verdict').waitFor();
   await page.getByRole('link', { name: 'Leaderboard' }).click();
   await table.getByRole('row', { name: 'Viewer' }).getByRole('cell', { name: 'Played' }).waitFor();
+
+  await page.goto('/');
+  await daily.getByRole('button', { name: 'My result' }).click();
+  await daily.getByRole('button', { name: 'Answer the follow-up in #general' }).click();
+  const form = page.getByRole('dialog');
+  const write = async (audience: string) => {
+    await form.getByLabel(audience).check();
+    await form.getByRole('button', { name: 'Submit' }).click();
+  };
+  await page.getByRole('button', { name: 'Say it in two sentences' }).click();
+  await form.getByLabel('Your answer').fill('I’d shed load.');
+  await write('Only me');
+  await page.getByText('Only you can read your answer.').waitFor();
+  await page.getByRole('button', { name: 'Say it in two sentences' }).click();
+  expect(await form.getByLabel('Only me').isChecked()).toBe(true);
+  await write('This channel, with my name');
+  await page.getByText('Your answer is shared with the channel.').waitFor();
 });

@@ -236,6 +236,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['daily', 'manage', '=1'],
     ['daily', 'moderate', '1=post:1'],
     ['daily', 'unshare', 'post:1'],
+    ['daily', 'stop-sharing allow-sharing', '1:<victim>'],
     ['daily', 'next-unit', '1=sagas'],
     ['design', 'dispute retry resize', '1'],
     ['design', 'pasted', 'payments:<design>:<victim>'],

@@ -57,6 +57,18 @@ it('posts a message, edits it only if it has changed, and deletes it', async () 
   expect(seen).toEqual([['One', 1], ['One', 0], ['Two', 1], [0]]);
 });
 
+it('gives up at once on a message whose thread was deleted', async () => {
+  words = 'One';
+  await group.store.outbox.enqueue({
+    kind: note.name,
+    subject: 1,
+    place: { ...ana.channelRef, thread: 't1' },
+  });
+  group.chat.deleteThread('t1');
+  await deliverDueMessages([{ ...note, onUndeliverable: undefined }], group.services);
+  expect(await group.store.outbox.listDue([note.name], group.now + DAY_MS)).toEqual([]);
+});
+
 it('removes the deduplication key even if the first edit never happens', async () => {
   const edit = vi.spyOn(group.chat, 'edit').mockRejectedValueOnce(new Error('Bad Gateway'));
   await change('One').then(deliver);

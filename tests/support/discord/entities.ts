@@ -24,6 +24,8 @@ export interface FakeDiscordGuild {
   readonly roles: FakeDiscordRole[];
   /** The role ids of each member, by user id. */
   readonly members: Map<string, string[]>;
+  /** When each member's timeout ends, in epoch milliseconds, by user id. */
+  readonly timeouts: Map<string, number>;
   /** Whether the "Use External Apps" permission is denied to everyone. */
   blocksExternalApps?: boolean;
   /** Whether the guild is in an outage. */
@@ -46,6 +48,8 @@ export interface FakeDiscordChannel {
   denied: bigint;
   /** The permission bits that the channel denies to @everyone, and allows to the bot. */
   deniedToMembers?: bigint;
+  /** The permission bits that the channel's other overwrites deny, by the id of a role or a member. */
+  deniedTo?: Readonly<Record<string, bigint>>;
   /** The ids of the members to whom the channel denies View Channel. */
   hiddenFrom?: readonly string[];
   /** The ids of the roles that may view the channel, if it is private. */

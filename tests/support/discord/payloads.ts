@@ -32,6 +32,10 @@ export function buildChannelPayload(world: FakeDiscordState, channel: FakeDiscor
               ? buildReadOnlyOverwrites(world, channel, channel.deniedToMembers)
               : []),
             ...(channel.denied ? [buildDenial(world.bot.id, channel.denied)] : []),
+            ...Object.entries(channel.deniedTo ?? {}).map(([id, bits]) => ({
+              ...buildDenial(id, bits),
+              type: world.users.has(id) ? OverwriteType.Member : OverwriteType.Role,
+            })),
             ...(channel.hiddenFrom ?? []).map((id) => buildDenial(id, PermissionFlagsBits.ViewChannel)),
           ],
         };
@@ -60,12 +64,14 @@ export function buildRolePayload(role: FakeDiscordGuild['roles'][number], positi
 }
 
 export function buildMemberPayload(guild: FakeDiscordGuild, user: APIUser): DiscordJson {
+  const timeoutEnd = guild.timeouts.get(user.id);
   return {
     user,
     nick: null,
     avatar: null,
     roles: guild.members.get(user.id) ?? [],
     joined_at: new Date(0).toISOString(),
+    communication_disabled_until: timeoutEnd === undefined ? null : new Date(timeoutEnd).toISOString(),
     deaf: false,
     mute: false,
     flags: 0,

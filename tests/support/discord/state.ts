@@ -27,6 +27,8 @@ const BOT_PERMISSIONS =
   PermissionFlagsBits.ReadMessageHistory |
   PermissionFlagsBits.CreatePublicThreads;
 const MEMBER_PERMISSIONS = BOT_PERMISSIONS | PermissionFlagsBits.UseApplicationCommands;
+/** https://docs.discord.com/developers/topics/permissions#permissions-for-timed-out-members */
+const TIMED_OUT_PERMISSIONS = PermissionFlagsBits.ViewChannel | PermissionFlagsBits.ReadMessageHistory;
 
 const DISCORD_EPOCH_MS = 1_420_070_400_000n;
 
@@ -113,7 +115,14 @@ export class FakeDiscordState {
     const owner = this.user('Owner').id;
     const members = new Map<string, string[]>([[owner, []]]);
     if (joined) members.set(this.bot.id, [botRole.id]);
-    const guild: FakeDiscordGuild = { id, name, owner, roles: [everyone, botRole, manager], members };
+    const guild: FakeDiscordGuild = {
+      id,
+      name,
+      owner,
+      roles: [everyone, botRole, manager],
+      members,
+      timeouts: new Map(),
+    };
     this.guilds.set(id, guild);
     return guild;
   }
@@ -185,7 +194,27 @@ export class FakeDiscordState {
       .filter((r) => roleIds.includes(r.id))
       .reduce((all, r) => all | r.permissions, 0n);
     const field = user === this.bot.id ? 'denied' : 'deniedToMembers';
-    return bits & ~((channel[field] ?? 0n) | (this.channels.get(channel.parent ?? '')?.[field] ?? 0n));
+    const source = this.channels.get(channel.parent ?? '') ?? channel;
+    const denied = [...roleIds, user].reduce(
+      (all, id) => all | (source.deniedTo?.[id] ?? 0n),
+      (channel[field] ?? 0n) | (source[field] ?? 0n),
+    );
+    const isTimedOut = (guild.timeouts.get(user) ?? 0) > Date.now();
+    return bits & ~denied & (isTimedOut ? TIMED_OUT_PERMISSIONS : bits);
+  }
+
+  /** Creates a role in the home guild, and gives it to a member. */
+  addRole(user: string, name: string, permissions = 0n): string {
+    const id = hashToSnowflake(`role:${this.home.name}:${name}`);
+    this.home.roles.push({ id, name, permissions });
+    this.home.members.get(user)!.push(id);
+    return id;
+  }
+
+  /** Deletes a channel or a thread, with its messages. */
+  deleteChannel(id: string): void {
+    this.channels.delete(id);
+    for (const [key, { message }] of this.messages) if (message.channel_id === id) this.messages.delete(key);
   }
 
   addMessage(

@@ -1,4 +1,12 @@
-import { MessageNotFoundError, type Messenger, type PostedMessage } from '../../../src/chat/adapter.ts';
+import { remove } from 'es-toolkit';
+import {
+  MessageNotFoundError,
+  type Messenger,
+  type PostedMessage,
+  THREAD_NOT_FOUND_MESSAGE,
+  ThreadNotFoundError,
+  type WriteRefusal,
+} from '../../../src/chat/adapter.ts';
 import {
   type AckMode,
   type ChannelRef,
@@ -74,6 +82,9 @@ export class FakePlatform implements Messenger {
   readonly usersBlockingDms = new Set<string>();
   /** The IDs of users who can't read any channel. */
   readonly nonMembers = new Set<string>();
+  /** Why a user can't write in any channel, by their ID. */
+  readonly writeRefusals = new Map<string, WriteRefusal>();
+  readonly #deletedThreads = new Set<string | undefined>();
   /** Counts every post and edit. */
   revision = 0;
   maxPostsPerSecond?: number;
@@ -88,6 +99,7 @@ export class FakePlatform implements Messenger {
 
   async post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage> {
     if (this.blockedChannels.has(channelRef.channel)) throw new Error('Missing Permissions');
+    this.#assertThreadExists(channelRef);
     return this.add(channelRef, reply, { isPost: true });
   }
 
@@ -105,6 +117,12 @@ export class FakePlatform implements Messenger {
     if (index >= 0) this.messages.splice(index, 1);
   }
 
+  /** Deletes a thread with its messages, as a moderator would on Discord. */
+  deleteThread(thread: string): void {
+    this.#deletedThreads.add(thread);
+    remove(this.messages, ({ channelRef }) => channelRef.thread === thread);
+  }
+
   async sendDirect(user: ChatUser, reply: Reply, isRetry = false): Promise<PostedMessage | undefined> {
     if (this.usersBlockingDms.has(user.id)) return undefined;
     const channelRef = getDirectChannel(user);
@@ -115,6 +133,7 @@ export class FakePlatform implements Messenger {
 
   async findByDedupeKey(channelRef: ChannelRef, key: string): Promise<PostedMessage | undefined> {
     if (this.blockedChannels.has(channelRef.channel)) throw new Error('Missing Access');
+    this.#assertThreadExists(channelRef);
     const found = this.messages.findLast(
       ({ dedupeKey, onlyFor, channelRef: place }) =>
         dedupeKey === key &&
@@ -125,11 +144,14 @@ export class FakePlatform implements Messenger {
     return found && { channelRef, messageId: found.messageId };
   }
 
-  checkCanPost: Messenger['checkCanPost'] = async ({ channel }) => this.blockedChannels.get(channel);
+  checkCanPost: Messenger['checkCanPost'] = async ({ channel, thread }) =>
+    this.#deletedThreads.has(thread) ? THREAD_NOT_FOUND_MESSAGE : this.blockedChannels.get(channel);
   listActions: Messenger['listActions'] = async (posted) =>
     listControls(this.#get(posted)).map(({ action }) => action);
   getChannelAccess: Messenger['getChannelAccess'] = async ({ id }) =>
     this.nonMembers.has(id) ? 'denied' : 'granted';
+  findWriteRefusal = async (id: string): Promise<WriteRefusal | undefined> =>
+    this.nonMembers.has(id) ? 'denied' : this.writeRefusals.get(id);
   findMember: Messenger['findMember'] = async (id, { workspaceId }) => {
     const found = this.users.find((user) => user.id === id && user.workspaceId === workspaceId);
     return found && { id, name: found.name };
@@ -187,6 +209,10 @@ export class FakePlatform implements Messenger {
     if (canOpen) await thread.onOpened?.(place);
     const blocks = (!canOpen && thread.firstMessageWithoutThread) || thread.firstMessage;
     if (blocks.length > 0) await this.add(place, { blocks }, { onlyFor, isPost });
+  }
+
+  #assertThreadExists({ thread }: ChannelRef): void {
+    if (this.#deletedThreads.has(thread)) throw new ThreadNotFoundError();
   }
 
   #get({ messageId }: PostedMessage): ChatMessage {

@@ -64,7 +64,7 @@ export class Member {
   }
 
   openDirectMessages(): Member {
-    const { isManager, ...user } = this.user;
+    const { isManager, isModerator, ...user } = this.user;
     return new Member(this.group, user.platform === 'discord' ? user : this.user, getDirectChannel(user));
   }
 
@@ -240,7 +240,9 @@ export class Member {
   }
 
   createEvent(fields: object): ChatEvent {
-    const { user, channelRef } = this;
+    const { channelRef } = this;
+    const isRestricted = this.user.platform === 'discord' && this.#chat.writeRefusals.has(this.user.id);
+    const user = { ...this.user, ...(isRestricted && { isRestricted }) };
     const timezone = user.platform === 'discord' ? undefined : this.group.timezone;
     return { id: this.group.createEventId(), user, channelRef, timezone, ...fields } as ChatEvent;
   }
@@ -256,7 +258,7 @@ export class Member {
   async #act(fields: object, source?: ChatMessage): Promise<string> {
     const { revision } = this.#chat;
     const origin = source && {
-      user: (source.channelRef.isDirect ? this.openDirectMessages() : this).user,
+      ...(source.channelRef.isDirect && { user: this.openDirectMessages().user }),
       channelRef: source.channelRef,
       message: source.messageId,
       ...(source.onlyFor && { private: true }),

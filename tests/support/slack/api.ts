@@ -188,7 +188,8 @@ export const SLACK_API_METHODS: Readonly<Record<string, (call: SlackApiCall) => 
   'chat.postMessage'(call) {
     const { world } = call;
     const channel = requireChannel(call, 'chat.postMessage');
-    const thread = call.text('thread_ts');
+    const isOrphaned = channel.postsOrphanedReplies && !world.message(channel.id, call.text('thread_ts'));
+    const thread = isOrphaned ? '' : call.text('thread_ts');
     if (thread === '' && channel.isPostingRestricted) throw new SlackRejectionError('restricted_action');
     if (thread !== '' && !world.message(channel.id, thread))
       throw new SlackRejectionError('thread_not_found');
@@ -286,8 +287,13 @@ export const SLACK_API_METHODS: Readonly<Record<string, (call: SlackApiCall) => 
         is_archived: channel.archived,
         is_member: isMember && !channel.archived,
         creator: channel.creator,
-        ...(channel.areThreadsRestricted && {
-          properties: { threads_restricted_to: { type: ['admin'], user: [call.world.bot.user] } },
+        ...((channel.isPostingRestricted || channel.areThreadsRestricted) && {
+          properties: {
+            ...(channel.isPostingRestricted && { posting_restricted_to: { type: ['admin'] } }),
+            ...(channel.areThreadsRestricted && {
+              threads_restricted_to: { type: ['admin'], user: [call.world.bot.user] },
+            }),
+          },
         }),
       },
     };

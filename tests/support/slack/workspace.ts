@@ -25,6 +25,8 @@ export interface FakeSlackChannel {
   /** Whether only administrators may post in the channel, and whether only they may reply in its threads. */
   isPostingRestricted?: boolean;
   areThreadsRestricted?: boolean;
+  /** Whether a reply to a deleted message is posted in the channel, instead of being refused. Slack has been seen to do both. */
+  postsOrphanedReplies?: boolean;
 }
 
 export interface FakeSlackMessage {

@@ -5,6 +5,7 @@ import type { WebChatStore } from '../../../chat/web-store.ts';
 import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { outboxTables } from '../../../infra/db/repositories/outbox.ts';
+import { sharingStopTables } from '../../../infra/db/repositories/sharing-stops.ts';
 import { threadTables } from '../../../infra/db/repositories/threads.ts';
 import { workspaceTables } from '../../../infra/db/repositories/workspaces.ts';
 import { type Database, hasRows, type TableGroup, type Transaction } from '../../../infra/db/sql/index.ts';
@@ -117,6 +118,7 @@ async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): P
   const { threads } = threadTables(tx);
   const { outbox } = outboxTables(tx);
   const { nicknames } = learnerTables(tx);
+  const { sharingStops } = sharingStopTables(tx);
 
   // A personal schedule on Discord sends direct messages, which do not depend on the server.
   const isChannelSchedule = platform === 'discord' ? isNull(schedules.owner) : undefined;
@@ -126,6 +128,7 @@ async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): P
   await tx.delete(outbox).where(and(eq(outbox.platform, platform), eq(outbox.workspaceId, workspaceId)));
   await tx.delete(seasons).where(eq(seasons.scope, scope));
   await tx.delete(nicknames).where(eq(nicknames.scope, scope));
+  await tx.delete(sharingStops).where(eq(sharingStops.scope, scope));
   await tx.delete(threads).where(startsWith(threads.threadKey, `${platform} ${workspaceId} `));
   for (const { id, channelRef } of await tx
     .select({ id: lobbies.id, channelRef: lobbies.channelRef })

@@ -1,26 +1,16 @@
 /** Handles written answers to a post's follow-up. They earn no points, and nothing grades them. */
 
-import { assertCanReadChannel, canManageChannel, listUserIds } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
-import { assertSenderCan } from '../../../bot/assistant-policy.ts';
-import {
-  type ActionInteraction,
-  type AuthorizationPolicy,
-  PermissionError,
-  UserError,
-} from '../../../bot/command.ts';
+import type { ActionArgs } from '../../../bot/action-id.ts';
+import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
 import { getFormDraft } from '../../../bot/form-drafts.ts';
+import { createRefusalError, findOwnPublishRefusal } from '../../../bot/publishing.ts';
 import {
-  type ChannelRef,
   type ChatUser,
   type Form,
   type FormField,
-  formatChannelTag,
-  type MessageBlock,
   privateReply,
   type Reply,
-  reply,
   text,
 } from '../../../chat/index.ts';
 import {
@@ -30,11 +20,16 @@ import {
   readMemberText,
 } from '../../practice/index.ts';
 import { type DailyPostArgs, dailyActions } from '../actions.ts';
-import { type Discussion, loadAccess, loadDiscussion } from '../discussion/discussion.ts';
-import { buildDiscussionBlocks, buildDiscussionMenu, getAnswerTextName } from '../discussion/present.ts';
-import { refreshThreadAnswers } from '../discussion/thread-answers.ts';
+import { assertIsMember, loadAccess, requireDiscussion } from '../discussion/discussion.ts';
+import {
+  buildDiscussionBlocks,
+  getAnswerTextName,
+  getAudience,
+  getAudienceName,
+} from '../discussion/present.ts';
+import { changeAnswer } from '../discussion/thread-answers.ts';
+import { enqueueWithheldAnswer, getAnswerPlace } from '../discussion/withheld-answers.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import { requireScheduleById, scheduleManagerPolicy } from '../setup/resolve-schedule.ts';
 
 type DiscussionPolicy = AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>>;
 
@@ -53,52 +48,14 @@ const createAudienceField = (audience = 'channel'): FormField => ({
   value: [audience],
 });
 
-async function requireDiscussion(
-  args: DailyPostArgs | undefined,
-  context: DailyContext,
-): Promise<Discussion> {
-  const discussion = args && (await loadDiscussion(args.postId, context));
-  if (!discussion)
-    throw new UserError('That question is no longer available. Use `/daily` to see today’s question.');
-  return discussion;
-}
-
-async function assertIsMember(channelRef: ChannelRef, context: DailyContext): Promise<void> {
-  assertSenderCan('join-discussion', context);
-  await assertCanReadChannel(channelRef, context);
-}
-
 const memberPolicy: DiscussionPolicy = {
   audienceDescription: 'current members of the channel',
   check: async ({ args }, context) =>
     assertIsMember((await requireDiscussion(args, context)).channelRef, context),
 };
 
-const organizerPolicy: DiscussionPolicy = {
-  audienceDescription: 'managers who are members of the channel',
-  async check({ args }, context) {
-    const { channelRef } = await requireDiscussion(args, context);
-    await assertIsMember(channelRef, context);
-    if (!canManageChannel(channelRef, context))
-      throw new PermissionError('Only an organizer can remove someone else’s answer.');
-  },
-};
-
-const showDiscussion = async (args: DailyPostArgs, context: DailyContext, page?: number | 'none') =>
+const showDiscussion = async (args: DailyPostArgs, context: DailyContext, page?: number) =>
   buildDiscussionBlocks(await requireDiscussion(args, context), context, page);
-
-/** Makes a change to a member's answer and then to its message in the thread. Returns a warning if that failed. */
-async function changeAnswer(
-  postId: number,
-  author: number,
-  context: DailyContext,
-  change: () => Promise<unknown>,
-): Promise<MessageBlock[]> {
-  const messageIds = await context.store.discussions.listThreadMessageIds([author], postId);
-  await change();
-  const warning = await refreshThreadAnswers(messageIds, context);
-  return warning ? [text(warning)] : [];
-}
 
 export const discussionHandlers = {
   say: {
@@ -136,48 +93,21 @@ export const discussionHandlers = {
       );
     },
   },
-  unshare: {
-    policy: organizerPolicy,
-    ackMode: 'private',
-    replacesMessage: true,
-    async run({ args, selectedValues: [author] }, context) {
-      const warning = await removeAnswer(args, integerArg.catch(0).parse(author), context);
-      return privateReply(
-        text('That answer was removed, and its author can’t share it again.'),
-        ...warning,
-        ...(await showDiscussion(args, context)),
-      );
-    },
-  },
-  moderate: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'private',
-    async run({ args: { scheduleId }, selectedValues: [selected] }, context) {
-      const discussion =
-        selected && (await requireDiscussion(dailyActions.answers.parse(selected.split(':')), context));
-      // An administrator can manage the schedule of a private channel without belonging to it.
-      await assertIsMember(
-        (discussion || (await requireScheduleById(scheduleId, context))).channelRef,
-        context,
-      );
-      return privateReply(
-        ...(await (discussion
-          ? buildDiscussionBlocks(discussion, context)
-          : buildDiscussionMenu(scheduleId, context))),
-      );
-    },
-  },
 } satisfies Partial<ActionHandlers<typeof dailyActions, DailyServices>>;
 
+/** It opens on the member's earlier answer and its audience, from whichever button, so that rewording changes no audience. */
 function buildAnswerForm(
   { args }: ActionInteraction<SayArgs>,
   { learning }: DailyServices,
   user: ChatUser,
 ): Form {
   const followUp = learning.bank.get(args.questionId ?? '')?.followUp;
-  const earlier = args.editing && getFormDraft(user, getAnswerTextName(args.postId))?.text;
-  const form = buildSayItForm(dailyActions.say.id({ ...args, notice: 'thread' }), followUp, earlier);
-  return { ...form, fields: [...form.fields, createAudienceField(args.editing)] };
+  const earlier = getFormDraft(user, getAnswerTextName(args.postId))?.text || undefined;
+  // The button may be older than the answer's latest change.
+  const known = getFormDraft(user, getAudienceName(args.postId))?.text;
+  const editing = known === 'channel' || known === 'me' ? known : args.editing;
+  const form = buildSayItForm(dailyActions.say.id({ ...args, editing, notice: 'thread' }), followUp, earlier);
+  return { ...form, fields: [...form.fields, createAudienceField(editing)] };
 }
 
 async function saveWrittenAnswer(
@@ -188,53 +118,39 @@ async function saveWrittenAnswer(
   const discussion = await requireDiscussion(args, context);
   const { hasPlayed, ownAnswer, isRemoved } = await loadAccess(discussion, context);
   if (!hasPlayed) throw new UserError('Play the question first. Use `/daily` to see today’s.');
-  const answer = readMemberText(fields.answer);
-  // Sharing is the default of every other form, so only one that opened on Only me can publish a private answer.
-  const staysPrivate = ownAnswer?.isShared === false && args.editing !== 'me';
+  const typed = readMemberText(fields.answer);
+  const audience = String(fields.audience) === 'channel' ? 'channel' : 'me';
+  // A blank form changes only the earlier answer's audience. Sharing is the default, so it must have opened on Only me to publish that.
+  const isMoved =
+    ownAnswer && audience !== getAudience(ownAnswer) && (audience === 'me' || args.editing === 'me');
+  const answer = typed || (isMoved && ownAnswer.text);
+  if (!answer)
+    return privateReply(...(await buildDiscussionBlocks(discussion, context, ownAnswer ? 0 : 'none')));
+
   // What a hidden member writes stays private even if they show themselves later.
-  const isShared = String(fields.audience) === 'channel' && !staysPrivate && !learner.hidden && !isRemoved;
-  const warning = await changeAnswer(args.postId, learner.id, context, async () => {
-    if (answer)
+  const isOffered = audience === 'channel' && !learner.hidden && !isRemoved;
+  const place = getAnswerPlace(discussion.channelRef);
+  const refusal = isOffered ? await findOwnPublishRefusal(place, context) : undefined;
+  // Saving this edit as private would cost the answer its place in the thread, for good. The error gives the text back.
+  if (refusal === 'unchecked' && ownAnswer?.isInThread) throw createRefusalError(refusal);
+  const warning = await changeAnswer(args.postId, learner.id, context, () =>
+    store.transaction(async () => {
       await store.discussions.saveAnswer(args.postId, {
         learner: learner.id,
         text: answer,
-        isShared,
-        mayBePosted: isShared && args.notice === 'thread',
+        isShared: isOffered && !refusal,
+        mayBePosted: isOffered && (!refusal || refusal === 'unchecked') && args.notice === 'thread',
+        refusal,
         at: now(),
       });
-    else if (ownAnswer && !isShared) await store.discussions.unshareAnswer(args.postId, learner.id);
-  });
+      if (refusal === 'unchecked') await enqueueWithheldAnswer(args.postId, learner.id, place, context);
+    }),
+  );
   // The form may have opened without the earlier answer, so that is given back instead of vanishing.
-  const replaced = answer && ownAnswer?.text !== answer && ownAnswer?.text;
+  const replaced = ownAnswer?.text !== answer && ownAnswer?.text;
   return privateReply(
     ...(replaced ? [text(`This replaces your earlier answer: “${escapeMemberText(replaced)}”`)] : []),
     ...warning,
-    ...(await buildDiscussionBlocks(discussion, context, answer || ownAnswer ? 0 : 'none')),
+    ...(await buildDiscussionBlocks(discussion, context)),
   );
-}
-
-/**
- * Makes an answer private for good, and tries once to tell its author, who may not accept direct messages. Returns a
- * warning if the thread still shows it.
- */
-async function removeAnswer(
-  args: DailyPostArgs,
-  author: number,
-  context: DailyContext,
-): Promise<MessageBlock[]> {
-  const { store, messenger } = context;
-  const { channelRef } = await requireDiscussion(args, context);
-  const answer = await store.discussions.findAnswer(args.postId, author);
-  if (!answer?.isShared) return [];
-  const warning = await changeAnswer(args.postId, author, context, () =>
-    store.discussions.removeAnswer(args.postId, author),
-  );
-  const { platform, workspaceId, channel } = channelRef;
-  const [id] = await listUserIds(author, channelRef, store);
-  const notice = `An organizer removed your answer from ${formatChannelTag(channel)}, so only you can read it: “${escapeMemberText(answer.text)}”`;
-  if (id)
-    await messenger(platform)
-      ?.sendDirect({ platform, workspaceId, id, name: '' }, reply(text(notice), ...warning))
-      .catch(() => undefined);
-  return warning;
 }

@@ -75,6 +75,7 @@ import { dailyAnswerHandlers } from './answers.ts';
 import { discussionHandlers } from './discussion.ts';
 import { dailyEndpoints } from './endpoints.ts';
 import { explainDailyPost } from './explain.ts';
+import { moderationHandlers } from './moderation.ts';
 import { endAutomaticPause, resumeCommandPolicy, resumeHandler } from './resume.ts';
 import { seasonHandlers } from './season.ts';
 import { postEarly, showOrPostTodaysQuestion } from './today.ts';
@@ -217,6 +218,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
   actions: bindActionHandlers(dailyActions, {
     ...dailyAnswerHandlers,
     ...discussionHandlers,
+    ...moderationHandlers,
     ...seasonHandlers,
     start: startScheduleHandler,
     resume: resumeHandler,

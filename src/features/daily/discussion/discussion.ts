@@ -1,6 +1,8 @@
 /** A discussion is a post's follow-up with the answers that the channel's members wrote. This decides who may read them. */
 
-import { canManageChannel } from '../../../bot/access.ts';
+import { assertCanReadChannel, canModerateChannel } from '../../../bot/access.ts';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
+import { UserError } from '../../../bot/command.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import type { Question } from '../../../content/questions/index.ts';
 import { findOwnResult } from '../grading.ts';
@@ -32,6 +34,23 @@ export async function loadDiscussion(
   return { post, question, channelRef, title, closesAt: post.closesAt };
 }
 
+/** @throws UserError if `loadDiscussion` finds none. */
+export async function requireDiscussion(
+  args: { readonly postId: number } | undefined,
+  context: DailyContext,
+): Promise<Discussion> {
+  const discussion = args && (await loadDiscussion(args.postId, context));
+  if (!discussion)
+    throw new UserError('That question is no longer available. Use `/daily` to see today’s question.');
+  return discussion;
+}
+
+/** @throws UserError unless the requester is a person who can read the channel. */
+export async function assertIsMember(channelRef: ChannelRef, context: DailyContext): Promise<void> {
+  assertSenderCan('join-discussion', context);
+  await assertCanReadChannel(channelRef, context);
+}
+
 /**
  * Works out what a member of the discussion's channel may do.
  *
@@ -45,10 +64,10 @@ export async function loadAccess(
 ) {
   const { store, learner, now } = context;
   const isOpen = closesAt > now();
-  const isOrganizer = canManageChannel(channelRef, context);
+  const isModerator = canModerateChannel(channelRef, context);
   const ownAnswer = await store.discussions.findAnswer(post.id, learner.id);
   const hasPlayed = (await findOwnResult(post, question, context)) !== undefined;
   const isRemoved = await store.discussions.hasRemoval(post.id, learner.id);
-  const canRead = !isOpen || (hasPlayed && (ownAnswer !== undefined || isOrganizer));
-  return { isOpen, isOrganizer, ownAnswer, hasPlayed, isRemoved, canRead };
+  const canRead = !isOpen || (hasPlayed && (ownAnswer !== undefined || isModerator));
+  return { isOpen, isModerator, ownAnswer, hasPlayed, isRemoved, canRead };
 }

@@ -3,6 +3,7 @@
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit';
 import { cacheFormText } from '../../../bot/form-drafts.ts';
+import { REFUSAL_REASONS } from '../../../bot/publishing.ts';
 import { disambiguateNames } from '../../../chat/display-names.ts';
 import {
   type Button,
@@ -10,6 +11,7 @@ import {
   footnote,
   formatTimeTag,
   type MessageBlock,
+  type SelectOption,
   text,
 } from '../../../chat/index.ts';
 import type { Question } from '../../../content/questions/index.ts';
@@ -25,19 +27,42 @@ import { assertNotOpenAgain } from '../post-content.ts';
 import { buildOwnAnswerButton } from '../present.ts';
 import type { DailyContext } from '../services.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
-import { type Discussion, loadAccess, loadDiscussion } from './discussion.ts';
+import { type Discussion, loadAccess } from './discussion.ts';
 
 const PAGE_SIZE = 5;
 /** These are Discord's limit on a menu's options, and Slack's on the length of one. */
-const MENU_LIMITS = { options: 25, length: 75 };
+export const MENU_LIMITS = { options: 25, length: 75 };
+
+export const toMemberOption = (member: {
+  readonly learner: number;
+  readonly name: string;
+}): SelectOption => ({
+  value: String(member.learner),
+  label: truncateAtWord(member.name, MENU_LIMITS.length),
+});
 
 const createSayButton = (postId: number, question: Question): Button => ({
   action: dailyActions.say.id({ kind: 'post', postId, questionId: question.id }),
   label: SAY_IT_LABEL,
 });
 
-/** Names the text that Edit mine opens with, in the cache from which forms are built. */
+/** These name a member's answer and its audience, in the cache from which forms are built. Both are empty if they have none. */
 export const getAnswerTextName = (postId: number): string => `answer/${postId}`;
+export const getAudienceName = (postId: number): string => `answer/${postId}/audience`;
+
+type OwnAnswer = NonNullable<Awaited<ReturnType<typeof loadAccess>>['ownAnswer']>;
+
+export const getAudience = ({ isShared, refusal }: OwnAnswer): 'channel' | 'me' =>
+  isShared || refusal === 'unchecked' ? 'channel' : 'me';
+
+function describePrivateAnswer({ refusal }: OwnAnswer, { learner }: DailyContext): string {
+  if (learner.hidden) return 'Only you can read your answer, because you’re hidden.';
+  if (!refusal) return 'Only you can read your answer.';
+  const reason = REFUSAL_REASONS[refusal];
+  return refusal === 'unchecked'
+    ? `Only you can read your answer for now, because ${reason}. I’ll keep trying for a day, and share it once I know.`
+    : `Only you can read your answer. It was kept private because ${reason}.`;
+}
 
 /** Members choose their names too, so a name is escaped like the answer. */
 export const buildAnswerBlock = (answer: { readonly name: string; readonly text: string }): MessageBlock =>
@@ -67,7 +92,7 @@ export async function buildDiscussionBlocks(
   const { store, learner } = context;
   const { post, question, title, closesAt, channelRef } = discussion;
   const args = { kind: 'post', postId: post.id } as const;
-  const { isOpen, isOrganizer, ownAnswer, hasPlayed, isRemoved, canRead } = await loadAccess(
+  const { isOpen, isModerator, ownAnswer, hasPlayed, isRemoved, canRead } = await loadAccess(
     discussion,
     context,
   );
@@ -79,7 +104,8 @@ export async function buildDiscussionBlocks(
       buttons({ ...buildOwnAnswerButton(post), label: 'Play it', style: 'primary' }),
     ];
   if (!hasPlayed) await assertNotOpenAgain(post, context);
-  if (ownAnswer) cacheFormText(getAnswerTextName(post.id), ownAnswer.text, context);
+  cacheFormText(getAnswerTextName(post.id), ownAnswer?.text ?? '', context);
+  cacheFormText(getAudienceName(post.id), ownAnswer ? getAudience(ownAnswer) : '', context);
   // The exam draws on the same questions.
   const isWithheld = await store.exams.isTakingExam(learner.id, context.now());
   const shared = disambiguateNames(
@@ -94,7 +120,7 @@ export async function buildDiscussionBlocks(
     ownAnswer &&
       (others.length < shared.length
         ? 'Your answer is shared with the channel.'
-        : `Only you can read your answer${learner.hidden ? ', because you’re hidden' : ''}.`),
+        : describePrivateAnswer(ownAnswer, context)),
     isRemoved && 'An organizer removed your answer, so you can’t share one for this question.',
     isWithheld && 'The other answers are unavailable until you finish your exam.',
     isPaged && `Page ${index + 1} of ${pages.length}.`,
@@ -118,7 +144,7 @@ export async function buildDiscussionBlocks(
         action: dailyActions.say.id({
           ...args,
           questionId: question.id,
-          editing: ownAnswer.isShared ? 'channel' : 'me',
+          editing: getAudience(ownAnswer),
         }),
         label: 'Edit mine',
       },
@@ -132,49 +158,13 @@ export async function buildDiscussionBlocks(
     ...shown.map(buildAnswerBlock),
     notes.length > 0 && footnote(notes.join(' ')),
     buttons(...controls),
-    isOrganizer &&
+    isModerator &&
       shown.length > 0 && {
         kind: 'select',
         role: 'compact-menu',
         action: dailyActions.unshare.id(args),
         placeholder: 'Remove an answer (organizers only)',
-        options: shown.map(({ learner, name }) => ({
-          value: String(learner),
-          label: truncateAtWord(name, MENU_LIMITS.length),
-        })),
+        options: shown.map(toMemberOption),
       },
   ]);
-}
-
-/** Lists a channel's latest discussions for an organizer, since the platform's moderation tools see only the answers in a thread. */
-export async function buildDiscussionMenu(
-  scheduleId: number,
-  context: DailyContext,
-): Promise<MessageBlock[]> {
-  const options = [];
-  for (const { postId, answerCount } of await context.store.discussions.listLatest(
-    scheduleId,
-    MENU_LIMITS.options,
-  )) {
-    const discussion = await loadDiscussion(postId, context);
-    if (discussion)
-      options.push({
-        value: `post:${postId}`,
-        label: truncateAtWord(discussion.title, MENU_LIMITS.length),
-        description: formatCountWithNoun(answerCount, 'answer'),
-      });
-  }
-  if (options.length === 0)
-    return [
-      text(`Nobody has shared an answer yet. Members write one with **${SAY_IT_LABEL}**, after they play.`),
-    ];
-  return [
-    text('You can read and remove shared answers. Only its author can read one that wasn’t shared.'),
-    {
-      kind: 'select',
-      action: dailyActions.moderate.id({ scheduleId }),
-      placeholder: 'Choose a question',
-      options,
-    },
-  ];
 }

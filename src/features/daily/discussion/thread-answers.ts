@@ -4,16 +4,15 @@
  */
 
 import { compact, limitAsync } from 'es-toolkit';
-import { deliverMessage, type MessageKind, type OutboxServices } from '../../../bot/outbox.ts';
+import { deliverMessage, type MessageKind } from '../../../bot/outbox.ts';
+import { addPlatformDeadline } from '../../../bot/platform-deadline.ts';
 import { disambiguateNames } from '../../../chat/display-names.ts';
-import { type ChannelRef, formatChannelTag } from '../../../chat/index.ts';
+import { type ChannelRef, formatChannelTag, type MessageBlock, text } from '../../../chat/index.ts';
 import { getWorkspaceScope, type OutboxMessage } from '../../../infra/db/index.ts';
 import { escapeMemberText } from '../../practice/index.ts';
-import type { DiscussionRepository } from '../store/discussions.ts';
 import { THREAD_ANSWER } from '../store/stale-messages.ts';
 import { buildAnswerBlock } from './present.ts';
-
-type ThreadServices = OutboxServices & { readonly store: { readonly discussions: DiscussionRepository } };
+import { type AnswerServices, withholdIfRefused } from './withheld-answers.ts';
 
 interface ThreadAnswerDetails {
   /** The thread's title, as plain text. */
@@ -26,14 +25,19 @@ export const THREAD_OPENING = 'opening';
 /** A member who hides may have an answer in every thread of a season. */
 const MAX_CONCURRENT_REFRESHES = 4;
 
-export const threadAnswer: MessageKind<ThreadServices> = {
+export const threadAnswer: MessageKind<AnswerServices> = {
   name: THREAD_ANSWER,
   isOrdered: true,
-  async render(message, { store }) {
-    const shared = await store.discussions.listShared(Number(message.subject), getWorkspaceScope(message));
-    const answer = disambiguateNames(shared).find(
-      ({ id, isInThread }) => isInThread && String(id) === message.occasion,
-    );
+  async render(message, services) {
+    const { subject, occasion, messageId, channelRef } = message;
+    const findAnswer = async () =>
+      disambiguateNames(
+        await services.store.discussions.listShared(Number(subject), getWorkspaceScope(message)),
+      ).find(({ id, isInThread }) => isInThread && String(id) === occasion);
+    const unposted = messageId === null && (await findAnswer());
+    if (unposted && channelRef)
+      await withholdIfRefused(Number(subject), unposted.learner, channelRef, services);
+    const answer = await findAnswer();
     return { blocks: answer ? [buildAnswerBlock(answer)] : [] };
   },
 };
@@ -43,7 +47,7 @@ export async function enqueueThreadMessages(
   postId: number,
   place: ChannelRef,
   details: ThreadAnswerDetails,
-  { store }: ThreadServices,
+  { store }: AnswerServices,
 ): Promise<void> {
   // Where the platform opened no thread, the answers stay behind their button.
   const shared = place.thread ? await store.discussions.listShared(postId, getWorkspaceScope(place)) : [];
@@ -54,25 +58,40 @@ export async function enqueueThreadMessages(
 
 /**
  * Edits or deletes a member's answers right after they changed. It doesn't wait for the scheduler, because a member
- * who has erased their data can be told of a failure only in the reply. The scheduler still retries.
+ * who has erased their data can be told of a failure only in the reply. It waits for the platform only briefly, and the
+ * scheduler still retries.
  *
  * @param messageIds The result of `listThreadMessageIds` from before the change.
  * @returns A warning in Markdown if a thread may still show what it shouldn't.
  */
 export async function refreshThreadAnswers(
   messageIds: readonly number[],
-  services: ThreadServices,
+  services: AnswerServices,
 ): Promise<string | undefined> {
   const { outbox } = services.store;
+  const hurried = addPlatformDeadline(services);
   const refresh = limitAsync(async (id: number) => {
     const due = await outbox.get(id);
-    if (due) await deliverMessage([threadAnswer], due, services).catch(() => undefined);
+    if (due) await deliverMessage([threadAnswer], due, hurried).catch(() => undefined);
     const message = await outbox.get(id);
     return message && mayBeOutdated(message) && describeThread(message as OutboxMessage<ThreadAnswerDetails>);
   }, MAX_CONCURRENT_REFRESHES);
   const threads = compact(await Promise.all(messageIds.map(refresh)));
   if (threads.length === 0) return undefined;
   return `I couldn’t change the answer in ${threads.length === 1 ? 'the thread' : 'the threads'} ${threads.join(', ')}. I’ll keep trying for a day. If it’s still there, ask a moderator to delete it.`;
+}
+
+/** Makes a change to a member's answer and then to its message in the thread. Returns a warning if that failed. */
+export async function changeAnswer(
+  postId: number,
+  author: number,
+  services: AnswerServices,
+  change: () => Promise<unknown>,
+): Promise<MessageBlock[]> {
+  const messageIds = await services.store.discussions.listThreadMessageIds([author], postId);
+  await change();
+  const warning = await refreshThreadAnswers(messageIds, services);
+  return warning ? [text(warning)] : [];
 }
 
 /** An attempt to post may have arrived without being confirmed. */

@@ -2,6 +2,7 @@
 
 import { listUserIds } from '../../../bot/access.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
+import { addPlatformDeadline } from '../../../bot/platform-deadline.ts';
 import { buttons, type MessageBlock, type NamedUser, type ReplyThread, text } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { takeCurrentMembers } from '../../leaderboard/index.ts';
@@ -12,6 +13,7 @@ import type { DailyPostingServices } from '../services.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
 import { type Discussion, loadDiscussion } from './discussion.ts';
 import { THREAD_OPENING, threadAnswer } from './thread-answers.ts';
+import { withholdIfRefused } from './withheld-answers.ts';
 
 const MAX_MENTIONED_WRITERS = 5;
 
@@ -20,6 +22,26 @@ const buildOpening = ({ question }: Discussion, postId: number, invitation: stri
   text(`${invitation} Reply here.`),
   buttons(createReadButton(postId)),
 ];
+
+/** Those whose answers will follow come first. */
+const listWriters = async ({ post, channelRef }: Discussion, { store }: DailyPostingServices) =>
+  (await store.discussions.listShared(post.id, getWorkspaceScope(channelRef))).toSorted(
+    (a, b) => Number(b.isInThread) - Number(a.isInThread) || a.id - b.id,
+  );
+
+/**
+ * Withholds the answers that a thread may no longer show, so that it neither counts them nor opens only for them. A
+ * failure doesn't hold up the closing, because each answer is checked again before it is posted.
+ */
+export async function withholdRefusedAnswers(postId: number, services: DailyPostingServices): Promise<void> {
+  const discussion = await loadDiscussion(postId, services);
+  if (!discussion) return;
+  const hurried = addPlatformDeadline(services);
+  const writers = (await listWriters(discussion, services)).slice(0, MAX_MENTIONED_WRITERS);
+  await Promise.allSettled(
+    writers.map(({ learner }) => withholdIfRefused(postId, learner, discussion.channelRef, hurried)),
+  );
+}
 
 /**
  * Returns the title and the opening of a post's thread. A post with a follow-up gets one if anyone shared an answer, and any
@@ -44,12 +66,10 @@ export async function planThread(
     };
   }
   const { title, channelRef } = discussion;
-  const writers = await store.discussions.listShared(post.id, getWorkspaceScope(channelRef));
+  const writers = await listWriters(discussion, services);
   if (writers.length === 0) return undefined;
   const users: NamedUser[] = [];
-  // Those whose answers will follow are called first.
-  const inOrder = writers.toSorted((a, b) => Number(b.isInThread) - Number(a.isInThread) || a.id - b.id);
-  const { members } = await takeCurrentMembers(inOrder, MAX_MENTIONED_WRITERS, channelRef, services);
+  const { members } = await takeCurrentMembers(writers, MAX_MENTIONED_WRITERS, channelRef, services);
   for (const { learner, name } of members) {
     const [id] = await listUserIds(learner, channelRef, store);
     if (id) users.push({ id, name });

@@ -1,6 +1,7 @@
 /** Storage for the answers that members write to a post's follow-up. Times are epoch milliseconds. */
 
-import { and, count, desc, eq, inArray, max, sql } from 'drizzle-orm';
+import { and, count, desc, eq, inArray, isNull, max, or, sql } from 'drizzle-orm';
+import type { PublishRefusal } from '../../../bot/publishing.ts';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import { outboxTables } from '../../../infra/db/repositories/outbox.ts';
 import {
@@ -14,6 +15,7 @@ import { dailyPostTables, discussionTables } from '../../season/store/post-table
 import { markDiscussionsStale, THREAD_ANSWER } from './stale-messages.ts';
 
 const MAX_THREAD_ANSWERS = 5;
+const PRIVATE = { isShared: false, mayBePosted: false, isInThread: false };
 
 /** Every query for other people's answers joins their authors on this condition. */
 const IS_SHARED_BY = sql`learners.id = written_answers.learner and written_answers."isShared" = 1 and learners.hidden = 0
@@ -41,8 +43,9 @@ interface NewAnswer {
   readonly learner: number;
   readonly text: string;
   readonly isShared: boolean;
-  /** It is false unless the answer is shared. */
+  /** It is false unless the answer is shared, or will be once the platform allows. */
   readonly mayBePosted: boolean;
+  readonly refusal?: PublishRefusal | undefined;
   readonly at: number;
 }
 
@@ -55,43 +58,78 @@ export function createDiscussionRepository(database: Database) {
   const { learners } = learnerTables(database);
   const isOwn = (postId: number, learner: number) =>
     and(eq(answers.postId, postId), eq(answers.learner, learner));
-  const unshare = (tx: Transaction, postId: number, learner: number) =>
-    tx
-      .update(answers)
-      .set({ isShared: false, mayBePosted: false, isInThread: false })
-      .where(isOwn(postId, learner));
+  const isOffered = or(eq(answers.isShared, true), eq(answers.refusal, 'unchecked'));
 
   /** The channel's message counts the answers and its thread shows some, so every change makes them due for an edit. */
-  const changeAnswers = (postId: number, change: (tx: Transaction) => Promise<unknown>) =>
+  const changeAnswers = <Result>(postId: number, change: (tx: Transaction) => Promise<Result>) =>
     database.transaction(async (tx) => {
-      await change(tx);
+      const result = await change(tx);
       await markDiscussionsStale(tx, sql`select id from daily_posts where id = ${postId}`);
+      return result;
     });
 
   return {
     /** A member has one answer in a discussion, so this replaces any earlier one. */
-    saveAnswer: (postId: number, answer: NewAnswer) =>
+    saveAnswer: (postId: number, { refusal, ...answer }: NewAnswer) =>
       changeAnswers(postId, (tx) =>
         tx
           .insert(answers)
-          .values({ ...answer, postId })
+          .values({ ...answer, refusal, postId })
           .onConflictDoUpdate({
             target: [answers.postId, answers.learner],
-            set: answer.mayBePosted ? answer : { ...answer, isInThread: false },
+            set: {
+              ...answer,
+              refusal: refusal ?? null,
+              ...(!(answer.isShared && answer.mayBePosted) && { isInThread: false }),
+            },
           }),
       ),
 
     deleteAnswer: (postId: number, learner: number) =>
       changeAnswers(postId, (tx) => tx.delete(answers).where(isOwn(postId, learner))),
 
-    /** Takes an answer out of its discussion. Its author keeps it. */
-    unshareAnswer: (postId: number, learner: number) =>
-      changeAnswers(postId, (tx) => unshare(tx, postId, learner)),
+    /** Keeps an answer private against its author's choice. Returns false if they no longer want it shared anyway. */
+    withholdAnswer: (postId: number, learner: number, refusal: PublishRefusal): Promise<boolean> =>
+      changeAnswers(postId, (tx) =>
+        hasRows(
+          tx
+            .update(answers)
+            .set({ ...PRIVATE, refusal })
+            .where(and(isOwn(postId, learner), isOffered))
+            .returning(),
+        ),
+      ),
+
+    /** Shares an answer that was waiting for the platform, unless its author has changed their mind. */
+    shareUncheckedAnswer: (postId: number, learner: number) =>
+      changeAnswers(postId, (tx) =>
+        tx
+          .update(answers)
+          .set({ isShared: true, refusal: null })
+          .where(and(isOwn(postId, learner), eq(answers.refusal, 'unchecked'))),
+      ),
+
+    /** Withholds a stopped member's answers to a schedule's open posts. */
+    withholdOpenAnswers: (schedule: number, learner: number): Promise<void> =>
+      database.transaction(async (tx) => {
+        const openIds = tx
+          .select({ id: dailyPosts.id })
+          .from(dailyPosts)
+          .where(and(eq(dailyPosts.schedule, schedule), isNull(dailyPosts.revealedAt)));
+        await tx
+          .update(answers)
+          .set({ ...PRIVATE, refusal: 'stopped' })
+          .where(and(eq(answers.learner, learner), inArray(answers.postId, openIds), isOffered));
+        await markDiscussionsStale(tx, openIds.getSQL());
+      }),
 
     /** Unshares an answer, and keeps its author from sharing another in this discussion. */
     removeAnswer: (postId: number, learner: number) =>
       changeAnswers(postId, async (tx) => {
-        await unshare(tx, postId, learner);
+        await tx
+          .update(answers)
+          .set({ ...PRIVATE, refusal: null })
+          .where(isOwn(postId, learner));
         await tx.insert(removals).values({ postId, learner }).onConflictDoNothing();
       }),
 
@@ -163,6 +201,25 @@ export function createDiscussionRepository(database: Database) {
             )
           ).total,
       ),
+
+    /** Lists the members whose answers to a schedule's posts are shared or were removed, starting with the latest post's. */
+    listAuthors: (schedule: number, scope: string) =>
+      database.read((db) => {
+        const authors = db
+          .select({ learner: answers.learner, postId: answers.postId })
+          .from(answers)
+          .innerJoin(learners, IS_SHARED_BY)
+          .union(db.select({ learner: removals.learner, postId: removals.postId }).from(removals))
+          .as('authors');
+        return db
+          .select({ learner: learners.id, name: selectNameInWorkspace(scope) })
+          .from(authors)
+          .innerJoin(learners, eq(learners.id, authors.learner))
+          .innerJoin(dailyPosts, eq(dailyPosts.id, authors.postId))
+          .where(eq(dailyPosts.schedule, schedule))
+          .groupBy(learners.id)
+          .orderBy(desc(max(dailyPosts.id)), learners.id);
+      }),
 
     /** Lists a schedule's posts that have shared answers, starting with the one that was written in last. */
     listLatest: (schedule: number, limit: number) =>

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { canReadChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
+import { buildRefusalNote, findOwnWriteRefusal } from '../../../bot/publishing.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import {
   type ChannelRef,
@@ -149,6 +150,8 @@ export async function shareMoveInThread(
   if (response.private) return privateReply(...response.blocks, ...(context.chatEvent.private ? guide : []));
   if (!context.chatEvent.private && isSameConversation(record.channelRef, context.channelRef))
     return response;
+  const refusal = response.blocks.length > 0 && (await findOwnWriteRefusal(record.channelRef, context));
+  if (refusal) return privateReply(...response.blocks, buildRefusalNote(refusal), ...guide);
   const dedupeKey = `move-${createHash('sha256').update(context.eventKey).digest('hex').slice(0, 12)}`;
   if (
     response.blocks.length > 0 &&

@@ -18,6 +18,7 @@ import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { assertCanShowDesign } from '../card/publishing.ts';
 import { syncRoundCard } from '../card/sync.ts';
 import {
   isCommandOutsideThread,
@@ -112,6 +113,7 @@ export async function buildInterviewerBlocks(
 
 /** Applies a move from a button, form or command. An interviewer who moves on gets the next question in private. */
 export async function playMove(id: number, move: RequestedMove, context: InterviewContext): Promise<Reply> {
+  if (move.type === 'enter-design' && move.shouldSubmit) await assertCanShowDesign(id, context);
   const result = await saveMove(id, move, context);
   const { record, effects } = result;
   const guide = await buildInterviewerBlocks(record, context);

@@ -5,6 +5,7 @@ import { deliverDueMessages } from '../../../bot/outbox.ts';
 import { EMPTY_REPLY, type Reply, reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem, isGeneralProblem } from '../../../content/problems/index.ts';
 import { runExclusively } from '../card/live-card.ts';
+import { assertCanShowSetup } from '../card/publishing.ts';
 import { isSameConversation } from '../card/thread.ts';
 import { drawNextTurn } from '../flows/choose-problem.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
@@ -149,6 +150,8 @@ export const changeLobbySetup = (
     async (open) => {
       const lobby = await takeCandidateSeat(open, context);
       const chosen = { ...lobby.setup, ...(await decide(lobby)) };
+      if (chosen.question && chosen.question !== lobby.setup.question)
+        await assertCanShowSetup(chosen, lobby.channelRef, context);
       const isNew = (['round', 'level', 'problem', 'question'] as const).some(
         (key) => chosen[key] !== lobby.setup[key],
       );

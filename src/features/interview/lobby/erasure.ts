@@ -1,6 +1,7 @@
 /** Erasure deletes a member's bookings and interviews, so the others have to be told first. Nothing here names the member. */
 
 import { pick } from 'es-toolkit';
+import { addPlatformDeadline } from '../../../bot/platform-deadline.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { creditPartners } from '../flows/conclude.ts';
 import { closeCard, tellCandidate } from '../flows/departures.ts';
@@ -18,7 +19,8 @@ import { removeNamesFromPrompt } from './thread-news.ts';
 const MAX_RECENT_ROUNDS = 5;
 
 /** Call this just before erasing a learner. A platform's failure doesn't hold up the erasure. */
-export async function withdrawFromInterviews(learner: number, services: InterviewServices): Promise<void> {
+export async function withdrawFromInterviews(learner: number, context: InterviewServices): Promise<void> {
+  const services = addPlatformDeadline(context);
   const { interviews, behavioralRounds, lobbies, learners } = services.store;
   await creditPartners(learner, services);
   await forgetFormAuthor(learner, services);

@@ -19,6 +19,7 @@ import { getUnitRound, listUnits } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { runExclusively } from '../card/live-card.ts';
+import { assertCanShowSetup } from '../card/publishing.ts';
 import { assertThreadIsFree, isSameConversation } from '../card/thread.ts';
 import { drawNextTurn, drawProblem } from '../flows/choose-problem.ts';
 import { addReminder } from '../flows/focus-sharing.ts';
@@ -99,6 +100,7 @@ export async function openLobby(
 ): Promise<Reply> {
   const { store, learner, channelRef, eventKey, now } = context;
   await assertThreadIsFree(candidate.id, context);
+  await assertCanShowSetup(choices, channelRef, context);
   if (
     choices.round !== 'behavioral' &&
     !choices.isMutual &&

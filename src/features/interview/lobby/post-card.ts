@@ -2,6 +2,7 @@
 
 import { UserError } from '../../../bot/command.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
+import { findPublishRefusal } from '../../../bot/publishing.ts';
 import { MessageNotFoundError } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
@@ -18,7 +19,7 @@ const getKeyForEdit = ({ wasReply }: LobbyCard) => (wasReply ? undefined : '');
 /** Its details are the learners whom the post notifies, or null for the interviewers. */
 export const lobbyCard: MessageKind<InterviewServices, readonly number[] | null> = {
   name: LOBBY_MESSAGES.card,
-  async render({ subject, messageId, details: invited }, services) {
+  async render({ subject, messageId, attemptCount, details: invited }, services) {
     const { lobbies } = services.store;
     const lobby = await lobbies.get(Number(subject));
     // A lobby is erased with its candidate, whom the card may still name.
@@ -27,11 +28,16 @@ export const lobbyCard: MessageKind<InterviewServices, readonly number[] | null>
     if (!card) return undefined;
     const blocks = await buildLobbyCard(lobby, services);
     if (messageId !== null) return { blocks, edit: { dedupeKey: getKeyForEdit(card) } };
+    // The request checked the first attempt.
+    const isRefused =
+      attemptCount > 1 &&
+      lobby.setup.question &&
+      (await findPublishRefusal(lobby.learner, channelRef, services));
     const people = await loadPeople(lobby, services, [...(invited ?? interviewers)]);
     return {
       blocks: [...(await buildMentionBlocks(people, channelRef, services)), ...blocks],
       // Only a card with controls is worth posting.
-      isEditOnly: !isOpenStage(lobby),
+      isEditOnly: !isOpenStage(lobby) || Boolean(isRefused),
       onSent: (message) => lobbies.update(id, { card: { prompt: card.prompt, message } }),
     };
   },

@@ -1,6 +1,7 @@
 /** The tables of posts and who took part in them. `daily/` writes them, and they are defined here so that boards can read them. */
 
 import { sql } from 'drizzle-orm';
+import type { PublishRefusal } from '../../../bot/publishing.ts';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import { defineTables } from '../../../infra/db/sql/index.ts';
 import type { SeasonPost } from '../position.ts';
@@ -119,6 +120,8 @@ export const discussionTables = defineTables((schema) => {
       mayBePosted: flag(),
       /** Whether it has a place in the post's thread. Only closing sets this, so a withdrawn answer never returns. */
       isInThread: flag(),
+      /** Why it is private although its author chose to share it. An `unchecked` one is shared once the platform allows. */
+      refusal: text().$type<PublishRefusal>(),
       at: integer().notNull(),
     },
     (t) => [

@@ -225,6 +225,14 @@ export function createOutboxRepository(database: Database) {
                 .returning();
         if (!(await hasRows(settled))) await tx.update(outbox).set(shown).where(eq(outbox.id, id));
       }),
+    /** Deletes the rows of a kind's messages about a subject that have yet to be posted. */
+    async removeUnposted({ kind, subject }: OutboxMessage): Promise<void> {
+      await database.write((db) =>
+        db
+          .delete(outbox)
+          .where(and(eq(outbox.kind, kind), eq(outbox.subject, subject), isNull(outbox.messageId))),
+      );
+    },
     /** Deletes the row of a message that is gone or can't be delivered, even if its subject has just changed. */
     async remove(id: number): Promise<void> {
       await database.write((db) => db.delete(outbox).where(eq(outbox.id, id)));
