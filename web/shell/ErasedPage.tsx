@@ -1,5 +1,4 @@
 import { useEffect } from 'react';
-import { useOutbox } from '../chat/outbox.ts';
 import { useChatStore } from '../chat/store.ts';
 import { Page } from '../components/Page.tsx';
 import { RichText } from '../components/RichText.tsx';
@@ -11,7 +10,6 @@ export default function ErasedPage() {
     [...messages.values()].flatMap(({ blocks }) => blocks).findLast(({ role }) => role === 'erasure-warning'),
   );
   useEffect(() => {
-    useOutbox.setState({ entries: [] });
     // The response deletes the cookie and the cached pictures. If this fails, the next visit does that.
     requestJson('api/start').catch(() => {});
   }, []);

@@ -15,7 +15,8 @@ export async function eraseAccount(context: AccountContext & InterviewServices):
   const identities = await store.learners.listIdentities(learner.id);
   const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id]);
   await withdrawFromInterviews(learner.id, context);
-  await eraseLearnerData(store, learner.id, context.now(), context.eventKey);
+  // Between its steps, an open tab would find neither the member nor their erasure, and store their name again.
+  await store.transaction(() => eraseLearnerData(store, learner.id, context.now(), context.eventKey));
   // A request may have started in the meantime.
   await context.cancelOtherRequests([]);
   await clearFormDrafts(identities, context);

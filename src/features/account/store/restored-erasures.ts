@@ -1,6 +1,6 @@
 /** Carries erasures from a database that a restore replaces into the restored one. */
 import { eq } from 'drizzle-orm';
-import { toGuestUser } from '../../../chat/guest-sessions.ts';
+import { toWebAccount } from '../../../chat/guest-sessions.ts';
 import { hashIdentity, type PlatformIdentity, toPlatformIdentity } from '../../../infra/db/index.ts';
 import { deliveryTables } from '../../../infra/db/repositories/deliveries.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
@@ -47,8 +47,8 @@ export async function applyErasures(
   const isErasedNewcomer = (identity: PlatformIdentity) =>
     erasureTimes.has(hashIdentity(identity)) && !learnerHashes.has(hashIdentity(identity));
   for (const member of await database.read((db) => db.select().from(webMembers))) {
-    const users = [{ platform: 'page', workspaceId: 'page', id: member.id } as const, toGuestUser(member)];
-    if (users.map(toPlatformIdentity).some(isErasedNewcomer)) await store.webChat.deleteUserData(member.id);
+    if (isErasedNewcomer(toPlatformIdentity(toWebAccount(member.id))))
+      await store.webChat.deleteUserData(member.id);
   }
   await database.transaction(
     async (tx) => {

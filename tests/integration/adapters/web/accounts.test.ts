@@ -182,7 +182,7 @@ describe.each(['SQLite', 'Postgres'])('browsers on %s', { tags: 'slow' }, (engin
     );
     if (when !== 'now') {
       const migration = readFileSync(
-        `migrations/${engine.toLowerCase()}/0008_linked-web-members.sql`,
+        `migrations/${engine.toLowerCase()}/0009_linked-web-members.sql`,
         'utf8',
       );
       await query(

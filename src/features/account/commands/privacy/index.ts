@@ -100,10 +100,10 @@ async function askToConfirmErasure(context: AccountContext): Promise<Reply> {
       'This erases **all** of your data: answers, submitted code, designs, the problems and stories that you wrote, puzzle results, exams, ratings, flashcards, streak, points, settings, personal schedules, interview bookings, linked accounts, your assistant’s token and your messages in the web app. You will also be removed from all leaderboards and past daily results. Anything that is still running is canceled. **This can’t be undone.**',
     ),
     footnote(
-      'I delete the answers that I posted for you in threads. Your own messages and images in Discord or Slack are not erased, so you will need to delete them there. Other messages that I posted to a channel remain, including in the web app, even if they mention you. Any certificate you downloaded stays valid because its code and dates are kept without your name. If you are waiting to retake the exam, a hash of your account ID is kept until the waiting period ends.',
+      'I delete the answers that I posted for you in threads. Your own messages and images in Discord or Slack are not erased, so you will need to delete them there. Other messages that I posted to a channel remain, including in the web app, even if they mention you. Any certificate you downloaded stays valid because its code and dates are kept without your name. I keep a hash of your account ID, so that neither a restored backup brings your data back nor an exam’s waiting period ends early.',
     ),
     footnote(
-      'Erased data stays in my automatic backups for up to 7 days, or longer while I’m offline or can’t make a new backup. Copies that the operator made, and the last backup of a lost database, stay until they delete them.',
+      'Erased data stays in my automatic backups for up to 7 days, or longer while I’m offline or can’t make a new backup. Copies that the operator made stay until they delete them.',
     ),
     buttons(
       confirmButton,

@@ -1,7 +1,9 @@
 /** Serves the interview room, which browsers poll. Everything comes from the database, so any process can answer. */
 
+import { isGuest } from '../../../../chat/guest-sessions.ts';
 import { toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
+import { getDirectMessageChannelName, isDirectChannel } from '../../../../chat/web-store.ts';
 import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
 import type { RequestedMove } from '../../flows/design-turn.ts';
 import type { InterviewContext } from '../../services.ts';
@@ -110,6 +112,11 @@ async function describeVenue(part: RoundPart, context: InterviewContext): Promis
     return {
       platformName: PLATFORM_TRAITS[platform].name,
       url: messenger(platform)?.getChannelUrl?.(channelRef),
+    };
+  // A guest's session and a member's browser can share a learner, but not their private channels.
+  if (isDirectChannel(channel) && channel !== getDirectMessageChannelName(context.user.id))
+    return {
+      platformName: isGuest(context.user) ? 'your web app account' : 'the browser that you opened from chat',
     };
   const { first, last, isOver } = await loadWholeRound(part, context);
   const until = isOver && thread ? await store.interviews.findNextStartInThread(thread, last.at) : undefined;
