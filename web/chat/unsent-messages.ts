@@ -1,4 +1,5 @@
 /** Keeps the outbox's messages in the browser. Each has its own key, so that two tabs never overwrite each other's. */
+import { MINUTE_MS } from '@quorum/util';
 import type { ClientEvent } from '../../adapters/web/wire.ts';
 import { getDraftKey } from '../lib/drafts.ts';
 import { listStoredKeys, readStoredText, writeStoredText } from '../lib/storage.ts';
@@ -16,6 +17,10 @@ export interface OutboxEntry {
 }
 
 const FILE_LOST = 'The page was closed before its file was sent. Press Edit, and attach the file again.';
+
+/** A command acts on whatever is current, so an old End must not reach a later interview. */
+const MAX_COMMAND_AGE_MS = 10 * MINUTE_MS;
+const COMMAND_EXPIRED = 'The page was closed before this command was sent. Press Edit to send it now.';
 
 /** The example group shares the origin, and its unsent text must not reach a real channel. */
 const getKey = (userId: string, eventId: string) =>
@@ -38,7 +43,9 @@ export const readUnsentMessages = (userId: string): OutboxEntry[] =>
     .flatMap((key) => {
       try {
         const entry: OutboxEntry = JSON.parse(readStoredText(key) ?? '');
-        return entry.event.kind === 'write' ? [entry] : [];
+        if (entry.event.kind !== 'write') return [];
+        const isStale = entry.event.text.startsWith('/') && Date.now() - entry.queuedAt > MAX_COMMAND_AGE_MS;
+        return [isStale ? { rejection: COMMAND_EXPIRED, ...entry } : entry];
       } catch {
         return [];
       }

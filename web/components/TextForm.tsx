@@ -12,6 +12,7 @@ interface TextFormProps {
   readonly submitLabel: string;
   /** The default is true, which suits a form that is alone on its page or dialog. */
   readonly shouldFocus?: boolean;
+  onChange?(text: string): void;
   /** If it rejects, the form shows the error and keeps the text. */
   onSubmit(text: string): Promise<unknown>;
 }
@@ -24,6 +25,7 @@ export function TextForm({
   maxLength,
   submitLabel,
   shouldFocus = true,
+  onChange,
   onSubmit,
 }: TextFormProps) {
   const id = useId();
@@ -45,7 +47,11 @@ export function TextForm({
         autoFocus={shouldFocus}
         aria-describedby={hint && `${id}-hint`}
         value={text}
-        onChange={({ target }) => setText([...target.value].slice(0, maxLength).join(''))}
+        onChange={({ target }) => {
+          const typed = [...target.value].slice(0, maxLength).join('');
+          setText(typed);
+          onChange?.(typed);
+        }}
       />
       {hint && (
         <p className="hint" id={`${id}-hint`}>

@@ -25,7 +25,13 @@ export function AccountMenu() {
   const { me, limits, rename } = useSession();
   const [dialog, setDialog] = useState<'account' | 'link' | 'assistant' | 'delete-drafts'>();
   const [, navigate] = useLocation();
+  // A name that isn't saved yet outlasts the dialog's other buttons.
+  const [typedName, setTypedName] = useState<string>();
   const close = () => setDialog(undefined);
+  const closeAndDropName = () => {
+    setTypedName(undefined);
+    close();
+  };
   /** The command's reply has the form, the files or the confirmation. */
   const runInChat = async (command: string) => {
     close();
@@ -45,7 +51,11 @@ export function AccountMenu() {
         <span dir="auto">{me.name}</span>
       </button>
       {dialog === 'account' && (
-        <Dialog title="Your account" onClose={close}>
+        <Dialog
+          title="Your account"
+          hasUnsavedInput={(typedName ?? me.name) !== me.name}
+          onClose={closeAndDropName}
+        >
           {isGuestId(me.id) ? (
             <section className="stack">
               <p>You signed in with a link from Discord or Slack, and have the name that you use there.</p>
@@ -58,10 +68,11 @@ export function AccountMenu() {
           ) : (
             <TextForm
               label="Name"
-              defaultValue={me.name}
+              defaultValue={typedName ?? me.name}
               maxLength={limits.name}
               submitLabel="Save"
-              onSubmit={(name) => rename(name).then(close)}
+              onChange={setTypedName}
+              onSubmit={(name) => rename(name).then(closeAndDropName)}
             />
           )}
           <section className="account-section">

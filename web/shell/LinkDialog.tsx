@@ -38,6 +38,10 @@ export function LinkDialog({ onClose }: { onClose(): void }) {
             histories will be merged, and either account will be able to read, export and erase all of it.{' '}
             <strong>This can’t be undone.</strong> Continue only if you created this code yourself.
           </p>
+          <p className="hint">
+            Where both accounts have a name, a setting or a result for the same sketch, the older account’s is
+            kept.
+          </p>
           <div className="toolbar">
             <button type="button" className="primary" onClick={() => link(owner)}>
               Link accounts

@@ -55,7 +55,7 @@ it('exports the work of a Slack member whose workspace removed the bot', async (
   ] as const)
     await member.callEndpoint('mock/write-story', { title: 'A story', text, principles: ['Ownership'] });
   await earnPoints(ana);
-  await group.bot.workspaces.onRemoved(ana.user);
+  await group.bot.workspaces!.onRemoved(ana.user);
 
   expect((await run('export')).stdout).toMatch(/1 {2}Ana {2}\(.*slack U0ANA in \w+\)\n +2 {2}Ana/);
   expect(await run('export', 'ana')).toMatchObject({

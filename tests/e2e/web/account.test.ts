@@ -2,7 +2,8 @@
 // @module-tag browser
 
 /** Loses, regains, links and erases an account in a real browser, with the real command line. */
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runCliAsync } from '../../support/processes/process.ts';
@@ -76,6 +77,25 @@ it('gets back in after the cookies are cleared [MEMBER-1] [MEMBER-2]', async () 
   await page.context().close();
 }, 180_000);
 
+it('continues with the same cookie after the database is lost and restored [DATA-9]', async () => {
+  const { server } = workspace;
+  const page = await workspace.openPage('Rae', '/');
+  await saveStory(page);
+  const file = server.env.DATABASE_URL!.slice('file:'.length);
+  const backup = join(dirname(file), 'backups/by-hand');
+  await runCliAsync('backup', [backup], server.env);
+  await server.kill();
+  for (const part of globSync(`${file}*`)) rmSync(part);
+  await expect(server.start()).rejects.toThrow(`restore ${backup}`);
+  expect((await runCliAsync('restore', [backup], server.env)).status).toBe(0);
+  await server.start();
+  await page.reload();
+  await press(page, 'Practice this story');
+  await press(page, 'Tell it as written');
+  await page.getByText(STORY).waitFor();
+  await page.context().close();
+}, 180_000);
+
 it('resumes a round in a linked browser, under the same name and with that browser’s drafts', async () => {
   const first = await workspace.openPage('Lou', '/');
   await saveStory(first);
@@ -107,9 +127,11 @@ it('exports and erases from the account dialog, and leaves nothing in any browse
 
   await press(page, 'Quillon: your account');
   expect(await auditView(page, 'account')).toEqual([]);
+  await page.getByLabel('Name').fill('Quillon B');
   await press(page, 'Settings');
   await page.getByText('Time zone').first().waitFor();
   await press(page, 'Quillon: your account');
+  expect(await page.getByLabel('Name').inputValue()).toBe('Quillon B');
   await press(page, 'Export my data');
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -247,3 +247,22 @@ describe('a problem with many submissions', () => {
     ]);
   });
 });
+
+it('sends a message that a closed tab left unsent, but asks before an old command', async () => {
+  const page = await workspace.openPage('Stale', '/chat/@');
+  await page.route('**/api/event', (route) => route.abort());
+  for (const line of ['/mock end ', 'What is a quorum?']) {
+    await page.locator('textarea').fill(line);
+    await page.getByRole('button', { name: 'Send' }).click();
+  }
+  await page.getByText('What is a quorum?').waitFor();
+  const context = page.context();
+  await page.close();
+  const later = await context.newPage();
+  await later.clock.setSystemTime(Date.now() + 3_600_000);
+  const sent = later.waitForRequest('**/api/event');
+  await later.goto('/chat/@');
+  expect((await sent).postDataJSON().text).toBe('What is a quorum?');
+  await later.getByText('closed before this command was sent').waitFor();
+  await context.close();
+}, 120_000);

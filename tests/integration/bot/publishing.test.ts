@@ -29,7 +29,7 @@ it('answers a muted member’s command in private, and asks the platform nothing
   expect(ben.read()).toEqual(before);
 });
 
-it('shares nothing for a muted member, and keeps the button for later', async () => {
+it('shares nothing for a muted member, and keeps the button for later [AUTH-16]', async () => {
   await ana.forge({ kind: 'command', name: 'leaderboard', private: true });
   mute();
   await expect(ana.press('Share with channel')).rejects.toThrow(WHY);

@@ -72,9 +72,11 @@ export async function query(url: string, ...statements: string[]): Promise<Row[]
   const results: Row[][] = [];
   if (isSqlite(url)) {
     const db = new Database(url.slice('file:'.length));
-    for (const statement of statements.values().map((text) => db.prepare<[], Row>(text)))
+    for (const text of statements) {
+      const statement = db.prepare<[], Row>(text);
       if (statement.reader) results.push(statement.all());
       else statement.run();
+    }
     db.close();
   } else
     await withPostgresClient(url, async (client) => {

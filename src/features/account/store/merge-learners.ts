@@ -100,7 +100,7 @@ export async function mergeLearners(
 
   for (const table of Object.values(allTables(tx)))
     if ('learner' in getTableColumns(table)) await reassignRows(tx, table, pair);
-  await saveDisplacedTexts(tx, pair);
+  await saveDisplacedTexts(tx, target, source);
   await rebuildDailyActivity(tx, targetId);
 
   await updateLearner(tx, targetId, { timezone, ...mergeSettings(target, source) });
@@ -131,13 +131,18 @@ async function reassignRows(
   );
 }
 
-/** Where both learners wrote about the same post or question, the source's text becomes a draft of the target's. */
-async function saveDisplacedTexts(tx: Transaction, { targetId, sourceId }: LearnerMergePair): Promise<void> {
+/** Where both learners have a focus, or wrote about the same post or question, the source's text becomes a draft of the target's. */
+async function saveDisplacedTexts(tx: Transaction, target: LearnerRow, source: LearnerRow): Promise<void> {
+  const [targetId, sourceId] = [target.id, source.id];
+  const [keptFocus, focus = keptFocus] = [target.preferences?.focus, source.preferences?.focus];
+  const displacedFocus = keptFocus && focus !== keptFocus ? focus : '';
   await tx.execute(sql`insert into drafts (learner, name, version, at, size, text)
     select ${targetId}, name, ${`linked-${sourceId}`}, at, length(text), text from (
       select 'linked/answer/' || "postId" as name, at, text from written_answers where learner = ${sourceId}
       union all
       select 'linked/report/' || question, at, note from question_reports where learner = ${sourceId}
+      union all
+      select 'linked/focus', "createdAt", cast(${displacedFocus} as text) from learners where id = ${sourceId}
     ) displaced where text <> ''
     on conflict do nothing`);
 }

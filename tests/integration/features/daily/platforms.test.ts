@@ -128,7 +128,7 @@ describe.each([
   ['Discord', startOnDiscord],
   ['Slack', startOnSlack],
 ] as const)('on %s', (_, start) => {
-  it('doesn’t post the answer of a member who has left', async () => {
+  it('doesn’t post the answer of a member who has left [AUTH-16]', async () => {
     const { ana, ben, share, removeAna, close, readPublic } = await start();
     await share(ana, ADVERT);
     await share(ben, 'Shed load.');

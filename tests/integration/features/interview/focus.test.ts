@@ -234,3 +234,19 @@ it('keeps a focus out of the forms and the guide that an assistant opens', async
   expect.soft(openForm(anaAssistant, ana.findControl('Change my focus'))).not.toContain(FOCUS);
   expect(openForm(benAssistant, ben.findControl('Give feedback'))).not.toContain(FOCUS);
 });
+
+it('keeps the newer account’s focus as a draft when two accounts are linked', async () => {
+  const { group, ana, ben } = await openGroup();
+  for (const [member, focus] of [
+    [ana, FOCUS],
+    [ben, 'Name the trade-off.'],
+  ] as const) {
+    await member.run('/help');
+    await group.store.learners.updatePreferences(await member.getLearnerId(), { focus });
+  }
+  await linkAccounts(ana, ben);
+  expect(await group.store.learners.exportData(await ana.getLearnerId())).toMatchObject({
+    learners: [{ preferences: { focus: FOCUS } }],
+    drafts: [{ name: 'linked/focus', text: 'Name the trade-off.' }],
+  });
+});

@@ -30,7 +30,7 @@ async function openGroup() {
 const writeStory = (member: Member, text = 'A secret.') =>
   member.callEndpoint('mock/write-story', { title: 'A story', text, principles: ['Ownership'] });
 
-it('keeps neither the name nor the text of a member who has erased their data in chat', async () => {
+it('keeps neither the name nor the text of a member who has erased their data in chat [DATA-12]', async () => {
   const { group, file } = await openGroup();
   const { bot, store } = group;
   const inbox = createInbox({ store, now: () => group.now, log: silentLog });

@@ -68,7 +68,7 @@ describe.each(['SQLite', 'Postgres'])('a restore on %s', (engine) => {
     skip(engine === 'Postgres' && isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE),
   );
 
-  it('erases every account that was erased since the backup, and nobody else', async () => {
+  it('erases every account that was erased since the backup, and nobody else [DATA-14]', async () => {
     const { group, backUp, restore, readRows, getDatabase } = await openInstallation(engine);
     const [olga, zelda] = [group.join('Olga', { isManager: true }), group.join('Zeldina')];
     const inBrowser = group.join('Zeldina', { id: 'z'.repeat(16) }, { platform: 'page' });

@@ -86,7 +86,9 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
     text(
       `Link this account with **${escapeDisplayName(name)}** (${platformNames.join(', ')})? Their histories will be merged, and either account will be able to read, export and erase all of it. **This can’t be undone.**`,
     ),
-    footnote('Continue only if you created this code yourself.'),
+    footnote(
+      'Continue only if you created this code yourself. Where both accounts have a setting, or a result for the same sketch, the older account’s is kept.',
+    ),
     buttons(
       await offerConfirmation(
         { action: settingsActions.merge.id({ code }), label: 'Link accounts' },
