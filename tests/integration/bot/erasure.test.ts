@@ -173,7 +173,8 @@ it('forgets the design behind an interview’s button', async () => {
     { ...services, store: { ...store } },
     createErrorCollectingLog(errors),
   );
-  expect(readForm(ben, action, other)).toContain('canary');
+  expect(readForm(ana, action, other)).toContain('canary');
+  expect(readForm(ben, action, other)).toBe('');
   await eraseData(ana);
-  expect([readForm(ana, action), readForm(ben, action, other)]).toEqual(['', '']);
+  expect([readForm(ana, action), readForm(ana, action, other)]).toEqual(['', '']);
 });

@@ -57,7 +57,7 @@ describe('a member’s sign-in link', () => {
     expect(await browsers[statuses.indexOf(403)]!.getStatus('/api/start')).toBe(403);
   });
 
-  it('expires, and gives way to a newer one [MEMBER-1]', async () => {
+  it('expires, and is replaced by a newer one [MEMBER-1]', async () => {
     const { group, join, visit, createLink } = await install();
     const { id } = await join('Sam');
     const [replaced, latest] = [await createLink(id), await createLink(id)];

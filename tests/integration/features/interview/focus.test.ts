@@ -237,13 +237,8 @@ it('keeps a focus out of the forms and the guide that an assistant opens', async
 
 it('keeps the newer account’s focus as a draft when two accounts are linked', async () => {
   const { group, ana, ben } = await openGroup();
-  for (const [member, focus] of [
-    [ana, FOCUS],
-    [ben, 'Name the trade-off.'],
-  ] as const) {
-    await member.run('/help');
-    await group.store.learners.updatePreferences(await member.getLearnerId(), { focus });
-  }
+  await setFocus(ana);
+  await setFocus(ben, 'Name the trade-off.');
   await linkAccounts(ana, ben);
   expect(await group.store.learners.exportData(await ana.getLearnerId())).toMatchObject({
     learners: [{ preferences: { focus: FOCUS } }],
