@@ -89,10 +89,14 @@ function writeNewFile(folder: string, { name, bytes }: { name: string; bytes: Ui
     mkdirSync(folder, { recursive: true });
     writeFileSync(path, bytes, { flag: 'wx' });
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    throw new UsageError(
-      `Cannot write ${path}: ${code === 'EEXIST' ? 'it already exists' : code}. Choose another folder with --out.`,
-    );
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    const problem =
+      syscall === 'mkdir'
+        ? `${folder} can’t be made a folder (${code})`
+        : code === 'EEXIST'
+          ? 'it already exists'
+          : code;
+    throw new UsageError(`Cannot write ${path}: ${problem}. Choose another folder with --out.`);
   }
   return path;
 }

@@ -40,7 +40,7 @@ export function configureCliCommand(command: Command): void {
         for (const warning of warnings) writeOutput(warning);
         if (replacedFolder)
           writeOutput(
-            `The previous database is in ${replacedFolder}. Delete it once you are sure, because later erasures don't reach it.`,
+            `The previous database, with any work done since the backup, is in ${replacedFolder}. Delete it once you are sure, because later erasures don't reach it.`,
           );
       }),
     );

@@ -1,6 +1,8 @@
 /** Finds and lists the web app's members, for `quorum admin` and `quorum sign-in`. */
 import type { WebChatMember, WebChatStore } from '../chat/web-store.ts';
+import { redactDatabaseUrl } from '../infra/db/index.ts';
 import { sanitizeForTerminal, UsageError } from './command-line.ts';
+import { readDatabaseUrl } from './configured-store.ts';
 
 export const NAME_DESCRIPTION = "the member's display name, or the ID that the list shows";
 
@@ -34,7 +36,7 @@ export async function requireWebMember(
   const similar = await store.findMemberByName(nameOrId);
   const advice = similar
     ? `A similar name, “${similar.name}”, has the ID ${similar.id}.`
-    : 'They need to join the web app first.';
+    : `Nobody has joined the web app under that name in ${redactDatabaseUrl(readDatabaseUrl())}.`;
   throw new UsageError(
     `No member is named “${sanitizeForTerminal(nameOrId)}”. ${advice} Run \`quorum ${listCommand}\` to see the members.`,
   );

@@ -32,14 +32,21 @@ export const formatQuorumCommand = (args: string): string =>
 /**
  * Returns a command line that reaches this process's SQLite file from another shell. That shell may lack the environment
  * of a service or an assistant, and may not have `quorum` on its PATH.
+ *
+ * @param settings Further variables that the command needs. An empty one is left out.
  */
-export function formatCommandForDatabase(args: string, databaseFile: string): string {
+export function formatCommandForDatabase(
+  args: string,
+  databaseFile: string,
+  settings: Readonly<Record<string, string | undefined>> = {},
+): string {
   const { QUORUM_COMMAND, QUORUM_HOME, QUORUM_SETTINGS_FILE } = process.env;
   if (QUORUM_COMMAND) return `${QUORUM_COMMAND} ${args}`;
   const variables = Object.entries({
     // Only the launcher enters the home folder by itself.
     QUORUM_HOME: (QUORUM_HOME || !QUORUM_SETTINGS_FILE) && process.cwd(),
     DATABASE_URL: databaseFile !== resolve('data/quorum.db') && `file:${databaseFile}`,
+    ...settings,
   }).flatMap(([name, value]) => (value ? formatAssignment(name, value) : []));
   return [...variables, 'node', quoteForShell(join(projectRoot, 'bin/quorum.mjs')), args].join(' ');
 }

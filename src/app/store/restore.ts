@@ -12,6 +12,8 @@ import { type DeploymentStorage, restoreBackup } from '../../infra/backup/index.
 import { isPostgresUrl, redactDatabaseUrl } from '../../infra/db/index.ts';
 import { openDatabaseForReading } from '../../infra/db/inspect.ts';
 import { openDatabase, toSqlitePath } from '../../infra/db/open.ts';
+import { webChatTables } from '../../infra/db/repositories/web-chat/tables.ts';
+import { type DatabaseConnection, fetchFirstRow } from '../../infra/db/sql/index.ts';
 import {
   applyPendingMigrations,
   COPY_IN_PROGRESS_MARKER_TABLE,
@@ -27,6 +29,8 @@ import { assertNotInUse } from './migrate.ts';
 interface Withdrawals {
   readonly erasures: readonly ErasureRecord[];
   readonly revocations: readonly Revocation[];
+  /** The web app's stored secret, which tells one installation's database from another's. */
+  readonly secret: string | undefined;
   /** Tells the operator why the lists may be incomplete. */
   readonly warning?: string;
 }
@@ -65,7 +69,13 @@ export async function restoreStore(
             `The previous database could not be read (${error.message}), so its erasures and revocations were not applied. ${CONSEQUENCE}.`,
           ),
       );
-    if (sources.length > 0) applied = await applyWithdrawals(restoredUrl, sources);
+    if (sources.length === 0) return;
+    const secret = await readInstallationSecret(restoredUrl);
+    if (secret !== undefined && sources.every((source) => source.secret !== secret))
+      warnings.push(
+        `Unless SECRET_KEY has changed, the previous database is not the one that this backup was made from, as after \`start --empty\`. ${CONSEQUENCE}. If you still have the original, restore again with \`--replaces URL\`.`,
+      );
+    applied = await applyWithdrawals(restoredUrl, sources);
   });
   warnings.push(...sources.flatMap(({ warning }) => warning ?? []));
   if (sources.length === 0 && warnings.length === 0)
@@ -73,6 +83,14 @@ export async function restoreStore(
       `No previous database was read, so no erasures or revocations were applied. ${CONSEQUENCE}. If you still have that database, restore again${isPostgresUrl(target.url) ? ' into an empty one' : ''} with \`--replaces URL\`.`,
     );
   return { ...restored, applied, warnings };
+}
+
+const selectSecret = async (db: DatabaseConnection): Promise<string | undefined> =>
+  (await fetchFirstRow(db.select().from(webChatTables(db).webSecret)))?.secret;
+
+async function readInstallationSecret(url: string): Promise<string | undefined> {
+  const database = await openDatabaseForReading(url);
+  return database.read(selectSecret).finally(() => database.close());
 }
 
 /** Reads a database of any supported version without migrating it. */
@@ -101,6 +119,7 @@ async function readWithdrawals(url: string, { mustBeIdle = false } = {}): Promis
       return {
         erasures: hasRecords ? await db.select().from(erasureTables(db).erasures) : [],
         revocations: await selectRevocations(db),
+        secret: await selectSecret(db),
         warning,
       };
     });

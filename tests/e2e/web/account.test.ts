@@ -58,7 +58,9 @@ it('gets back in after the cookies are cleared [MEMBER-1] [MEMBER-2]', async () 
   await page.getByLabel('What should we call you?').fill('sam');
   await press(page, 'Join');
   await page.getByText('Sam already has an account here.').waitFor();
-  expect(await page.getByLabel('Run this in a terminal').inputValue()).toMatch(/quorum\S* sign-in Sam$/);
+  expect(await page.getByLabel('Run this in a terminal').inputValue()).toMatch(
+    new RegExp(`DATABASE_URL=.* PORT=${workspace.server.env.PORT} .*quorum\\S* sign-in Sam$`),
+  );
   expect(await auditView(page, 'taken-name')).toEqual([]);
   expect(await runSignIn()).not.toContain('(2)');
 

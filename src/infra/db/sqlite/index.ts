@@ -69,7 +69,8 @@ const OPEN_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   EEXIST: 'part of the path is a file, not a folder',
   ENOSPC: 'the disk is full',
   SQLITE_CANTOPEN: 'the path is a folder or is not writable',
-  SQLITE_NOTADB: 'the file is not a SQLite database',
+  SQLITE_NOTADB:
+    'the file is not a SQLite database; if it was damaged, `quorum restore` replaces it with a backup',
 };
 
 const describeOpenError = (error: unknown): string =>

@@ -198,6 +198,17 @@ describe.each(['SQLite', 'Postgres'])('a restore on %s', (engine) => {
     expect(warnings.join()).toMatch(/No previous database was read.*--replaces/);
   });
 
+  it('says when the database that it replaces was started empty, and so knows of no erasures', async () => {
+    const [lost, empty] = [await openInstallation(engine), await openInstallation(engine)];
+    await lost.group.store.webChat.getOrCreateSecret('the lost one’s');
+    await empty.group.store.webChat.getOrCreateSecret('the empty one’s');
+    const backup = await lost.backUp('backup');
+    expect((await empty.restore(backup)).warnings.join()).toContain(
+      'not the one that this backup was made from',
+    );
+    expect((await lost.restore(backup)).warnings).toEqual([]);
+  });
+
   it('leaves no usable database with erased data if it stops halfway, and can be repeated', async () => {
     const { group, backUp, getDatabase } = await openInstallation(engine);
     await saveDraft(group.join('Ana'), 'A secret draft.');

@@ -61,7 +61,7 @@ describe('opening a SQLite store', () => {
         writeFileSync(join(folder, 'letter.db'), 'Dear reader, '.repeat(500));
         return `file:${join(folder, 'letter.db')}`;
       },
-      /the file is not a SQLite database$/,
+      /the file is not a SQLite database; .*`quorum restore`/,
     ],
     [
       'a database from a newer version',

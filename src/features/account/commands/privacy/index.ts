@@ -97,7 +97,7 @@ async function askToConfirmErasure(context: AccountContext): Promise<Reply> {
   const confirmationToken = getConfirmationToken(confirmButton.action);
   return privateReply(
     text(
-      'This erases **all** of your data: answers, submitted code, designs, the problems and stories that you wrote, puzzle results, exams, ratings, flashcards, streak, points, settings, personal schedules, interview bookings, linked accounts, your assistant’s token and your messages in the web app. You will also be removed from all leaderboards and past daily results. Anything that is still running is canceled. **This can’t be undone.**',
+      'This erases **all** of your data: answers, submitted code, designs, drafts, the problems and stories that you wrote, puzzle results, exams, ratings, flashcards, streak, points, settings, personal schedules, interview bookings, linked accounts, your assistant’s token and your messages in the web app. You will also be removed from all leaderboards and past daily results. Anything that is still running is canceled. **This can’t be undone.**',
     ),
     footnote(
       'I delete the answers that I posted for you in threads. Your own messages and images in Discord or Slack are not erased, so you will need to delete them there. Other messages that I posted to a channel remain, including in the web app, even if they mention you. Any certificate you downloaded stays valid because its code and dates are kept without your name. I keep a hash of your account ID, so that neither a restored backup brings your data back nor an exam’s waiting period ends early.',
