@@ -146,7 +146,9 @@ it.each([VIEWPORTS.phone, { width: 1280, height: 800 }, { width: 1920, height: 1
 
 it('opens from Today, closes on Leave, and keeps unsent text out of the real channel', async () => {
   const page = await workspace.openPage('Ravi', '/');
-  const cookies = await page.context().cookies();
+  // A visit renews a cookie's expiry.
+  const readCookies = async () => (await page.context().cookies()).map(({ name, value }) => [name, value]);
+  const cookies = await readCookies();
   await press(page, 'Try an example group');
   await page.route('**/example/visitor/api/event', (route) => route.abort());
   await send(page, 'Meant for the example');
@@ -162,6 +164,6 @@ it('opens from Today, closes on Leave, and keeps unsent text out of the real cha
   await send(page, '/ask can a Raft leader return stale data?');
   await expect.poll(() => model.requests.length).toBeGreaterThan(0);
   expect(JSON.stringify(await readRealState())).not.toContain('Meant for the example');
-  expect(await page.context().cookies()).toEqual(cookies);
+  expect(await readCookies()).toEqual(cookies);
   await waitForText(otherTab, 'This example has closed');
 });
