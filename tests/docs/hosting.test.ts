@@ -141,7 +141,7 @@ it.for(METHODS)(
     const signIn = await fetch(`${bot.url}/?token=${/WEB_TOKEN=(\w+)/.exec(sharing)![1]}`, {
       redirect: 'manual',
     });
-    expect(signIn.headers.get('set-cookie')).toMatch(/quorum_gate=.*Secure/);
+    expect(signIn.headers.get('set-cookie')).toMatch(/quorum_gate_\w+=.*Secure/);
   },
 );
 

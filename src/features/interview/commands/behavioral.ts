@@ -3,7 +3,9 @@
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
+import { clearFormDrafts } from '../../../bot/form-drafts.ts';
 import { privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
+import { escapeMemberText } from '../../practice/index.ts';
 import type { behavioralActions } from '../actions.ts';
 import { confirmJoin, syncRoundCard } from '../card/sync.ts';
 import { recordPresence } from '../flows/attendance.ts';
@@ -110,16 +112,26 @@ export const behavioralHandlers: ActionHandlers<
         throw new UserError('Your feedback was empty. Write a few sentences and try again.');
       const round = await loadRound(interaction, context);
       const focusResult = readFocusResult(interaction, round, context.learner.id);
+      const earlier = [round.partner, round.formerPartner].find(
+        (one) => one?.learner === context.learner.id,
+      )?.feedback;
+      const replaced = earlier !== feedback && earlier;
       await context.store.transaction(async () => {
         await context.store.behavioralRounds.saveFeedback(round.id, feedback, focusResult);
         await recordPresence(round, context);
         await concludeIfOver(round, context);
       });
+      // The candidate's focus form may be about to quote it.
+      if (replaced)
+        await clearFormDrafts(await context.store.learners.listIdentities(round.learner), {
+          cluster: context.cluster,
+        });
       await syncRoundCard(round, context);
       const isAnnounced =
         !(await loadWholeRound(round, context)).isOver || (await announceFeedback(round, context));
       return privateReply(
         text('Your feedback is saved, and only the candidate can read it.'),
+        ...(replaced ? [text(`It replaces your earlier feedback: “${escapeMemberText(replaced)}”`)] : []),
         ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
       );
     },

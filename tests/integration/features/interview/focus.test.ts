@@ -245,3 +245,15 @@ it('keeps the newer account’s focus as a draft when two accounts are linked', 
     drafts: [{ name: 'linked/focus', text: 'Name the trade-off.' }],
   });
 });
+
+it('gives a partner back the feedback that they replace, and takes it out of the candidate’s form', async () => {
+  const { ana, ben } = await openGroup();
+  await startInterview(ana, 'round=behavioral', ben);
+  await ana.run('/mock end');
+  const button = ben.findControl('Give feedback');
+  await ben.fill(button, { feedback: ADVICE });
+  await ana.press('My debrief');
+  expect(await ben.fill(button, { feedback: 'Give a number.' })).toContain(ADVICE);
+  await play(ana, 'Set my focus', 'Set my focus');
+  expect(ana.form.about).toContain('Give a number.');
+});
