@@ -1,13 +1,8 @@
 /** Builds the platform-independent part of the application: the store, content, worker pool and commands. */
 
 import { join } from 'node:path';
-import { createAllowlist } from '../bot/allowlist.ts';
 import type { Command } from '../bot/command.ts';
 import { subscribeToFormDrafts } from '../bot/form-drafts.ts';
-import { createBot } from '../bot/index.ts';
-import { routeEvent } from '../bot/route.ts';
-import { loadHomeChannels } from '../bot/visibility.ts';
-import { withWelcomeMessage } from '../bot/welcome.ts';
 import type { AppLogger, Bot } from '../chat/adapter.ts';
 import type { Platform } from '../chat/index.ts';
 import type { SecretKeys } from '../chat/keys.ts';
@@ -22,7 +17,12 @@ import {
 import { loadRecordingLibrary } from '../content/recordings/index.ts';
 import { createAssistantTokens, createGuestSessions } from '../features/account/index.ts';
 import { createSubjectResolver } from '../features/course/index.ts';
-import { createDailyScheduler, type DailyScheduler, followGroupTimezone } from '../features/daily/index.ts';
+import {
+  createDailyScheduler,
+  createReminderTracker,
+  type DailyScheduler,
+  followGroupTimezone,
+} from '../features/daily/index.ts';
 import { type CertificateKeyStore, openCertificateKeyStore } from '../features/exam/index.ts';
 import { buildRoutine } from '../features/help/index.ts';
 import { rankWeakProblems } from '../features/interview/index.ts';
@@ -39,6 +39,11 @@ import { startWorkers } from '../infra/start-workers.ts';
 import type { LanguageModelSettings } from '../lib/config.ts';
 import { ConfigError } from '../lib/config-error.ts';
 import { createPendingWork } from '../lib/pending-work.ts';
+import { createAllowlist } from '../pipeline/allowlist.ts';
+import { createBot } from '../pipeline/index.ts';
+import { routeEvent } from '../pipeline/route.ts';
+import { loadHomeChannels } from '../pipeline/visibility.ts';
+import { withWelcomeMessage } from '../pipeline/welcome.ts';
 import { questionGuide } from './question-guide.ts';
 import type { AppServices, FeatureServices } from './services.ts';
 import { openStore } from './store/index.ts';
@@ -146,6 +151,7 @@ export async function createAppCore(
     learning,
     questionGuide,
     subjects: createSubjectResolver({ scenarios, learning }),
+    reminders: createReminderTracker(store.learners),
     followGroupTimezone: (member) => followGroupTimezone(member, store),
     planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
     ...(model && createLanguageModels(model, { store, now }, log)),

@@ -1,5 +1,4 @@
 import type { ScenarioRegistry } from '@quorum/sim';
-import type { BotServices } from '../bot/services.ts';
 import type { SubjectResolver } from '../bot/subjects.ts';
 import type { Allowlist, Messenger } from '../chat/adapter.ts';
 import type { AssistantTokens } from '../chat/assistant-tokens.ts';
@@ -30,6 +29,7 @@ import type { EmbeddingModel } from '../infra/embeddings/index.ts';
 import type { LanguageModel } from '../infra/llm/index.ts';
 import type { InterviewerModel } from '../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../infra/workers/pool.ts';
+import type { BotServices } from '../pipeline/services.ts';
 import type { Store } from './store/index.ts';
 
 /** Everything that any command may ask for. A new feature adds its services interface here. */
@@ -61,6 +61,7 @@ export interface AppServices {
   readonly questionGuide: QuestionGuide;
   readonly subjects: SubjectResolver;
   readonly followGroupTimezone: BotServices['followGroupTimezone'];
+  readonly reminders: BotServices['reminders'];
   readonly planAdvisor: StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource;
   /** An optional language model. Its judgments are always shown apart from verified results. */
   readonly model?: LanguageModel;

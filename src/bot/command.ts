@@ -7,6 +7,7 @@ import type {
   WorkspaceMembership,
   WorkspaceRef,
 } from '../chat/adapter.ts';
+import type { ApiContract } from '../chat/endpoints.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
 import type {
   AttachmentsByField,
@@ -395,3 +396,25 @@ export type ChatEventHandler = (
   event: ChatEvent,
   onProgress: InterimReplyListener,
 ) => Promise<Reply | undefined>;
+
+/**
+ * Implements a feature's API contract. Pass the result as a command's `endpoints`. A handler throws `UserError` to
+ * reject a request. Requests are retried, so a handler that writes must be idempotent (see `RequestContext.eventKey`).
+ *
+ * @example
+ * const endpoints = defineEndpoints<CourseApi, CourseServices>({
+ *   'learn/lesson': { input: z.object({ id: z.string() }), policy: allowAll, run: ({ id }) => buildArticle(id) },
+ * });
+ */
+export const defineEndpoints = <Api extends ApiContract, Services>(
+  endpoints: {
+    readonly [Name in keyof Api]: {
+      readonly input: z.ZodType<Api[Name]['input']>;
+      readonly policy: AuthorizationPolicy<Services, Api[Name]['input']>;
+      run(
+        input: Api[Name]['input'],
+        context: EndpointContext<Api[Name]['progress']> & Services,
+      ): Promise<Api[Name]['output']> | Api[Name]['output'];
+    };
+  },
+) => endpoints as Readonly<Record<string, Endpoint<Services>>>;

@@ -7,7 +7,7 @@ import { HOUR_MS, InvalidInputError } from '@quorum/util';
 import { maxBy } from 'es-toolkit/array';
 import { LRUCache } from 'lru-cache';
 import type { ClusterCoordination } from '../chat/cluster.ts';
-import { type ChatUser, type MessageBlock, text } from '../chat/index.ts';
+import { type ChatUser, code, type MessageBlock, text } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import {
   type DraftRepository,
@@ -16,7 +16,6 @@ import {
   toPlatformIdentity,
 } from '../infra/db/index.ts';
 import type { RequestContext } from './command.ts';
-import { deleteAccountEntries, echoLongText, getFormCacheKey } from './forms.ts';
 
 interface CachedText {
   readonly text: string;
@@ -178,3 +177,23 @@ export function subscribeToFormDrafts(cluster: ClusterCoordination): void {
     deleteAccountEntries(cache, identities),
   );
 }
+
+/** The account is part of the key, so a forged button cannot open another user's text. */
+export const getFormCacheKey = ({ platform, userIdScope, userId }: PlatformIdentity, name: string): string =>
+  `${platform}:${userIdScope}:${userId} ${name}`;
+
+export function deleteAccountEntries<Value extends object>(
+  cache: LRUCache<string, Value>,
+  identities: readonly PlatformIdentity[],
+): void {
+  const prefixes = identities.map((identity) => getFormCacheKey(identity, ''));
+  for (const key of [...cache.keys()])
+    if (prefixes.some((prefix) => key.startsWith(prefix))) cache.delete(key);
+}
+
+const MAX_CODE_ECHO_LENGTH = 20_000;
+
+export const echoLongText = (value: string, title: string): MessageBlock =>
+  value.length <= MAX_CODE_ECHO_LENGTH
+    ? code(value)
+    : { kind: 'file', name: 'your-text.txt', title, bytes: new TextEncoder().encode(value) };

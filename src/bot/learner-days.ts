@@ -1,5 +1,5 @@
 import { DAY_MS, MINUTE_MS } from '@quorum/util';
-import type { Learner, StudyDaysOffSchedule } from '../infra/db/index.ts';
+import type { Learner } from '../infra/db/index.ts';
 import {
   addDays,
   formatIsoDate,
@@ -11,6 +11,16 @@ import {
 /** Returns the date in a time zone, such as `2026-11-22`. For a learner, pass `getLearnerTimezone(learner)`. */
 export const getLocalDate = (timezone: string, at: number): string =>
   formatIsoDate(toLocalTimeMs(timezone, at));
+
+/** The days off that do not break a streak. */
+export interface StudyDaysOffSchedule {
+  /** The learner's local date on which this schedule takes effect. */
+  readonly effectiveFrom: string;
+  /** Weekdays from 1 (Monday) to 7 (Sunday). */
+  readonly weekdays: readonly number[];
+  /** Dates such as `2026-12-24`, or `12-25` for every year. */
+  readonly holidays: readonly string[];
+}
 
 export type ZonedLearner = Pick<Learner, 'timezone' | 'preferences'>;
 

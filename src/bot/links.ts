@@ -207,3 +207,8 @@ export const createBrowserButtons = (path: string, context: BrowserContext): But
 /** Like `createBrowserButtons`, for a reply in which the button needs a row of its own. */
 export const buildBrowserBlocks = (path: string, context: BrowserContext): MessageBlock[] =>
   createBrowserButtons(path, context).map((button) => buttons(button));
+
+export const SAVED_REPLY_COMMAND = 'reply';
+const replyArgs = z.object({ replyId: z.string() });
+/** The Details and Share buttons, which the pipeline adds to a reply and handles. */
+export const savedReplyActions = defineActions(SAVED_REPLY_COMMAND, { details: replyArgs, share: replyArgs });

@@ -109,3 +109,6 @@ export async function assertCanPublish(place: ChannelRef, context: PublishingCon
   const refusal = await findOwnPublishRefusal(place, context);
   if (refusal) throw createRefusalError(refusal);
 }
+
+/** A process announces on this topic that it has changed a workspace's home channel. */
+export const HOME_CHANNEL_TOPIC = 'home channel';

@@ -146,7 +146,7 @@ export interface Bot {
   readonly allowlist?: Allowlist;
 }
 
-/** Decides who may use the bot on Discord and Slack (see `src/bot/allowlist.ts`). Its methods never reject. */
+/** Decides who may use the bot on Discord and Slack (see `src/pipeline/allowlist.ts`). Its methods never reject. */
 export interface Allowlist {
   isPlaceAllowed(place: WorkspaceRef): boolean;
   /** Call this before storing or acknowledging a request, and show a refusal only to its sender. */

@@ -1,12 +1,12 @@
 import type { Command } from '@commander-js/extra-typings';
 import { formatCountWithNoun } from '@quorum/util';
 import type { Store } from '../app/store/index.ts';
-import type { OrphanedChatEvent } from '../bot/orphan-recovery.ts';
 import { formatUtcDateTime } from '../chat/index.ts';
 import { type DeadLetterJob, openPostgresQueue } from '../infra/cluster/postgres-queue.ts';
 import { isPostgresUrl } from '../infra/db/index.ts';
 import { UNCLAIMED_DELIVERY_OWNER } from '../infra/db/repositories/deliveries.ts';
 import { formatQuorumCommand } from '../infra/installation.ts';
+import type { OrphanedChatEvent } from '../pipeline/orphan-recovery.ts';
 import { sanitizeForTerminal, UsageError, writeOutput } from './command-line.ts';
 import { readDatabaseUrl, withConfiguredStore } from './configured-store.ts';
 

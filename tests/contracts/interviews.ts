@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { getTopic } from '../../src/features/interview/state/agenda.ts';
+import { getTopic } from '../../src/features/interview/rules/agenda.ts';
 import {
   confirmEnd,
   getListedDesign,

@@ -1,7 +1,7 @@
 /** The flows of browsers and assistants. Nothing replays their requests, whose connections are dropped. */
 
 import { readPuzzle } from '../../src/content/puzzles.ts';
-import type { InterviewState } from '../../src/features/interview/state/design.ts';
+import type { InterviewState } from '../../src/features/interview/rules/design.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../support/judge/own-problems.ts';
 import type { TestDeployment } from './deployment.ts';
 import type { ExportedTables, UserFlow } from './episode.ts';

@@ -4,7 +4,7 @@ import { encodeDiscordReply } from '../../adapters/discord/encode.ts';
 import { toCreateBody } from '../../adapters/discord/message.ts';
 import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../adapters/slack/encode.ts';
 import { type MessageBlock, toPlainText } from '../../src/chat/index.ts';
-import { listPeople } from '../../src/features/interview/state/lobby-rules.ts';
+import { listPeople } from '../../src/features/interview/rules/lobby-rules.ts';
 import { loadStudyHistory } from '../../src/features/plan/history.ts';
 import { markUnits } from '../../src/features/plan/marks.ts';
 import { checkDiscordMessage } from '../support/discord/rules.ts';

@@ -6,7 +6,7 @@ import {
   listFactTexts,
 } from '../../src/features/interview/parsing/clarifying-questions.ts';
 import { embedTexts } from '../../src/features/interview/parsing/similarity.ts';
-import { listFactAnswers, UNKNOWN_FACT_REPLY } from '../../src/features/interview/state/facts.ts';
+import { listFactAnswers, UNKNOWN_FACT_REPLY } from '../../src/features/interview/rules/facts.ts';
 import {
   describeMatcher,
   formatRate,

@@ -58,6 +58,7 @@ import { createGroupCommit, type Database } from '../../infra/db/sql/index.ts';
 import { enableSharedTransactions } from '../../infra/db/sql/shared-transaction.ts';
 import { assertDatabaseIsNotLost } from './lost-database.ts';
 import { migrateDatabase, type UpgradeContext } from './migrate.ts';
+import { mergePreferences } from './preferences.ts';
 import { repairFutureTimestamps } from './repair-timestamps.ts';
 import { allTables } from './schema.ts';
 
@@ -123,7 +124,7 @@ export function createStore(opened: Database) {
     discussions: createDiscussionRepository(database),
     deliveries,
     outbox: createOutboxRepository(database),
-    accountLinks: createAccountLinkRepository(database, allTables, answerQueue.flush),
+    accountLinks: createAccountLinkRepository(database, { allTables, mergePreferences }, answerQueue.flush),
     answers: createAnswerRepository(database, answerQueue, {
       selectUngraded: (db, learner) => selectUngradedDailyAnswers(db, { learner }),
       selectGroupDaysOff,

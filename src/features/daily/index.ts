@@ -22,6 +22,7 @@
 export { dailyActions, SET_UP_BUTTON } from './actions.ts';
 export { buildResumeButton } from './auto-pause.ts';
 export { refreshThreadAnswers } from './discussion/thread-answers.ts';
+export { createReminderTracker } from './flows/reminder-status.ts';
 export { followGroupTimezone } from './own-group.ts';
 export {
   movePersonalScheduleToZone,

@@ -7,6 +7,7 @@ import { getLocalMinuteOfDay } from '../../lib/time/index.ts';
 import { dailyActions } from './actions.ts';
 import { startPersonalSchedule } from './personal.ts';
 import { describeReminder } from './reminder.ts';
+import { dailyPreferences } from './rules/preferences.ts';
 import type { DailyContext } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
@@ -21,10 +22,13 @@ export async function offerReminderOnce(
   { id }: DailyPost,
   { store, learner }: DailyContext,
 ): Promise<Button[]> {
-  const offeredPostId = learner.preferences?.reminderOfferedPostId;
+  const offeredPostId = dailyPreferences.of(learner).reminderOfferedPostId;
   if ((offeredPostId ?? id) !== id || (await store.schedules.findByOwner(learner.id, 'reminder'))) return [];
   if (offeredPostId === undefined)
-    await store.learners.updatePreferences(learner.id, { reminderOfferedPostId: id });
+    await store.learners.updatePreferences(
+      learner.id,
+      dailyPreferences.change({ reminderOfferedPostId: id }),
+    );
   return [{ action: dailyActions.remind.id({ postId: id }), label: 'Remind me to review' }];
 }
 

@@ -8,6 +8,7 @@ import {
   parseWorkspaceScope,
   type WorkspaceIdentity,
 } from '../../infra/db/index.ts';
+import { datePreferences } from '../../infra/db/preferences.ts';
 import type { DailyStore } from './services.ts';
 
 /** The sender of a request, or the owner of a personal schedule. */
@@ -47,6 +48,6 @@ export async function followGroupTimezone(member: GroupMember, store: OwnGroupSt
   const group = { scope, timezone };
   // The dates come first, so that the next request repeats both steps after a crash.
   if (!saved) await store.answers.recomputeDates(learner.id, (at) => getLocalDate(timezone, at));
-  await store.learners.updatePreferences(learner.id, { group });
-  return { ...learner, preferences: { ...learner.preferences, group } };
+  await store.learners.updatePreferences(learner.id, datePreferences.change({ group }));
+  return datePreferences.apply(learner, { group });
 }

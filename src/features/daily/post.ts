@@ -10,6 +10,7 @@ import { computeRetryDelayMs } from '../../bot/outbox.ts';
 import { buttons, footnote, type MessageBlock } from '../../chat/index.ts';
 import { isGeneratedQuestionId, toReviewCardId } from '../../content/questions/index.ts';
 import { addDays, getLocalMinuteOfDay } from '../../lib/time/index.ts';
+import { streakPreferences } from '../leaderboard/index.ts';
 import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { sendAnnouncements } from './announce.ts';
 import { reportBlockedChannel, stopIfChannelIsGone } from './blocked-channel.ts';
@@ -248,7 +249,7 @@ async function buildPostContent(
     return 'it was delayed into quiet hours';
   // A plan's days end when the learner's study day does, which can be after midnight.
   const day = kind === 'reminder' ? getLearnerStudyDate(learner, post.at) : post.day;
-  if (isRestDay(learner.preferences?.daysOffSchedules, day)) return 'it is a rest day';
+  if (isRestDay(streakPreferences.of(learner).daysOffSchedules, day)) return 'it is a rest day';
   if (kind === 'reminder') return buildReminder(learner, schedule, post.day, services);
   const item = post.session === undefined ? undefined : await learning.findItem(post.session, 0, now());
   if (item === undefined) return 'no questions are left';

@@ -3,7 +3,7 @@
  * haven't played their group's open question, it brings that instead, and gives the rest a sentence and a button.
  *
  * A reminder is unanswered until the learner next does anything in Quorum, on any linked account. Unanswered reminders
- * slow down and then stop. `src/bot/reminder-status.ts` clears them, after which they are daily again.
+ * slow down and then stop. `src/features/daily/flows/reminder-status.ts` clears them, after which they are daily again.
  */
 
 import { formatApproximateDuration, formatCountWithNoun, MINUTE_MS } from '@quorum/util';
@@ -19,6 +19,7 @@ import { estimateReviewMinutes } from '../practice/index.ts';
 import { dailyActions } from './actions.ts';
 import { findOwnGroup } from './own-group.ts';
 import { buildOpenPost, findUnplayedPost } from './post-content.ts';
+import { dailyPreferences } from './rules/preferences.ts';
 import type { DailyPostingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
@@ -35,8 +36,8 @@ export const buildOptOutButtons = (kind: 'personal' | 'reminder'): Button[] => [
 ];
 
 /** An interrupted attempt may have recorded `day` already, and must not count against its own retry. */
-const listUnansweredDays = ({ preferences }: Learner, day?: string): readonly string[] =>
-  preferences?.unansweredReminderDays?.filter((one) => one !== day) ?? [];
+const listUnansweredDays = (learner: Learner, day?: string): readonly string[] =>
+  dailyPreferences.of(learner).unansweredReminderDays?.filter((one) => one !== day) ?? [];
 
 const hasInterviewArrived = (learner: Learner, now: number): boolean =>
   learner.interviewDate !== undefined && learner.interviewDate <= getLearnerStudyDate(learner, now);
@@ -158,10 +159,13 @@ export async function recordReminder(
 ): Promise<void> {
   const learner = await learners.get(learnerId);
   if (learner === undefined) return;
-  await learners.updatePreferences(learnerId, {
-    unansweredReminderDays: [...listUnansweredDays(learner, day), day],
-    hasUndeliveredReminder: isDelivered ? null : true,
-  });
+  await learners.updatePreferences(
+    learnerId,
+    dailyPreferences.change({
+      unansweredReminderDays: [...listUnansweredDays(learner, day), day],
+      hasUndeliveredReminder: isDelivered ? null : true,
+    }),
+  );
 }
 
 const REMINDER_DESTINATIONS: Readonly<Record<Platform, string>> = {

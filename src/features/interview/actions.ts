@@ -13,7 +13,7 @@ import { createSubcommandButton } from '../../bot/command-buttons.ts';
 import { answerPageArgs, crossFeatureActions } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
-import { ROUND_CONTROLS } from './state/behavioral-machine.ts';
+import { ROUND_CONTROLS } from './rules/behavioral-machine.ts';
 
 const roundArgs = z.object({ roundId: integerArg });
 /** `topic` is set if the round has a focus, which a form can't look up. See `addFocusQuestion`. */

@@ -43,15 +43,16 @@ export { loadProblemResults, type ProblemResult, rankWeakProblems } from './debr
 export { prepareFocusButton } from './flows/focus.ts';
 export { buildStoryInventory } from './flows/story-inventory.ts';
 export { withdrawFromInterviews } from './lobby/erasure.ts';
-export type { InterviewServices, InterviewUnitSource } from './services.ts';
-export { DEFAULT_LEVEL, getTargetLevel, INTERVIEW_DURATION_MS, LEVEL_NAMES } from './state/agenda.ts';
+export { DEFAULT_LEVEL, getTargetLevel, INTERVIEW_DURATION_MS, LEVEL_NAMES } from './rules/agenda.ts';
 export {
   AMAZON_ROUND,
   type BehavioralRoundState,
   choosePrinciples,
   listToldStories,
   RETELLING_DAYS,
-} from './state/behavioral.ts';
-export { EXPECTED_SCOPE } from './state/behavioral-questions.ts';
+} from './rules/behavioral.ts';
+export { EXPECTED_SCOPE } from './rules/behavioral-questions.ts';
+export { interviewPreferences } from './rules/preferences.ts';
+export type { InterviewServices, InterviewUnitSource } from './services.ts';
 export { loadLatestAdvice, toExcerpt } from './views/advice.ts';
 export { formatAdvice, formatFocus } from './views/focus.ts';

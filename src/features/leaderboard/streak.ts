@@ -5,6 +5,7 @@ import { memoize, range } from 'es-toolkit';
 import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { formatIsoDate } from '../../lib/time/index.ts';
+import { streakPreferences } from './rules/preferences.ts';
 
 /** The learner's dates that lie wholly between these two times are days off in a group in which they play. */
 export interface GroupDaysOff {
@@ -202,7 +203,8 @@ export async function loadCurrentStreak(
     // Without a time zone, each day is asked about once for every zone.
     isOwn: memoize((dayNumber: number) => {
       const day = formatIsoDate(dayNumber * DAY_MS);
-      return preferences?.planRestDays?.includes(day) || isRestDay(preferences?.daysOffSchedules, day);
+      const { planRestDays, daysOffSchedules } = streakPreferences.of({ preferences });
+      return planRestDays?.includes(day) || isRestDay(daysOffSchedules, day);
     }),
     groups: await store.answers.listGroupDaysOff(id, now),
   };

@@ -5,6 +5,7 @@
  * that fits. A missed day shortens it, and the mock interviews go last. Working ahead never lengthens it, or it could never
  * be finished.
  */
+
 import {
   dropRightWhile,
   intersection,
@@ -19,6 +20,8 @@ import {
 import { clamp, range, sumBy } from 'es-toolkit/math';
 import { isRestDay } from '../../bot/learner-days.ts';
 import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
+import { interviewPreferences } from '../interview/index.ts';
+import { streakPreferences } from '../leaderboard/index.ts';
 import { buildCalendar, getWeeklyTaskMinutes } from './calendar.ts';
 import type { ActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
@@ -134,7 +137,7 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
   }
 
   // A weak problem takes the time of the least important new sketch, but ranks high, so that a missed day doesn't drop it.
-  const chosenAt = history.learner.preferences?.repeats?.chosenAt;
+  const chosenAt = interviewPreferences.of(history.learner).repeats?.chosenAt;
   if (chosenAt !== undefined) {
     const repeats = list.repeats.filter((task) => !skippedKeys.has(getTaskKey(task)));
     const newSketches = cut(toDay(chosenAt)).tasks.filter(
@@ -200,7 +203,7 @@ function buildDays({ startedOn, interviewDate, hoursPerWeek }: ActiveGoal, { lea
   const weights = range(countDaysBetween(startedOn, interviewDate)).map((index) => {
     const day = addDays(startedOn, index);
     // Someone who creates a plan on a day off wants to start anyway.
-    if (index > 0 && isRestDay(learner.preferences?.daysOffSchedules, day)) return 0;
+    if (index > 0 && isRestDay(streakPreferences.of(learner).daysOffSchedules, day)) return 0;
     return learner.easyDays?.includes(getIsoWeekday(day)) ? 0.5 : 1;
   });
   return buildCalendar(weights, hoursPerWeek).map(({ index, minutes }) => ({

@@ -10,11 +10,14 @@ import {
   type ZonedLearner,
 } from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
-import type { Learner, LearnerRepository, StudyGoal, TransactionalStore } from '../../infra/db/index.ts';
+import type { Learner, LearnerRepository, TransactionalStore } from '../../infra/db/index.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { formatLongDate, parseIsoDate } from '../../lib/time/parse-and-format.ts';
-import { DEFAULT_LEVEL, getTargetLevel, LEVEL_NAMES } from '../interview/index.ts';
-import { type CardRepository, countDaysUntil } from '../practice/index.ts';
+import { DEFAULT_LEVEL, getTargetLevel, interviewPreferences, LEVEL_NAMES } from '../interview/index.ts';
+import { streakPreferences } from '../leaderboard/index.ts';
+import type { StudyGoal } from '../practice/index.ts';
+import { type CardRepository, countDaysUntil, practicePreferences } from '../practice/index.ts';
+import { planPreferences } from './rules/preferences.ts';
 
 /** These apply to a learner who has set only a date, in `/settings`. */
 export const DEFAULT_GOAL = { level: DEFAULT_LEVEL, hoursPerWeek: 6 } as const;
@@ -39,7 +42,7 @@ export function findActiveGoal(learner: Learner, now: number): ActiveGoal | unde
     ...DEFAULT_GOAL,
     level: getTargetLevel(learner),
     startedOn,
-    ...learner.preferences?.goal,
+    ...practicePreferences.of(learner).goal,
     interviewDate,
   };
 }
@@ -59,33 +62,28 @@ export async function saveStudyGoal(
 ): Promise<void> {
   const today = getLearnerStudyDate(learner, now);
   const active = findActiveGoal(learner, now);
-  const reset = {
-    dayPlan: null,
-    // A new plan, or a date more than a week away, has another last week.
-    ...(!(active && interviewDate && isInLastWeek(today, interviewDate)) && { repeats: null }),
-    planRestDays: learner.preferences?.planRestDays?.filter((day) => day <= today) ?? null,
-  };
+  const { goal } = practicePreferences.of(learner);
+  const level = getTargetLevel(learner);
+  const startedOn = active?.startedOn ?? today;
   await store.transaction(async () => {
     await store.learners.updatePreferences(
       learner.id,
-      interviewDate === null
-        ? // The level that they chose outlasts the plan.
-          {
-            goal: null,
-            ...(learner.preferences?.goal && { interviewLevel: getTargetLevel(learner) }),
-            ...reset,
-          }
-        : {
-            goal: {
-              ...DEFAULT_GOAL,
-              level: getTargetLevel(learner),
-              ...learner.preferences?.goal,
-              ...changes,
-              startedOn: active?.startedOn ?? today,
-              changedOn: today,
-            },
-            ...reset,
-          },
+      practicePreferences.change({
+        goal:
+          interviewDate === null
+            ? null
+            : { ...DEFAULT_GOAL, level, ...goal, ...changes, startedOn, changedOn: today },
+      }),
+      interviewPreferences.change({
+        // The level that they chose outlasts the plan.
+        ...(interviewDate === null && goal && { interviewLevel: level }),
+        // A new plan, or a date more than a week away, has another last week.
+        ...(!(active && interviewDate && isInLastWeek(today, interviewDate)) && { repeats: null }),
+      }),
+      planPreferences.change({ dayPlan: null }),
+      streakPreferences.change({
+        planRestDays: streakPreferences.of(learner).planRestDays?.filter((day) => day <= today) ?? null,
+      }),
     );
     await store.learners.setStudyPlan(learner.id, { interviewDate });
     if (interviewDate !== null)

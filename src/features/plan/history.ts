@@ -11,6 +11,7 @@ import { createLessonFinder, listReadPages } from '../course/index.ts';
 import { hasPassedKnowledgeExam } from '../exam/index.ts';
 import { getTargetLevel } from '../interview/index.ts';
 import { type Exposure, loadExposure } from '../season/index.ts';
+import { planPreferences } from './rules/preferences.ts';
 import type { PlanSources } from './services.ts';
 
 const MAX_BEHAVIORAL_ROUNDS = 200;
@@ -89,7 +90,7 @@ export async function loadStudyHistory(request: StudyRequest) {
     scenarios,
     learner,
     level: getTargetLevel(learner),
-    skippedKeys: new Set(learner.preferences?.skippedTasks),
+    skippedKeys: new Set(planPreferences.of(learner).skippedTasks),
     now,
     today: toDay(now),
     toDay,

@@ -2,12 +2,13 @@
 
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { countDaysBetween } from '../../lib/time/index.ts';
-import { loadProblemResults, type ProblemResult } from '../interview/index.ts';
+import { interviewPreferences, loadProblemResults, type ProblemResult } from '../interview/index.ts';
 import { recordPractice } from '../practice/index.ts';
 import { progressActions } from './actions.ts';
 import { type ActiveGoal, findActiveGoal, isInLastWeek } from './goal.ts';
 import type { StudyHistory, StudyRequest } from './history.ts';
 import { getProblemTitle, trackProblem } from './problem-tasks.ts';
+import { planPreferences } from './rules/preferences.ts';
 import type { PlanContext } from './services.ts';
 import type { StudyTask } from './task.ts';
 
@@ -27,20 +28,20 @@ export async function chooseRepeats(history: StudyHistory, { store }: StudyReque
   const { learner, today, now } = history;
   const goal = findActiveGoal(learner, now);
   const isLastWeek = (day: string) => goal && isInLastWeek(day, goal.interviewDate);
-  if (!goal || learner.preferences?.repeats || !isLastWeek(today) || isLastWeek(goal.startedOn))
+  if (!goal || interviewPreferences.of(learner).repeats || !isLastWeek(today) || isLastWeek(goal.startedOn))
     return history;
   const problemIds = (await loadProblemResults(history, store))
     .filter(isWeak)
     .slice(0, MAX_REPEATS)
     .map(({ problem }) => problem.id);
   const repeats = { chosenAt: now, problemIds };
-  await store.learners.updatePreferences(learner.id, { repeats });
-  return { ...history, learner: { ...learner, preferences: { ...learner.preferences, repeats } } };
+  await store.learners.updatePreferences(learner.id, interviewPreferences.change({ repeats }));
+  return { ...history, learner: interviewPreferences.apply(learner, { repeats }) };
 }
 
 /** A repeat is done once its points have been ticked again, however many the learner had. */
 export function trackRepeats(history: StudyHistory): StudyTask[] {
-  const { chosenAt = 0, problemIds = [] } = history.learner.preferences?.repeats ?? {};
+  const { chosenAt = 0, problemIds = [] } = interviewPreferences.of(history.learner).repeats ?? {};
   return problemIds.map((id) => {
     const sketch = history.sketches.find(({ problem }) => problem === id);
     return {
@@ -69,6 +70,6 @@ export async function recordReread(context: PlanContext): Promise<void> {
   const now = context.now();
   const [goal, today] = [findActiveGoal(learner, now), getLearnerStudyDate(learner, now)];
   if (!goal || countDaysBetween(today, goal.interviewDate) > 1) return;
-  await store.learners.updatePreferences(learner.id, { rereadOn: today });
+  await store.learners.updatePreferences(learner.id, planPreferences.change({ rereadOn: today }));
   await recordPractice(context, now);
 }

@@ -1,4 +1,5 @@
 /** Works out how far a learner is with lessons, readings and exercises. */
+
 import { findBug } from '@quorum/judge/bugs';
 import { DAY_MS, formatCountWithNoun } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
@@ -16,6 +17,7 @@ import {
 } from '../course/index.ts';
 import { planActions } from './actions.ts';
 import type { StudyHistory } from './history.ts';
+import { planPreferences } from './rules/preferences.ts';
 import type { PlanSources } from './services.ts';
 import { findCompletionTime, type StudyTask } from './task.ts';
 
@@ -148,7 +150,7 @@ export function trackReading(
       (page) => ({ page, at: history.findReadingTime(lessonId, pageId) }),
     ),
   );
-  const completedAt = history.learner.preferences?.earlierWork?.[id]?.isRead
+  const completedAt = planPreferences.of(history.learner).earlierWork?.[id]?.isRead
     ? 0
     : findCompletionTime(own.map(({ at }) => at));
   const left = own.filter(({ at }) => completedAt !== undefined || at === undefined);

@@ -14,6 +14,7 @@ import {
 } from '../../content/syllabus.ts';
 import { countDaysBetween } from '../../lib/time/index.ts';
 import { getCurriculum, type Lesson } from '../course/index.ts';
+import { practicePreferences } from '../practice/index.ts';
 import { trackBehavioralRounds } from './behavioral-tasks.ts';
 import { findActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
@@ -74,7 +75,8 @@ export async function buildStudyList(
 ): Promise<StudyList> {
   const { acceptedDesigns, skippedKeys, toDay } = history;
   const isBeforePlan = ({ completedAt }: StudyTask) =>
-    completedAt !== undefined && toDay(completedAt) < (history.learner.preferences?.goal?.startedOn ?? '');
+    completedAt !== undefined &&
+    toDay(completedAt) < (practicePreferences.of(history.learner).goal?.startedOn ?? '');
   const earlierInterviews = units
     .flatMap(({ marks }) => marks.map(({ task }) => task))
     .filter((task) => task.kind === 'mock' && isBeforePlan(task));

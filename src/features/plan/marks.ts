@@ -1,4 +1,5 @@
 /** Derives each unit's five marks from the learner's records, so a mark is earned wherever the work was done. */
+
 import { capitalize } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { listUnits, type Unit } from '../../content/syllabus.ts';
@@ -7,6 +8,7 @@ import type { MarkKind, UnitMark } from './api.ts';
 import type { StudyHistory } from './history.ts';
 import { trackReading } from './lesson-tasks.ts';
 import { createUnitInterview, getLobbyActionId, getProblemTitle, trackProblem } from './problem-tasks.ts';
+import { planPreferences } from './rules/preferences.ts';
 import { isCompleted, type StudyTask } from './task.ts';
 import { findPostedQuestionId, trackQuestions, trackSimulation } from './unit-questions.ts';
 
@@ -62,7 +64,8 @@ const createMark = (kind: MarkKind, task: StudyTask, detail: string): Mark => ({
 
 function markSimulation(unit: Unit, history: StudyHistory): Mark {
   const { task, isWaiting, isPosted } = trackSimulation(unit.simulation, unit, history);
-  const completedAt = task.completedAt ?? history.learner.preferences?.earlierWork?.[unit.id]?.secondViewedAt;
+  const completedAt =
+    task.completedAt ?? planPreferences.of(history.learner).earlierWork?.[unit.id]?.secondViewedAt;
   const subject = task.title.replace('Simulation: ', '');
   const status = isPosted ? 'to play in the channel' : 'still to be posted';
   const detail = isWaiting && completedAt === undefined ? `${subject}, ${status}` : subject;

@@ -5,7 +5,14 @@ import { difference, differenceBy, sortBy } from 'es-toolkit/array';
 import { isRestDay } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { addDays } from '../../lib/time/index.ts';
-import { estimateReviewMinutes, type ReviewTally, tallyReviews } from '../practice/index.ts';
+import { interviewPreferences } from '../interview/index.ts';
+import { streakPreferences } from '../leaderboard/index.ts';
+import {
+  estimateReviewMinutes,
+  practicePreferences,
+  type ReviewTally,
+  tallyReviews,
+} from '../practice/index.ts';
 import { BEHAVIORAL_ROUND } from './behavioral-tasks.ts';
 import { createPlanCutter, type PlanCutter } from './cut.ts';
 import { type ActiveGoal, findActiveGoal } from './goal.ts';
@@ -13,6 +20,7 @@ import { loadStudyHistory, type StudyHistory, type StudyRequest } from './histor
 import { chooseRepeats, createRereadTask } from './last-week.ts';
 import { buildStudyList, OPENING_LESSONS, type StudyList } from './list.ts';
 import { type MarkedUnit, markUnits } from './marks.ts';
+import { planPreferences } from './rules/preferences.ts';
 import { buildSchedule, type ScheduledDay } from './schedule.ts';
 import { type CompletedStudyTask, getTaskKey, isCompleted, type StudyTask } from './task.ts';
 
@@ -64,7 +72,8 @@ async function buildPlan(
   request: StudyRequest,
 ): Promise<StudyPlan> {
   const { learner, now, today, skippedKeys } = history;
-  const { dayPlan, daysOffSchedules } = learner.preferences ?? {};
+  const { dayPlan } = planPreferences.of(learner);
+  const { daysOffSchedules } = streakPreferences.of(learner);
   const [{ dueToday, dueTodayCount: dueCount }, bookings] = await Promise.all([
     request.learning.getReviewLoad(learner, now),
     loadBookings(request),
@@ -74,7 +83,7 @@ async function buildPlan(
   const cutter = createPlanCutter({ ...goal, startedOn }, list, history);
   const { completedTasks } = cutter;
   const keptCut = cutter.cut(today);
-  const absence = learner.preferences?.goal && findAbsence(goal, list, keptCut, history);
+  const absence = practicePreferences.of(learner).goal && findAbsence(goal, list, keptCut, history);
   const schedule = buildSchedule(
     cutter,
     {
@@ -90,7 +99,7 @@ async function buildPlan(
     history,
   );
   const reread = createRereadTask(goal);
-  const isReread = schedule.length === 1 && learner.preferences?.rereadOn === today;
+  const isReread = schedule.length === 1 && planPreferences.of(learner).rereadOn === today;
   const closing = isReread || skippedKeys.has(getTaskKey(reread)) ? [] : [reread];
   const days = schedule.map((one) =>
     one === schedule.at(-1) ? { ...one, tasks: [...one.tasks, ...closing] } : one,
@@ -149,18 +158,21 @@ async function saveDays(
   today: string,
   { store, learner }: StudyRequest,
 ): Promise<void> {
-  const { dayPlan, planRestDays: savedDays = [] } = learner.preferences ?? {};
+  const { dayPlan } = planPreferences.of(learner);
+  const { planRestDays: savedDays = [] } = streakPreferences.of(learner);
   // A booking is left out, because it is saved by itself and can be canceled.
   const keys = first?.tasks.filter(({ bookedAt }) => bookedAt === undefined).map(getTaskKey) ?? [];
   const planRestDays = [
     ...savedDays.filter((day) => day <= today),
     ...later.filter(({ tasks }) => tasks.length === 0).map(({ day }) => day),
   ];
-  const changes = {
-    ...(dayPlan?.day !== today && keys.length > 0 && { dayPlan: { day: today, keys } }),
-    ...(planRestDays.join() !== savedDays.join() && { planRestDays }),
-  };
-  if (Object.keys(changes).length > 0) await store.learners.updatePreferences(learner.id, changes);
+  const changes = [
+    ...(dayPlan?.day !== today && keys.length > 0
+      ? [planPreferences.change({ dayPlan: { day: today, keys } })]
+      : []),
+    ...(planRestDays.join() !== savedDays.join() ? [streakPreferences.change({ planRestDays })] : []),
+  ];
+  if (changes.length > 0) await store.learners.updatePreferences(learner.id, ...changes);
 }
 
 const createReviewTask = (reviews: ReviewTally, day: string): StudyTask => ({
@@ -184,7 +196,7 @@ function findAbsence(
   const firstDayAway = addDays(lastActiveDay > startedOn ? lastActiveDay : startedOn, 1);
   if (firstDayAway >= history.today) return undefined;
   // They never saw the repeats if those were chosen since.
-  const chosenOn = history.toDay(history.learner.preferences?.repeats?.chosenAt ?? 0);
+  const chosenOn = history.toDay(interviewPreferences.of(history.learner).repeats?.chosenAt ?? 0);
   const cutter = createPlanCutter(goal, chosenOn < firstDayAway ? list : { ...list, repeats: [] }, history);
   const missedDays = buildSchedule(cutter, { today: firstDayAway }, history).filter(
     ({ day, tasks }) => day < history.today && tasks.length > 0,

@@ -1,4 +1,5 @@
 import { getWorkspaceScope } from '../../infra/db/index.ts';
+import { practicePreferences } from '../practice/index.ts';
 import type { ProgressOverview, UnitProgress } from './api.ts';
 import { createPlanCutter } from './cut.ts';
 import { measureMarks } from './marks.ts';
@@ -15,7 +16,8 @@ function measureProgress({
   list,
   history,
 }: StudyState): Pick<ProgressOverview, 'percent' | 'caption'> {
-  const { interviewDate = '', preferences: { goal } = {} } = history.learner;
+  const { interviewDate = '' } = history.learner;
+  const { goal } = practicePreferences.of(history.learner);
   const day = [goal?.startedOn ?? '', goal?.changedOn ?? '', ...list.completedTasks.map((task) => task.day)]
     .filter((one) => one < interviewDate)
     .sort()

@@ -1,4 +1,5 @@
 /** Without a plan, a unit's design review leads to its puzzle, until that is finished or skipped. A plan keeps its own order. */
+
 import { sortBy } from 'es-toolkit/array';
 import { createContinueButton } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
@@ -7,6 +8,7 @@ import type { Learner } from '../../infra/db/index.ts';
 import { findActiveGoal } from './goal.ts';
 import type { StudyState } from './plan.ts';
 import { trackPuzzle } from './problem-tasks.ts';
+import { planPreferences } from './rules/preferences.ts';
 import type { PlanSources } from './services.ts';
 import { getTaskKey, type StudyTask } from './task.ts';
 
@@ -37,9 +39,9 @@ export async function offerReviewPuzzle(
 ): Promise<Button | undefined> {
   const unit = listUnits().find((one) => getReviewId(one) === questionId);
   if (!unit || findActiveGoal(learner, now)) return undefined;
-  const isSkipped = learner.preferences?.skippedTasks?.includes(
-    getTaskKey({ kind: 'puzzle', id: unit.puzzle }),
-  );
+  const isSkipped = planPreferences
+    .of(learner)
+    .skippedTasks?.includes(getTaskKey({ kind: 'puzzle', id: unit.puzzle }));
   if (isSkipped || (await store.puzzlePlays.get(learner.id, unit.puzzle))?.score) return undefined;
   return { ...createContinueButton(unit.id), label: LABEL };
 }

@@ -1,12 +1,14 @@
 import { uniqBy } from 'es-toolkit/array';
 import { UserError } from '../../bot/command.ts';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
+import { practicePreferences } from '../practice/index.ts';
 import { BEHAVIORAL_ROUND } from './behavioral-tasks.ts';
 import { listRoundKeys } from './cut.ts';
 import { createRereadTask } from './last-week.ts';
 import { listSuggestions } from './next-task.ts';
 import { loadStudyPlan, loadStudyState, type StudyState } from './plan.ts';
 import { createFinalRound } from './problem-tasks.ts';
+import { planPreferences } from './rules/preferences.ts';
 import type { PlanContext } from './services.ts';
 import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
 
@@ -28,7 +30,7 @@ export async function setTaskSkipped(
     throw new UserError(
       'That interview is booked. Cancel it on its card first, or press *I can’t attend* on its reminder.',
     );
-  if (isSkipped === (learner.preferences?.skippedTasks ?? []).includes(key)) return context;
+  if (isSkipped === (planPreferences.of(learner).skippedTasks ?? []).includes(key)) return context;
   if (isSkipped && !task)
     throw new UserError(
       'That task is no longer in your plan. Open the plan again to see your current tasks.',
@@ -59,12 +61,19 @@ async function saveSkips(
   const { store, learner, now } = context;
   const updated = await store.transaction(async () => {
     // This write locks the learner, so two skips at once can't overwrite each other.
-    await store.learners.updatePreferences(learner.id, { dayPlan: null });
-    const { skippedTasks = [], goal } = (await store.learners.get(learner.id))?.preferences ?? {};
-    await store.learners.updatePreferences(learner.id, {
-      skippedTasks: [...skippedTasks.filter((key) => !keys.includes(key)), ...(areSkipped ? keys : [])],
-      ...(goal && { goal: { ...goal, changedOn: getLearnerStudyDate(learner, now()) } }),
-    });
+    await store.learners.updatePreferences(learner.id, planPreferences.change({ dayPlan: null }));
+    const locked = await store.learners.get(learner.id);
+    const { skippedTasks = [] } = planPreferences.of(locked);
+    const { goal } = practicePreferences.of(locked);
+    await store.learners.updatePreferences(
+      learner.id,
+      planPreferences.change({
+        skippedTasks: [...skippedTasks.filter((key) => !keys.includes(key)), ...(areSkipped ? keys : [])],
+      }),
+      practicePreferences.change({
+        goal: goal && { ...goal, changedOn: getLearnerStudyDate(learner, now()) },
+      }),
+    );
     return store.learners.get(learner.id);
   });
   return { ...context, learner: updated ?? learner };

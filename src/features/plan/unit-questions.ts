@@ -1,4 +1,5 @@
 /** A unit's five questions, the stories that ask its predictions, and the stand-ins that a plan asks while the group's season has yet to post them. */
+
 import { minBy } from 'es-toolkit/array';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Question, QuestionBank } from '../../content/questions/index.ts';
@@ -8,6 +9,7 @@ import { dailyActions } from '../daily/index.ts';
 import { listUnitsAhead } from '../season/index.ts';
 import { planActions } from './actions.ts';
 import type { StudyHistory } from './history.ts';
+import { planPreferences } from './rules/preferences.ts';
 import { findCompletionTime, type StudyTask } from './task.ts';
 
 const SIMULATION_MINUTES = 5;
@@ -61,7 +63,7 @@ export function trackSimulation(story: SimulationRef, unit: Unit, history: Study
   const { scenarioId, preset } = story;
   const isFirst = scenarioId === unit.simulation.scenarioId && preset === unit.simulation.preset;
   const id = history.learning.bank.getPrediction(story)?.id ?? '';
-  const earlier = history.learner.preferences?.earlierWork?.[unit.id];
+  const earlier = planPreferences.of(history.learner).earlierWork?.[unit.id];
   const completedAt = (isFirst ? earlier?.viewedAt : earlier?.secondViewedAt) ?? findAnswerTime(id, history);
   const isReserved = completedAt === undefined && history.exposure.reservedQuestionIds.has(id);
   const post = isReserved && id === findPostedQuestionId(history) ? history.predictionPost : undefined;
@@ -89,7 +91,7 @@ export function trackSimulation(story: SimulationRef, unit: Unit, history: Study
 export function trackQuestions({ id: unitId, title, questions }: Unit, history: StudyHistory) {
   const { firstAnswers, exposure, learner } = history;
   const findTime = (id = '') => findAnswerTime(id, history);
-  const earlier = learner.preferences?.earlierWork?.[unitId];
+  const earlier = planPreferences.of(learner).earlierWork?.[unitId];
   const findStandIn = (id: string) => exposure.season && getStandIns(history).get(id);
   const ids = questions.map(({ id }) => id);
   const openIds = ids.filter((id) => findTime(id) === undefined);

@@ -18,8 +18,8 @@ import { formatLongDate } from '../../lib/time/parse-and-format.ts';
 import { describeQuizOutcome } from '../course/index.ts';
 import type { ReminderPlanSource, UnitQuestionSource } from '../daily/index.ts';
 import type { InterviewUnitSource } from '../interview/index.ts';
-import { LEVEL_NAMES } from '../interview/index.ts';
-import { countDaysUntil, type StudyPlanAdvisor } from '../practice/index.ts';
+import { interviewPreferences, LEVEL_NAMES } from '../interview/index.ts';
+import { countDaysUntil, practicePreferences, type StudyPlanAdvisor } from '../practice/index.ts';
 import { planActions, WEAK_SPOTS_BUTTON } from './actions.ts';
 import { getWeeklyTaskMinutes, isCramPlan } from './calendar.ts';
 import { loadStudyHistory } from './history.ts';
@@ -81,8 +81,10 @@ function formatTitles(tasks: readonly StudyTask[], limit: number): string {
 
 /** Shown instead of a plan before there is one, on the day of the interview, and afterward. */
 export function buildNoPlanBlocks(learner: Learner, now: number): MessageBlock[] {
-  const { interviewDate, preferences } = learner;
-  const action = planActions.setup.id({ level: preferences?.goal?.level ?? preferences?.interviewLevel });
+  const { interviewDate } = learner;
+  const level =
+    practicePreferences.of(learner).goal?.level ?? interviewPreferences.of(learner).interviewLevel;
+  const action = planActions.setup.id({ level });
   if (interviewDate !== undefined && countDaysUntil(learner, interviewDate, now) === 0)
     return [
       heading('Your interview is today'),

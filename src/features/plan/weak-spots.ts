@@ -11,6 +11,7 @@ import { getSketchDraftName } from '../../lib/drafts.ts';
 import { createLessonFinder } from '../course/index.ts';
 import {
   buildStoryInventory,
+  interviewPreferences,
   loadLatestAdvice,
   loadProblemResults,
   type ProblemResult,
@@ -165,7 +166,7 @@ async function loadOutline(history: StudyHistory, context: PlanContext) {
     loadLatestAdvice(learner.id, context),
   ]);
   const rest = {
-    focus: canSender('use-focus', context) ? learner.preferences?.focus : undefined,
+    focus: canSender('use-focus', context) ? interviewPreferences.of(learner).focus : undefined,
     latestAdvice,
     topics: listWeakTopics(progress),
     bugs: describeWeakBugs(history),

@@ -58,6 +58,7 @@ export {
 export type { LearnerProgress } from './progress.ts';
 export { describeQuestionInput } from './question-view.ts';
 export { parseQuizAnswer, quizResponseSchema } from './response-schema.ts';
+export { practicePreferences, type StudyGoal } from './rules/preferences.ts';
 export {
   buildComparisonBlocks,
   buildSayItForm,

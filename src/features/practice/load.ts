@@ -8,6 +8,8 @@ import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
+import { streakPreferences } from '../leaderboard/index.ts';
+import { practicePreferences } from './rules/preferences.ts';
 import type { ReviewCard } from './store/cards.ts';
 import { isWrittenReview } from './written-reviews.ts';
 
@@ -45,14 +47,15 @@ export interface ReviewWorkload {
 }
 
 /** Unless the learner has set a limit, a study plan derives it from their hours per week. */
-export function getDailyReviewLimit({ preferences, interviewDate, easyDays }: Learner, day: string): number {
-  const hoursPerWeek =
-    interviewDate !== undefined && interviewDate >= day ? preferences?.goal?.hoursPerWeek : undefined;
+export function getDailyReviewLimit(learner: Learner, day: string): number {
+  const { interviewDate, easyDays } = learner;
+  const { goal, maxDailyReviews } = practicePreferences.of(learner);
+  const hoursPerWeek = interviewDate !== undefined && interviewDate >= day ? goal?.hoursPerWeek : undefined;
   const defaultLimit =
     hoursPerWeek === undefined
       ? DAILY_REVIEW_LIMITS.standard
       : Math.floor(((hoursPerWeek * 60) / 7) * REVIEW_SHARE_OF_STUDY_TIME * QUICK_REVIEWS_PER_MINUTE);
-  const limit = preferences?.maxDailyReviews ?? defaultLimit;
+  const limit = maxDailyReviews ?? defaultLimit;
   return easyDays?.includes(getIsoWeekday(day)) ? Math.ceil(limit / 2) : limit;
 }
 
@@ -131,7 +134,7 @@ export function computeReviewWorkload(
   let remaining = countAll(backlog) > 0 ? add(backlog, arrivals.get(0)) : NO_REVIEWS;
   while (countAll(remaining) > 0 && days < MAX_LOOKAHEAD_DAYS) {
     remaining = add(remaining, arrivals.get(++days));
-    if (!isRestDay(learner.preferences?.daysOffSchedules, addDays(date, days)))
+    if (!isRestDay(streakPreferences.of(learner).daysOffSchedules, addDays(date, days)))
       remaining = subtract(remaining, fitToLimit(remaining, getLimit(days)));
   }
   const nextDue = [...arrivals]

@@ -10,6 +10,7 @@ import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
 import { loadCurrentStreak } from '../leaderboard/index.ts';
 import type { LearningService } from './learning.ts';
 import { formatReviewBacklog, type ReviewWorkload } from './load.ts';
+import { practicePreferences } from './rules/preferences.ts';
 import type { AnswerRepository } from './store/answers.ts';
 import type { Review } from './store/reviews.ts';
 import type { PracticeSession } from './store/sessions.ts';
@@ -120,9 +121,12 @@ function formatUpcomingReviews(load: ReviewWorkload): string {
 /** A learner's first session ends with one request: for their time zone, or else to set up a plan. `/settings` has both. */
 async function buildSetupOffer({ id }: PracticeSession, context: SummaryContext): Promise<MessageBlock[]> {
   const { store, learner, now } = context;
-  const offeredInSession = learner.preferences?.planOfferedSessionId;
+  const offeredInSession = practicePreferences.of(learner).planOfferedSessionId;
   if (offeredInSession === undefined)
-    await store.learners.updatePreferences(learner.id, { planOfferedSessionId: id });
+    await store.learners.updatePreferences(
+      learner.id,
+      practicePreferences.change({ planOfferedSessionId: id }),
+    );
   else if (offeredInSession !== id) return [];
   if (learner.timezone === undefined) return buildTimezonePrompt(learner, now());
   if (learner.interviewDate) return [];

@@ -1,8 +1,7 @@
 /** Implements `PuzzlesApi`. */
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import * as z from 'zod';
-import { allowAll } from '../../bot/command.ts';
-import { defineEndpoints } from '../../bot/endpoints.ts';
+import { allowAll, defineEndpoints } from '../../bot/command.ts';
 import type { PuzzlesApi } from './api.ts';
 import { chooseNextPuzzle } from './next-puzzle.ts';
 import { actOnPuzzle, listPuzzleSummaries, openPuzzle } from './plays.ts';

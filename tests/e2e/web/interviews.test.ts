@@ -8,7 +8,7 @@ import Database from 'better-sqlite3';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { MAX_MESSAGE_LENGTH } from '../../../adapters/web/limits.ts';
-import { chooseDeepDives, getTopic } from '../../../src/features/interview/state/agenda.ts';
+import { chooseDeepDives, getTopic } from '../../../src/features/interview/rules/agenda.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../support/app/interviews.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
 import {

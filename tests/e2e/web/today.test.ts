@@ -10,6 +10,7 @@ import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/q
 import { listUnits } from '../../../src/content/syllabus.ts';
 import { toPresentedQuestion } from '../../../src/features/practice/asking.ts';
 import { createLearningService } from '../../../src/features/practice/index.ts';
+import { practicePreferences } from '../../../src/features/practice/rules/preferences.ts';
 import { createChatUser, DAY_MS } from '../../support/database/store.ts';
 import { qualifyForCertificate } from '../../support/exam/exam.ts';
 import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
@@ -267,9 +268,12 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     const { id } = await findLearner(page);
     const getDate = (days: number) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
     await store.learners.setStudyPlan(id, { interviewDate: getDate(50) });
-    await store.learners.updatePreferences(id, {
-      goal: { level: 4, hoursPerWeek: 6, startedOn: getDate(-9) },
-    });
+    await store.learners.updatePreferences(
+      id,
+      practicePreferences.change({
+        goal: { level: 4, hoursPerWeek: 6, startedOn: getDate(-9) },
+      }),
+    );
     await qualifyForCertificate(store, id, 'page:page');
     await page.goto('/');
     const welcome = (await page.getByText('Welcome back').boundingBox())!;

@@ -5,11 +5,11 @@
 
 import { beforeEach, expect, it } from 'vitest';
 import { splitActionId } from '../../../src/bot/action-id.ts';
-import { savedReplyCommand } from '../../../src/bot/saved-replies.ts';
 import { createAssistantTokens } from '../../../src/features/account/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import type { ModelTurnRequest } from '../../../src/infra/llm/interviewer-model.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
+import { savedReplyCommand } from '../../../src/pipeline/saved-replies.ts';
 import { qualifyForCertificate } from '../../support/exam/exam.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
 import { earnPoints, linkAccounts, play, startInterview } from '../../support/group/steps.ts';

@@ -18,8 +18,6 @@ import {
   type RequestContext,
   UserError,
 } from '../../../src/bot/command.ts';
-import { createInbox } from '../../../src/bot/inbox.ts';
-import { createBot } from '../../../src/bot/index.ts';
 import type { Inbox } from '../../../src/chat/adapter.ts';
 import { createNonDurableInbox } from '../../../src/chat/inbox.ts';
 import {
@@ -36,6 +34,8 @@ import {
 import { createConversationQueue } from '../../../src/chat/ordering.ts';
 import { getCurrentRequester, type Requester } from '../../../src/chat/request-context.ts';
 import { createStandaloneAppCluster } from '../../../src/infra/cluster/index.ts';
+import { createInbox } from '../../../src/pipeline/inbox.ts';
+import { createBot } from '../../../src/pipeline/index.ts';
 import { storeOrphanedEvent } from '../../support/app/orphaned-event.ts';
 import { openStore } from '../../support/database/engine.ts';
 import { buildCommandEvent } from '../../support/database/store.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { encodeDiscordForm } from '../../../adapters/discord/form.ts';
 import { encodeSlackModal } from '../../../adapters/slack/form.ts';
-import { assertFieldsAreComplete, fitFormToPlatform } from '../../../src/bot/form-limits.ts';
 import type { ChatEvent, Form, Platform } from '../../../src/chat/index.ts';
+import { assertFieldsAreComplete, fitFormToPlatform } from '../../../src/pipeline/form-limits.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { play } from '../../support/group/steps.ts';
 

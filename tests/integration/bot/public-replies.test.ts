@@ -7,8 +7,8 @@ import { getProblemCatalog, listAgendaQuestions, loadRubric } from '../../../src
 import { listJudgedTitles, requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 import { loadRecordingLibrary } from '../../../src/content/recordings/index.ts';
 import { getGlossary } from '../../../src/features/course/course.ts';
+import { NEW_DISCUSSION } from '../../../src/features/interview/rules/design.ts';
 import type { InterviewContext } from '../../../src/features/interview/services.ts';
-import { NEW_DISCUSSION } from '../../../src/features/interview/state/design.ts';
 import { buildInterviewerGuide } from '../../../src/features/interview/views/guide.ts';
 import {
   allCommands,

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { MINUTE_MS, requireDefined } from '@quorum/util';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
-import { TEAM_INTERVIEW_MINUTES } from '../../../src/features/leaderboard/rules.ts';
+import { TEAM_INTERVIEW_MINUTES } from '../../../src/features/leaderboard/rules/points.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { waitFor } from '../../support/runner/wait.ts';

@@ -3,7 +3,7 @@
 import { requireDefined } from '@quorum/util';
 import { getProblemCatalog, type Problem } from '../../../src/content/problems/index.ts';
 import { type ListedDesign, loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { getTopic } from '../../../src/features/interview/state/agenda.ts';
+import { getTopic } from '../../../src/features/interview/rules/agenda.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 
 export const getProblem = (id: string): Problem =>

@@ -15,7 +15,7 @@ import type { ChannelRef, ChatUser, Platform } from '../../../src/chat/index.ts'
 import { loadQuestionBank } from '../../../src/content/questions/index.ts';
 import type { DailyScheduler } from '../../../src/features/daily/index.ts';
 import { FEEDBACK_FOLLOW_UP } from '../../../src/features/interview/flows/conclude.ts';
-import { getClosingTime } from '../../../src/features/interview/state/lobby-rules.ts';
+import { getClosingTime } from '../../../src/features/interview/rules/lobby-rules.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toPlatformIdentity } from '../../../src/infra/db/index.ts';
 import { createTestCore, SAMPLE_CONTENT } from '../app/test-app.ts';

@@ -3,12 +3,12 @@
 import { onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import type { AppServices } from '../../../src/app/services.ts';
-import { createBot } from '../../../src/bot/index.ts';
-import { withWelcomeMessage } from '../../../src/bot/welcome.ts';
 import type { Bot, PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { createNonDurableInbox, type Inbox } from '../../../src/chat/inbox.ts';
 import type { Reply } from '../../../src/chat/index.ts';
 import { buildRoutine } from '../../../src/features/help/index.ts';
+import { createBot } from '../../../src/pipeline/index.ts';
+import { withWelcomeMessage } from '../../../src/pipeline/welcome.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../discord/index.ts';
 import { allCommands } from '../group/index.ts';

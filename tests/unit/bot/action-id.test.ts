@@ -8,7 +8,7 @@ import { dailyActions } from '../../../src/features/daily/actions.ts';
 import { examActions } from '../../../src/features/exam/actions.ts';
 import { exerciseActions } from '../../../src/features/exercises/actions.ts';
 import { mockInterviewActions } from '../../../src/features/interview/actions.ts';
-import { createInterviewState } from '../../../src/features/interview/state/design.ts';
+import { createInterviewState } from '../../../src/features/interview/rules/design.ts';
 import { buildInterviewStatusBlocks } from '../../../src/features/interview/views/design.ts';
 import { quizActions } from '../../../src/features/practice/actions.ts';
 import { simulateActions } from '../../../src/features/run-view/actions.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod';
 import type { CommandRegistry, RequestContext } from '../../../src/bot/command.ts';
-import { isCommandInThread, routeEvent } from '../../../src/bot/route.ts';
 import type { ChatEvent } from '../../../src/chat/index.ts';
+import { isCommandInThread, routeEvent } from '../../../src/pipeline/route.ts';
 
 const word = z.string().optional();
 const ownText = z.string().max(5000).optional();

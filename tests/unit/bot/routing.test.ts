@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { AppServices } from '../../../src/app/services.ts';
 import type { Command } from '../../../src/bot/command.ts';
-import { createBot } from '../../../src/bot/index.ts';
 import { type ChatEvent, privateReply, type Reply, text, toPlainText } from '../../../src/chat/index.ts';
 import { createConversationQueue } from '../../../src/chat/ordering.ts';
 import help from '../../../src/features/help/commands/index.ts';
+import { createBot } from '../../../src/pipeline/index.ts';
 import { recordedSayInputs, sampleDailyCommand, sayCommand } from './sample-commands.ts';
 
 function createTestBot(finished = new Set<string>()) {

@@ -6,12 +6,11 @@ import {
   defineTables,
   fetchFirstRow,
   hasRows,
-  type TableGroup,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
 import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
-import { mergeLearners } from './merge-learners.ts';
+import { type MergeRules, mergeLearners } from './merge-learners.ts';
 
 /** An `unknown` code may also be one that has expired. */
 export type LinkCodeRejection = 'unknown' | 'own-code' | 'too-many-guesses';
@@ -55,7 +54,7 @@ export type AccountLinkRepository = ReturnType<typeof createAccountLinkRepositor
  */
 export function createAccountLinkRepository(
   database: Database,
-  allTables: TableGroup,
+  mergeRules: MergeRules,
   flushAnswers: () => Promise<void>,
 ) {
   const { linkCodes, linkCodeGuesses } = accountLinkTables(database);
@@ -132,7 +131,7 @@ export function createAccountLinkRepository(
         if (typeof owner === 'string') return owner;
         // The older ID survives, because leaderboards break ties in favor of the learner who joined first.
         const pair = { targetId: Math.min(learner, owner), sourceId: Math.max(learner, owner) };
-        if (!(await mergeLearners(tx, allTables, pair, replay, toLocalDate))) return 'unknown';
+        if (!(await mergeLearners(tx, mergeRules, pair, replay, toLocalDate))) return 'unknown';
         // Both accounts' codes now belong to the merged learner, and neither may be used again.
         await tx.delete(linkCodes).where(eq(linkCodes.learner, pair.targetId));
         await revokeUnearnedCertificates(tx, pair.targetId, now);

@@ -17,6 +17,7 @@ import {
 import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
+import { interviewPreferences } from '../../interview/rules/preferences.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
 import { mergeWithinLimits, reducePoints } from '../../leaderboard/store/merge.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
@@ -38,6 +39,12 @@ interface LearnerMergePair {
   readonly sourceId: number;
 }
 
+/** What every feature has declared. `src/app/store` collects it. */
+export interface MergeRules {
+  readonly allTables: TableGroup;
+  mergePreferences(target: LearnerRow, source: LearnerRow): LearnerRow['preferences'];
+}
+
 /** Recomputes a question's card and points from its reviews. */
 type Replay = (reviews: readonly Review[]) => ReplayedCardHistory;
 
@@ -49,7 +56,7 @@ type Replay = (reviews: readonly Review[]) => ReplayedCardHistory;
  */
 export async function mergeLearners(
   tx: Transaction,
-  allTables: TableGroup,
+  { allTables, mergePreferences }: MergeRules,
   pair: LearnerMergePair,
   replay: Replay,
   toLocalDate: (timezone: string, at: number) => string,
@@ -103,7 +110,11 @@ export async function mergeLearners(
   await saveDisplacedTexts(tx, target, source);
   await rebuildDailyActivity(tx, targetId);
 
-  await updateLearner(tx, targetId, { timezone, ...mergeSettings(target, source) });
+  await updateLearner(tx, targetId, {
+    timezone,
+    ...mergeSettings(target, source),
+    preferences: mergePreferences(target, source),
+  });
   if (target.hidden !== source.hidden) {
     await deleteRepliesThatMayName(tx, targetId, ['share']);
     await withdrawThreadAnswers(tx, targetId);
@@ -134,7 +145,10 @@ async function reassignRows(
 /** Where both learners have a focus, or wrote about the same post or question, the source's text becomes a draft of the target's. */
 async function saveDisplacedTexts(tx: Transaction, target: LearnerRow, source: LearnerRow): Promise<void> {
   const [targetId, sourceId] = [target.id, source.id];
-  const [keptFocus, focus = keptFocus] = [target.preferences?.focus, source.preferences?.focus];
+  const [keptFocus, focus = keptFocus] = [
+    interviewPreferences.of(target).focus,
+    interviewPreferences.of(source).focus,
+  ];
   const displacedFocus = keptFocus && focus !== keptFocus ? focus : '';
   await tx.execute(sql`insert into drafts (learner, name, version, at, size, text)
     select ${targetId}, name, ${`linked-${sourceId}`}, at, length(text), text from (
@@ -147,37 +161,11 @@ async function saveDisplacedTexts(tx: Transaction, target: LearnerRow, source: L
     on conflict do nothing`);
 }
 
-function mergePreferences(target: LearnerRow['preferences'], source: LearnerRow['preferences']) {
-  if (!source || !target) return source ?? target;
-  // Where both have a setting or a focus, the target's is kept.
-  const merged = { ...source, ...target };
-  // The repeats were chosen for one plan's last week, so they go with that plan.
-  if (target.goal) merged.repeats = target.repeats;
-  if (source.partnerRequestedAt && target.partnerRequestedAt)
-    merged.partnerRequestedAt = Math.max(source.partnerRequestedAt, target.partnerRequestedAt);
-  for (const name of ['skippedTasks', 'planRestDays'] as const)
-    if (source[name] && target[name]) merged[name] = [...new Set([...target[name], ...source[name]])];
-  for (const [unitId, work] of Object.entries(source.earlierWork ?? {})) {
-    const own = target.earlierWork?.[unitId] ?? work;
-    merged.earlierWork = {
-      ...merged.earlierWork,
-      [unitId]: {
-        ...work,
-        ...own,
-        questionCount: Math.max(own.questionCount, work.questionCount),
-        isRead: own.isRead || work.isRead,
-      },
-    };
-  }
-  return merged;
-}
-
 const mergeSettings = (target: LearnerRow, source: LearnerRow): Partial<LearnerRow> => ({
   // A learner who asked to be hidden on one platform is hidden on all of them.
   hidden: target.hidden || source.hidden,
   interviewDate: target.interviewDate ?? source.interviewDate,
   easyDays: target.easyDays.length > 0 ? target.easyDays : source.easyDays,
-  preferences: mergePreferences(target.preferences, source.preferences),
   createdAt: Math.min(target.createdAt, source.createdAt),
 });
 

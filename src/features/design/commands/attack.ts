@@ -4,8 +4,7 @@ import { formatCountWithNoun } from '@quorum/util';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
-import { type ActionInteraction, allowAll } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import { type ActionInteraction, allowAll, defineEndpoints } from '../../../bot/command.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
 import { buttons, type Reply, reply, text } from '../../../chat/index.ts';
 import {

@@ -3,8 +3,7 @@
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { TEST_NAMES } from '@quorum/judge/verdict';
 import * as z from 'zod';
-import { allowAll } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints } from '../../../bot/command.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
 import { getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { stressJob } from '../jobs.ts';

@@ -1,7 +1,6 @@
 /** Implements `OwnProblemsApi`. The endpoints share their logic with `/design problem`. */
 import * as z from 'zod';
-import { allowAll } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints } from '../../../bot/command.ts';
 import type { OwnProblemsApi } from '../api.ts';
 import {
   auditOwnProblem,

@@ -3,8 +3,7 @@
 import { truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import { allowAll, getFormFieldValue } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints, getFormFieldValue } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft } from '../../../bot/form-drafts.ts';
 import { buttons, privateReply, text } from '../../../chat/index.ts';
 import { translationActions } from '../actions.ts';

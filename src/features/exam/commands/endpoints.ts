@@ -3,8 +3,12 @@
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import * as z from 'zod';
 import { assertFullAccountAccess } from '../../../bot/access.ts';
-import { type AuthorizationPolicy, allowAll, PermissionError } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import {
+  type AuthorizationPolicy,
+  allowAll,
+  defineEndpoints,
+  PermissionError,
+} from '../../../bot/command.ts';
 import {
   createAnswerFromOptionHashes,
   getQuestionKindHandler,

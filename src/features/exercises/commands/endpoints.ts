@@ -2,8 +2,7 @@
 
 import { requireDefined, truncate } from '@quorum/util';
 import * as z from 'zod';
-import { allowAll, UserError } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints, UserError } from '../../../bot/command.ts';
 import { API_CHEAT_SHEET, API_REFERENCE } from '../../../grader/api-reference.ts';
 import {
   type CodingExercise,

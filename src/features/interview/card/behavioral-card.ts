@@ -5,12 +5,12 @@ import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { behavioralActions } from '../actions.ts';
+import { formatBehavioralRoomId, getCurrentStory, nameRound } from '../rules/behavioral.ts';
+import { DESIGN_TRANSITION_TEXT, formatCurrentPrompt } from '../rules/behavioral-machine.ts';
+import { describeStoryTime } from '../rules/behavioral-timer.ts';
+import type { Card } from '../rules/card-posts.ts';
+import { describeOutage } from '../rules/clock.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { formatBehavioralRoomId, getCurrentStory, nameRound } from '../state/behavioral.ts';
-import { DESIGN_TRANSITION_TEXT, formatCurrentPrompt } from '../state/behavioral-machine.ts';
-import { describeStoryTime } from '../state/behavioral-timer.ts';
-import type { Card } from '../state/card-posts.ts';
-import { describeOutage } from '../state/clock.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   buildDesignReminder,

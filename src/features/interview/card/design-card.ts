@@ -17,7 +17,6 @@ import { findInterviewProblem, type Problem } from '../../../content/problems/in
 import { isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
-import type { InterviewServices } from '../services.ts';
 import {
   getSectionId,
   getTopic,
@@ -26,20 +25,21 @@ import {
   LEVEL_NAMES,
   listTopicIds,
   SECTIONS,
-} from '../state/agenda.ts';
-import type { Card, CardCue } from '../state/card-posts.ts';
-import { isLastTopic } from '../state/checklist.ts';
-import { describeOutage, getTimeLeft } from '../state/clock.ts';
-import { getCardPosts, type InterviewState, isTeamInterview, setCardPosts } from '../state/design.ts';
-import { isBriefRevealed } from '../state/design-transitions.ts';
-import { formatGivens } from '../state/facts.ts';
+} from '../rules/agenda.ts';
+import type { Card, CardCue } from '../rules/card-posts.ts';
+import { isLastTopic } from '../rules/checklist.ts';
+import { describeOutage, getTimeLeft } from '../rules/clock.ts';
+import { getCardPosts, type InterviewState, isTeamInterview, setCardPosts } from '../rules/design.ts';
+import { isBriefRevealed } from '../rules/design-transitions.ts';
+import { formatGivens } from '../rules/facts.ts';
 import {
   FEEDBACK_PERIOD_MS,
   FEEDBACK_REMINDER_MS,
   type InterviewParticipant,
   MAX_INTERVIEWERS,
   owesFeedback,
-} from '../state/participants.ts';
+} from '../rules/participants.ts';
+import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { highlightFirst } from '../views/controls.ts';
 import {

@@ -8,8 +8,8 @@ import { hashBlocks } from '../../../bot/outbox.ts';
 import type { Messenger } from '../../../chat/adapter.ts';
 import { type Button, buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { createKeyedQueue } from '../../../chat/ordering.ts';
+import type { Card, CardCue, CardMessage, CardPosts, PostedCard } from '../rules/card-posts.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Card, CardCue, CardMessage, CardPosts, PostedCard } from '../state/card-posts.ts';
 
 interface CardSnapshot {
   readonly channelRef: ChannelRef;

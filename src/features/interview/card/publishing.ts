@@ -7,9 +7,9 @@ import {
   isSilenced,
 } from '../../../bot/publishing.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
+import { isTeamInterview } from '../rules/design.ts';
+import type { RoundSetup } from '../rules/lobby.ts';
 import type { InterviewContext } from '../services.ts';
-import { isTeamInterview } from '../state/design.ts';
-import type { RoundSetup } from '../state/lobby.ts';
 import { loadInterview } from '../store/rounds.ts';
 
 /**

@@ -18,10 +18,10 @@ import {
 import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
+import { isHoldingThread } from '../rules/behavioral.ts';
+import { isInterviewOver } from '../rules/design.ts';
+import { isSharedPlace } from '../rules/lobby.ts';
 import type { InterviewContext } from '../services.ts';
-import { isHoldingThread } from '../state/behavioral.ts';
-import { isInterviewOver } from '../state/design.ts';
-import { isSharedPlace } from '../state/lobby.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { isDesign, loadPart } from '../store/rounds.ts';
 import { UNKNOWN_LIMIT } from '../views/controls.ts';

@@ -6,8 +6,8 @@ import { createOpenFormButtonReply } from '../../../chat/index.ts';
 import { recordAction } from '../flows/attendance.ts';
 import type { FormAuthor } from '../flows/form-authors.ts';
 import { isKnownNotToBe, type RoundIdArgs } from '../flows/form-authors.ts';
+import { getTimeLeft, recordActivity } from '../rules/clock.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { getTimeLeft, recordActivity } from '../state/clock.ts';
 import { findOwnParticipant } from '../store/rounds.ts';
 import {
   feedbackPolicy,

@@ -27,20 +27,20 @@ import { saveMove, saveMoveAndRespond } from '../flows/behavioral-turn.ts';
 import { findModel } from '../language-model/behavioral.ts';
 import { showEndOnCard } from '../lobby/advance.ts';
 import { parseTypedControl } from '../parsing/typed-controls.ts';
-import type { InterviewContext } from '../services.ts';
 import {
   findOpenModelFollowUp,
   getCurrentStory,
   hasHandledEvent,
   isRoundOver,
   parseThreadSubject,
-} from '../state/behavioral.ts';
+} from '../rules/behavioral.ts';
 import {
   type BehavioralRoundInput,
   describeEnd,
   formatCurrentPrompt,
   LISTENING_TEXT,
-} from '../state/behavioral-machine.ts';
+} from '../rules/behavioral-machine.ts';
+import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   findOwnParticipant,

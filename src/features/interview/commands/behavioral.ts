@@ -13,9 +13,9 @@ import { concludeIfOver } from '../flows/conclude.ts';
 import { announceFeedback, UNANNOUNCED_NOTE } from '../flows/feedback.ts';
 import { addFocusQuestion, readFocusResult } from '../flows/focus-sharing.ts';
 import { moveRoundToPrivate } from '../flows/private-place.ts';
+import { canPartnerJoin, hasHandledEvent, isRoundOver } from '../rules/behavioral.ts';
+import { searchPrinciples, toPrincipleSlug } from '../rules/behavioral-questions.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { canPartnerJoin, hasHandledEvent, isRoundOver } from '../state/behavioral.ts';
-import { searchPrinciples, toPrincipleSlug } from '../state/behavioral-questions.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadRound, loadWholeRound } from '../store/rounds.ts';
 import {

@@ -39,17 +39,17 @@ import { receiveDrawing } from '../flows/receive-drawing.ts';
 import { keepsThreadAfterEnd } from '../flows/timekeeper.ts';
 import { showEndOnCard } from '../lobby/advance.ts';
 import { parseTypedControl, type TypedControl } from '../parsing/typed-controls.ts';
-import type { InterviewContext } from '../services.ts';
-import { hasHandledEvent } from '../state/behavioral.ts';
+import { hasHandledEvent } from '../rules/behavioral.ts';
 import {
   getPosition,
   type InterviewState,
   isInterviewOver,
   isLedByQuorum,
   isTeamInterview,
-} from '../state/design.ts';
-import { assertCanMove } from '../state/design-machine.ts';
-import { canRequestTest, TEST_REQUEST } from '../state/test-offer.ts';
+} from '../rules/design.ts';
+import { assertCanMove } from '../rules/design-machine.ts';
+import { canRequestTest, TEST_REQUEST } from '../rules/test-offer.ts';
+import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord, TurnResult } from '../store/interviews.ts';
 import { findOwnParticipant, isDesign, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
 import { buildEndQuestion } from '../views/controls.ts';

@@ -9,8 +9,8 @@ import { buildImportReply, requireUnlockedTarget } from '../../design/index.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { findListeningLimit, NO_THREAD_LIMIT } from '../card/thread.ts';
 import { requireProblem } from '../flows/start-design.ts';
+import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
-import { isInterviewOver, isTeamInterview } from '../state/design.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import {
   findOwnParticipant,

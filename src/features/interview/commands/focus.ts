@@ -5,6 +5,7 @@ import { buttons, footnote, privateReply, type Reply, text } from '../../../chat
 import type { FocusSource } from '../debrief-api.ts';
 import { prepareFocusButton, saveFocus } from '../flows/focus.ts';
 import { buildReminderBlocks, findOwnRunningPart, shareFocus } from '../flows/focus-sharing.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext } from '../services.ts';
 import { loadLatestPart } from '../store/rounds.ts';
 import { formatFocus } from '../views/focus.ts';
@@ -23,14 +24,14 @@ export async function handleFocusForm(
   interaction: ActionInteraction,
   context: InterviewContext,
 ): Promise<Reply> {
-  const previous = context.learner.preferences?.focus;
+  const previous = interviewPreferences.of(context.learner).focus;
   const focus = await saveFocus(getFormFieldValue(interaction, 'focus'), context);
   // An empty form may be a slip, so the reply has the words that it cleared.
   if (!focus)
     return privateReply(
       text(previous ? formatFocus(previous, 'Your focus is cleared. It was') : 'You have no focus.'),
     );
-  const learner = { ...context.learner, preferences: { ...context.learner.preferences, focus } };
+  const learner = interviewPreferences.apply(context.learner, { focus });
   const part = await findOwnRunningPart(context);
   const reminder = part && !part.state.focus ? await buildReminderBlocks(part, { ...context, learner }) : [];
   return reminder.length > 0

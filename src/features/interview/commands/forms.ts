@@ -20,10 +20,10 @@ import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
 import { describeFigureFormat } from '../parsing/figures.ts';
+import { listEstimates, SECTIONS } from '../rules/agenda.ts';
+import { CLOSED_READBACK_MESSAGE } from '../rules/design-machine.ts';
+import { formatList } from '../rules/facts.ts';
 import type { InterviewContext } from '../services.ts';
-import { listEstimates, SECTIONS } from '../state/agenda.ts';
-import { CLOSED_READBACK_MESSAGE } from '../state/design-machine.ts';
-import { formatList } from '../state/facts.ts';
 import { loadInterview } from '../store/rounds.ts';
 import { findOwnDesign, loadDesignDraft, saveEnteredDesign, saveOwnDesign } from '../whiteboard/draft.ts';
 import {

@@ -9,11 +9,11 @@ import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewAction
 import { syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import { saveMove } from '../flows/design-turn.ts';
+import { REVIEW_TRACE_CUE_ID } from '../rules/cues.ts';
+import { isInterviewOver } from '../rules/design.ts';
+import type { InterviewMove } from '../rules/design-machine.ts';
+import { formatReplyText } from '../rules/effects.ts';
 import type { InterviewContext } from '../services.ts';
-import { REVIEW_TRACE_CUE_ID } from '../state/cues.ts';
-import { isInterviewOver } from '../state/design.ts';
-import type { InterviewMove } from '../state/design-machine.ts';
-import { formatReplyText } from '../state/effects.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterview, requireInterviewProblem } from '../store/rounds.ts';
 import { buildInterviewerGuide, createGuideReply, loadInterviewerGuide } from '../views/guide.ts';

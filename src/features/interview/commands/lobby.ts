@@ -20,10 +20,11 @@ import {
 } from '../lobby/change.ts';
 import { takeOwnTurn } from '../lobby/open.ts';
 import { startFromLobby } from '../lobby/start.ts';
+import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
+import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../rules/lobby-rules.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
+import { findRoundKind } from '../rules/round-kinds.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { findPartner, putFirst } from '../state/lobby-pairs.ts';
-import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../state/lobby-rules.ts';
-import { findRoundKind } from '../state/round-kinds.ts';
 import { buildLobbyCard, buildLobbySettings } from '../views/lobby-card.ts';
 import { lobbyCandidatePolicy, lobbyJoinPolicy, lobbyMemberPolicy, lobbyReaderPolicy } from './policies.ts';
 
@@ -61,7 +62,10 @@ function changeLevel({ args, selectedValues: [value] }: Press, context: Intervie
   return changeLobbySetup(
     args.lobbyId,
     async ({ learner }) => {
-      await context.store.learners.updatePreferences(learner, { interviewLevel: level });
+      await context.store.learners.updatePreferences(
+        learner,
+        interviewPreferences.change({ interviewLevel: level }),
+      );
       return { level };
     },
     context,

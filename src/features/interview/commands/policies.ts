@@ -8,13 +8,13 @@ import type { ChannelRef } from '../../../chat/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import type { DebriefRef, FocusSource } from '../debrief-api.ts';
 import { createExpiredError, loadLobby, NOT_CANDIDATE_TEXT } from '../lobby/change.ts';
+import { getCardAudience } from '../rules/card-posts.ts';
+import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
+import { isSharedPlace, type Lobby } from '../rules/lobby.ts';
+import { isCandidate, isInterviewer } from '../rules/lobby-pairs.ts';
+import { listPeople } from '../rules/lobby-rules.ts';
+import type { InterviewParticipant } from '../rules/participants.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { getCardAudience } from '../state/card-posts.ts';
-import { isInterviewOver, isTeamInterview } from '../state/design.ts';
-import { isSharedPlace, type Lobby } from '../state/lobby.ts';
-import { isCandidate, isInterviewer } from '../state/lobby-pairs.ts';
-import { listPeople } from '../state/lobby-rules.ts';
-import type { InterviewParticipant } from '../state/participants.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import {
   type BehavioralRoundRole,

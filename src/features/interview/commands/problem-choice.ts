@@ -15,10 +15,10 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { lobbyActions } from '../actions.ts';
 import { drawProblem } from '../flows/choose-problem.ts';
 import { changeLobbySetup } from '../lobby/change.ts';
+import { LEVEL_NAMES } from '../rules/agenda.ts';
+import type { RoundSetup } from '../rules/lobby.ts';
+import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
 import type { InterviewServices } from '../services.ts';
-import { LEVEL_NAMES } from '../state/agenda.ts';
-import type { RoundSetup } from '../state/lobby.ts';
-import { MAX_OWN_QUESTION_LENGTH } from '../state/round-kinds.ts';
 import { createOwnQuestion } from '../views/general-problems.ts';
 import { lobbyCandidatePolicy } from './policies.ts';
 

@@ -39,8 +39,8 @@ import {
 } from '../flows/saved-stories.ts';
 import { saveNewRound } from '../flows/start-behavioral.ts';
 import { findLatestAssessment, removeFollowUps } from '../flows/story-inventory.ts';
+import { formatThreadSubject, getCurrentStory, hasHandledEvent, isRoundOver } from '../rules/behavioral.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { formatThreadSubject, getCurrentStory, hasHandledEvent, isRoundOver } from '../state/behavioral.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadRound } from '../store/rounds.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';

@@ -15,10 +15,10 @@ import {
 import { isSameConversation } from '../card/thread.ts';
 import { buildReminderBlocks } from '../flows/focus-sharing.ts';
 import { buildTeamStatusBlocks } from '../flows/team-status.ts';
+import { getCardAudience } from '../rules/card-posts.ts';
+import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
+import { formatPrompt } from '../rules/design-transitions.ts';
 import type { InterviewContext } from '../services.ts';
-import { getCardAudience } from '../state/card-posts.ts';
-import { isInterviewOver, isTeamInterview } from '../state/design.ts';
-import { formatPrompt } from '../state/design-transitions.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import {
   isDesign,

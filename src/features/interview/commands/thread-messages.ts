@@ -3,9 +3,9 @@ import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts'
 import { findAskNotice, wasLedByModel } from '../debrief/model.ts';
 import { loadDebriefParts } from '../debrief/parts.ts';
 import { createAskButton } from '../debrief/view.ts';
+import { formatThreadSubject, hasHandledEvent, parseThreadSubject } from '../rules/behavioral.ts';
+import { isInterviewOver } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
-import { formatThreadSubject, hasHandledEvent, parseThreadSubject } from '../state/behavioral.ts';
-import { isInterviewOver } from '../state/design.ts';
 import { getPartRef, isDesign, loadPart } from '../store/rounds.ts';
 import { handleBehavioralThreadMessage } from './behavioral-moves.ts';
 import { replyToQuestion } from './debrief.ts';

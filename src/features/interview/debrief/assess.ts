@@ -3,8 +3,8 @@
 import { UserError } from '../../../bot/command.ts';
 import type { DebriefRef, DebriefRow } from '../debrief-api.ts';
 import { saveMove } from '../flows/design-turn.ts';
+import { recordSelfAssessment } from '../rules/story-assessment.ts';
 import type { InterviewContext } from '../services.ts';
-import { recordSelfAssessment } from '../state/story-assessment.ts';
 import { loadDebrief } from './load.ts';
 
 /** @throws UserError if the debrief has no such row. */

@@ -3,9 +3,9 @@
 import { sortBy, uniqBy } from 'es-toolkit';
 import { findInterviewProblem, type Problem, type RubricPoint } from '../../../content/problems/index.ts';
 import { type AnswerSummary, formatDeepDiveCardId, readTicks } from '../../practice/index.ts';
+import { isInterviewOver } from '../rules/design.ts';
+import { listPointResults } from '../rules/point-results.ts';
 import type { InterviewServices } from '../services.ts';
-import { isInterviewOver } from '../state/design.ts';
-import { listPointResults } from '../state/point-results.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import type { FinishedSketch } from '../store/sketches.ts';
 import { listSketchQuestions } from '../whiteboard/sketch.ts';

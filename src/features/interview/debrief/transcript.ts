@@ -3,8 +3,8 @@
 import { stripMarkdown } from '@quorum/util';
 import { formatUtcDateTime, toPlainText } from '../../../chat/index.ts';
 import { describeDrawing } from '../../../lib/drawing.ts';
+import { isInterviewOver } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
-import { isInterviewOver } from '../state/design.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterview } from '../store/rounds.ts';
 import { listFeedbackEntries } from '../views/feedback.ts';

@@ -6,8 +6,8 @@ import { joinWithOr } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
 import type { Problem } from '../../../content/problems/index.ts';
 import { breakLinks, type DesignSubmission } from '../../design/index.ts';
-import { listEstimates } from '../state/agenda.ts';
-import type { InterviewState } from '../state/design.ts';
+import { listEstimates } from '../rules/agenda.ts';
+import type { InterviewState } from '../rules/design.ts';
 import { summarizeVerdict } from '../whiteboard/submission.ts';
 
 const MAX_EARLIER_BUGS = 2;

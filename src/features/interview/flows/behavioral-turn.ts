@@ -1,9 +1,9 @@
 /** Saves a move in a behavioral round, and the language model's turn that follows it. */
 
 import { findModel, requestModelFollowUp } from '../language-model/behavioral.ts';
+import { hasHandledEvent } from '../rules/behavioral.ts';
+import { applyRoundMove, type BehavioralRoundInput } from '../rules/behavioral-machine.ts';
 import type { InterviewContext } from '../services.ts';
-import { hasHandledEvent } from '../state/behavioral.ts';
-import { applyRoundMove, type BehavioralRoundInput } from '../state/behavioral-machine.ts';
 import { createRoundNotFoundError } from '../store/rounds.ts';
 import { startDesignIfReached } from './amazon-handover.ts';
 import { recordAction, recordAnswer } from './attendance.ts';

@@ -6,9 +6,9 @@ import { getProblemCatalog, type InterviewLevel, type Problem } from '../../../c
 import { listUnits } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { loadExposure } from '../../season/index.ts';
+import { getTargetLevel } from '../rules/agenda.ts';
+import type { Turn } from '../rules/lobby.ts';
 import type { InterviewServices } from '../services.ts';
-import { getTargetLevel } from '../state/agenda.ts';
-import type { Turn } from '../state/lobby.ts';
 
 /**
  * Draws a problem that a candidate hasn't seen and that is often asked at their level. It leaves their group's problems

@@ -2,10 +2,10 @@
 
 import { type Learner, ONLY_MESSAGE } from '../../../infra/db/index.ts';
 import { recordAchievement, recordPractice } from '../../practice/index.ts';
+import { abandonRound, type BehavioralRoundState } from '../rules/behavioral.ts';
+import { hasWholeStory, isDesignCompleted, isTeamRoundCompleted } from '../rules/credit-rules.ts';
+import { beganAsTeam } from '../rules/design.ts';
 import type { InterviewServices } from '../services.ts';
-import { abandonRound, type BehavioralRoundState } from '../state/behavioral.ts';
-import { hasWholeStory, isDesignCompleted, isTeamRoundCompleted } from '../state/credit-rules.ts';
-import { beganAsTeam } from '../state/design.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRepository } from '../store/interviews.ts';
 import {

@@ -2,9 +2,9 @@
 
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { isDeepDiveRecalled, recordDeepDiveResult } from '../../practice/index.ts';
+import { type InterviewState, isInterviewOver } from '../rules/design.ts';
+import { countRevisions, listPointResults } from '../rules/point-results.ts';
 import type { InterviewServices } from '../services.ts';
-import { type InterviewState, isInterviewOver } from '../state/design.ts';
-import { countRevisions, listPointResults } from '../state/point-results.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 
 /** A point that wasn't assessed counts neither way, so a question isn't recalled while an essential one is open. */

@@ -7,10 +7,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../../bot/command.ts';
 import { getRemainingReplyDelayMs } from '../language-model/debounce.ts';
 import { computeReply } from '../language-model/reply.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../rules/design.ts';
+import { applyInterviewMove, type InterviewMove } from '../rules/design-machine.ts';
+import type { Transition } from '../rules/effects.ts';
 import type { InterviewContext } from '../services.ts';
-import { type InterviewState, isInterviewOver, isTeamInterview } from '../state/design.ts';
-import { applyInterviewMove, type InterviewMove } from '../state/design-machine.ts';
-import type { Transition } from '../state/effects.ts';
 import {
   type InterviewRecord,
   listReplyEffects,

@@ -3,9 +3,9 @@
 import { MINUTE_MS, WEEK_MS } from '@quorum/util';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { syncRoundCard } from '../card/sync.ts';
+import type { FeedbackStage } from '../rules/design.ts';
+import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../rules/participants.ts';
 import type { InterviewServices } from '../services.ts';
-import type { FeedbackStage } from '../state/design.ts';
-import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../state/participants.ts';
 import { isDesign, loadPart, type RoundPart, updatePart } from '../store/rounds.ts';
 import { FEEDBACK_FOLLOW_UP } from './conclude.ts';
 import { prepareFeedbackForms } from './feedback.ts';

@@ -20,10 +20,10 @@ import { findInterviewProblem, type Problem } from '../../../content/problems/in
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../rules/design.ts';
+import { type InterviewParticipant, isFeedbackClosed, owesFeedback } from '../rules/participants.ts';
+import { describeBar, listPointResults } from '../rules/point-results.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { type InterviewState, isInterviewOver, isTeamInterview } from '../state/design.ts';
-import { type InterviewParticipant, isFeedbackClosed, owesFeedback } from '../state/participants.ts';
-import { describeBar, listPointResults } from '../state/point-results.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { findOwnParticipant, loadInterview, type RoundPart } from '../store/rounds.ts';
 import { createFeedbackButton } from '../views/design.ts';

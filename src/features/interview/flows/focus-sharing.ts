@@ -25,7 +25,6 @@ import { mockInterviewActions } from '../actions.ts';
 import type { DebriefRef, FocusReminder } from '../debrief-api.ts';
 import { findModel } from '../language-model/behavioral.ts';
 import { listFocusNotes } from '../language-model/focus.ts';
-import type { InterviewContext, InterviewServices } from '../services.ts';
 import {
   addFocusReaders,
   FOCUS_RESULT_LABELS,
@@ -34,7 +33,9 @@ import {
   type FocusResult,
   findSharedFocus,
   parseFocusResult,
-} from '../state/focus.ts';
+} from '../rules/focus.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
 import {
   getPartRef,
   isDesign,
@@ -92,7 +93,7 @@ export async function describeReminder(
   // Rehearsing a saved story is no interview.
   const isPractice = !isDesign(part) && part.state.savedStoryId !== undefined;
   if (part.learner !== learner.id || isPartOver(part, now()) || isPractice) return undefined;
-  const { text: focus = learner.preferences?.focus, readers = [] } = part.state.focus ?? {};
+  const { text: focus = interviewPreferences.of(learner).focus, readers = [] } = part.state.focus ?? {};
   const advice = focus ? undefined : await loadLatestAdvice(learner.id, context);
   if (!canSender('use-focus', context))
     return focus ? { text: ASSISTANT_REMINDERS.focus } : advice && { text: ASSISTANT_REMINDERS.advice };
@@ -177,7 +178,7 @@ export async function shareFocus(part: RoundPart, context: InterviewContext): Pr
   const { learner, now } = context;
   if (isPartOver(part, now()))
     throw new UserError('That interview is over. You can share your focus when your next one starts.');
-  const focus = part.state.focus?.text ?? learner.preferences?.focus;
+  const focus = part.state.focus?.text ?? interviewPreferences.of(learner).focus;
   if (!focus) throw new UserError('You have no focus to share. You can set one in any debrief.');
   const shared = { text: focus, readers: await listLeaders(part, context) };
   if (shared.readers.length === 0)

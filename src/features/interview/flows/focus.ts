@@ -9,8 +9,9 @@ import type { Learner } from '../../../infra/db/index.ts';
 import { readMemberText } from '../../practice/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import type { FocusSource } from '../debrief-api.ts';
+import { FOCUS_HINT, FOCUS_LABEL, MAX_FOCUS_LENGTH } from '../rules/focus.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { FOCUS_HINT, FOCUS_LABEL, MAX_FOCUS_LENGTH } from '../state/focus.ts';
 import { type AdviceServices, loadAdvice, loadLatestAdvice } from '../views/advice.ts';
 import { formatAdvice, formatFocus } from '../views/focus.ts';
 
@@ -52,7 +53,7 @@ export async function prepareFocusButton(
   services: FocusFormServices,
   source: FocusSource = {},
 ): Promise<Button> {
-  const focus = learner.preferences?.focus;
+  const focus = interviewPreferences.of(learner).focus;
   const advice = await describeFormAdvice(learner, source, services);
   await cacheLearnerFormText(learner.id, getFormTextName(source), advice, services);
   await cacheLearnerFormText(learner.id, CURRENT_FOCUS_NAME, describeCurrentFocus(focus), services);
@@ -101,7 +102,10 @@ export async function saveFocus(words: string, context: InterviewContext): Promi
     throw new UserError(
       `A focus can have up to ${MAX_FOCUS_LENGTH} characters, but you entered ${length}. Please shorten it.`,
     );
-  await context.store.learners.updatePreferences(context.learner.id, { focus: focus || null });
+  await context.store.learners.updatePreferences(
+    context.learner.id,
+    interviewPreferences.change({ focus: focus || null }),
+  );
   await cacheLearnerFormText(context.learner.id, CURRENT_FOCUS_NAME, describeCurrentFocus(focus), context);
   return focus || undefined;
 }

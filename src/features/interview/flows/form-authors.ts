@@ -7,8 +7,8 @@ import { compact, isEqual, pick } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
 import type { ChatUser } from '../../../chat/index.ts';
 import { type PlatformIdentity, toPlatformIdentity } from '../../../infra/db/index.ts';
+import { FEEDBACK_PERIOD_MS } from '../rules/participants.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { FEEDBACK_PERIOD_MS } from '../state/participants.ts';
 import type { RoundPart } from '../store/rounds.ts';
 import { getPartRef, isDesign } from '../store/rounds.ts';
 

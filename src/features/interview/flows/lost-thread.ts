@@ -6,13 +6,13 @@ import type { RemovedChannelPredicate } from '../../../bot/command.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
+import { nameRound, updateAmazonPart } from '../rules/behavioral.ts';
+import { formatCurrentPrompt } from '../rules/behavioral-machine.ts';
+import { resumeStories } from '../rules/behavioral-timer.ts';
+import { setClockStatus } from '../rules/clock.ts';
+import { isInterviewOver } from '../rules/design.ts';
+import { endInterview } from '../rules/design-transitions.ts';
 import type { InterviewServices } from '../services.ts';
-import { nameRound, updateAmazonPart } from '../state/behavioral.ts';
-import { formatCurrentPrompt } from '../state/behavioral-machine.ts';
-import { resumeStories } from '../state/behavioral-timer.ts';
-import { setClockStatus } from '../state/clock.ts';
-import { isInterviewOver } from '../state/design.ts';
-import { endInterview } from '../state/design-transitions.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   getSubject,

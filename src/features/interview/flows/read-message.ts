@@ -6,7 +6,7 @@ import type { JobRunner } from '../../../infra/workers/job.ts';
 import { listTextsToEmbedJob, type MessageReading, readMessageJob } from '../jobs.ts';
 import { listFactExamples } from '../parsing/clarifying-questions.ts';
 import { embedTexts } from '../parsing/similarity.ts';
-import type { InterviewState } from '../state/design.ts';
+import type { InterviewState } from '../rules/design.ts';
 
 interface ReadingModels {
   readonly embeddings?: EmbeddingModel;

@@ -16,11 +16,11 @@ import {
   findListeningLimit,
   isSameConversation,
 } from '../card/thread.ts';
+import { getTargetLevel } from '../rules/agenda.ts';
+import { createRound, formatThreadSubject, isRoundOver, nameRound } from '../rules/behavioral.ts';
+import { type Principle, searchPrinciples, toPrincipleSlug } from '../rules/behavioral-questions.ts';
+import type { RoundSetup } from '../rules/lobby.ts';
 import type { InterviewContext } from '../services.ts';
-import { getTargetLevel } from '../state/agenda.ts';
-import { createRound, formatThreadSubject, isRoundOver, nameRound } from '../state/behavioral.ts';
-import { type Principle, searchPrinciples, toPrincipleSlug } from '../state/behavioral-questions.ts';
-import type { RoundSetup } from '../state/lobby.ts';
 import { buildOpeningBlocks, buildPromptBlocks } from '../views/behavioral.ts';
 import { listPastRounds } from '../views/behavioral-history.ts';
 import { recordPresence } from './attendance.ts';

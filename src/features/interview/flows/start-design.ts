@@ -34,23 +34,23 @@ import {
   createInterviewThread,
   findListeningLimit,
 } from '../card/thread.ts';
-import type { InterviewContext } from '../services.ts';
 import {
   chooseDeepDives,
   getTargetLevel,
   getTopic,
   type InterviewMinutes,
   LEVEL_NAMES,
-} from '../state/agenda.ts';
-import { sayQuestion } from '../state/cues.ts';
+} from '../rules/agenda.ts';
+import { sayQuestion } from '../rules/cues.ts';
 import {
   createInterviewState,
   type Interviewer,
   type InterviewState,
   isTeamInterview,
-} from '../state/design.ts';
-import { formatPrompt } from '../state/design-transitions.ts';
-import { getTeamFormat, MAX_INTERVIEWERS } from '../state/participants.ts';
+} from '../rules/design.ts';
+import { formatPrompt } from '../rules/design-transitions.ts';
+import { getTeamFormat, MAX_INTERVIEWERS } from '../rules/participants.ts';
+import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
 import { formatHowToAnswer } from '../views/controls.ts';

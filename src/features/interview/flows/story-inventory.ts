@@ -4,9 +4,9 @@ import { truncateAtWord } from '@quorum/util';
 import { partition } from 'es-toolkit/array';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import type { StoryAssessment, StoryContent, StoryInventory } from '../api.ts';
-import { type BehavioralStory, listExchanges, listToldStories } from '../state/behavioral.ts';
-import { findQuestion } from '../state/behavioral-questions.ts';
-import { listUnmetCriteria } from '../state/story-assessment.ts';
+import { type BehavioralStory, listExchanges, listToldStories } from '../rules/behavioral.ts';
+import { findQuestion } from '../rules/behavioral-questions.ts';
+import { listUnmetCriteria } from '../rules/story-assessment.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';
 

@@ -16,8 +16,8 @@ import {
 import { buildVerdictBlocks, ORIGIN_LABELS } from '../../design/index.ts';
 import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
 import { describePeople, listJoinButtons, listTeamControls, loadTeamInterview } from '../card/design-card.ts';
+import { isInterviewOver } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
-import { isInterviewOver } from '../state/design.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
 import {

@@ -7,12 +7,12 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { DEFAULT_TURN_TIMEOUT_MS } from '../../../infra/llm/interviewer-model.ts';
 import { settleAll } from '../../../lib/settle.ts';
 import { syncRoundCard } from '../card/sync.ts';
+import { getSectionId } from '../rules/agenda.ts';
+import { isHoldingThread } from '../rules/behavioral.ts';
+import { tickStories } from '../rules/behavioral-timer.ts';
+import { addTime, describeLimit, type TimeCall, tickClock } from '../rules/clock.ts';
+import { say } from '../rules/effects.ts';
 import type { InterviewServices } from '../services.ts';
-import { getSectionId } from '../state/agenda.ts';
-import { isHoldingThread } from '../state/behavioral.ts';
-import { tickStories } from '../state/behavioral-timer.ts';
-import { addTime, describeLimit, type TimeCall, tickClock } from '../state/clock.ts';
-import { say } from '../state/effects.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { type InterviewRecord, toReplyLines } from '../store/interviews.ts';
 import {

@@ -1,7 +1,6 @@
 /** Has the operator's language model press on a story and give feedback on it. It sees one story at a time. */
 
 import * as z from 'zod';
-import type { InterviewContext } from '../services.ts';
 import {
   type BehavioralRoundState,
   type BehavioralStory,
@@ -10,9 +9,10 @@ import {
   listToldStories,
   requireQuestion,
   updateStory,
-} from '../state/behavioral.ts';
-import { EXPECTED_SCOPE, findQuestion, MODEL_FOLLOW_UPS } from '../state/behavioral-questions.ts';
-import { createFeedback, FEEDBACK_INSTRUCTIONS, notesSchema } from '../state/story-feedback.ts';
+} from '../rules/behavioral.ts';
+import { EXPECTED_SCOPE, findQuestion, MODEL_FOLLOW_UPS } from '../rules/behavioral-questions.ts';
+import { createFeedback, FEEDBACK_INSTRUCTIONS, notesSchema } from '../rules/story-feedback.ts';
+import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { addFocus } from './focus.ts';
 

@@ -2,7 +2,6 @@
 
 import { formatVerdict } from '@quorum/judge/report';
 import type { Problem, Topic } from '../../../content/problems/index.ts';
-import type { InterviewContext } from '../services.ts';
 import {
   describeExpectations,
   formatPoint,
@@ -11,11 +10,12 @@ import {
   listEstimates,
   listMisconceptions,
   listTopicIds,
-} from '../state/agenda.ts';
-import { findNextTopicId, isTopicOpen } from '../state/checklist.ts';
-import { getDiscussion, type InterviewState, isInterviewOver } from '../state/design.ts';
-import { hasDesignTask } from '../state/design-transitions.ts';
-import { formatList } from '../state/facts.ts';
+} from '../rules/agenda.ts';
+import { findNextTopicId, isTopicOpen } from '../rules/checklist.ts';
+import { getDiscussion, type InterviewState, isInterviewOver } from '../rules/design.ts';
+import { hasDesignTask } from '../rules/design-transitions.ts';
+import { formatList } from '../rules/facts.ts';
+import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { formatInterviewTimeLeft } from '../views/design.ts';
 import { describeDrawingForModel } from '../whiteboard/drawing.ts';

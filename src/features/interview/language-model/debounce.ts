@@ -3,7 +3,7 @@
  * immediately and all are answered together after a pause.
  */
 
-import type { InterviewState } from '../state/design.ts';
+import type { InterviewState } from '../rules/design.ts';
 
 /**
  * The interviewer waits longer after a message that looks unfinished, because the next line takes a few

@@ -14,21 +14,21 @@ import {
 } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { requestTranslation } from '../../design/index.ts';
-import type { InterviewContext } from '../services.ts';
-import { getTopic } from '../state/agenda.ts';
-import { addTime } from '../state/clock.ts';
+import { getTopic } from '../rules/agenda.ts';
+import { addTime } from '../rules/clock.ts';
 import {
   getModelReview,
   type InterviewState,
   isInterviewOver,
   updateDiscussion,
   wasDiscussed,
-} from '../state/design.ts';
-import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../state/design-machine.ts';
-import { revealTrace } from '../state/design-transitions.ts';
-import { prependEffects, say, type Transition } from '../state/effects.ts';
-import { recordAnswer, respond } from '../state/scripted-interviewer.ts';
-import { addTestOffer, TEST_REQUEST } from '../state/test-offer.ts';
+} from '../rules/design.ts';
+import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../rules/design-machine.ts';
+import { revealTrace } from '../rules/design-transitions.ts';
+import { prependEffects, say, type Transition } from '../rules/effects.ts';
+import { recordAnswer, respond } from '../rules/scripted-interviewer.ts';
+import { addTestOffer, TEST_REQUEST } from '../rules/test-offer.ts';
+import type { InterviewContext } from '../services.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
 import { createTranslationMove, loadTranslationSource } from '../whiteboard/translation.ts';
 import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';

@@ -9,10 +9,10 @@ import * as z from 'zod';
 import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
 import { containsQuote } from '../parsing/quotes.ts';
 import { countWords } from '../parsing/sentences.ts';
-import { getTopic, listAllTopicIds, listTopicIds } from '../state/agenda.ts';
-import { getDiscussion, updateDiscussion } from '../state/design.ts';
-import { cleanQuote } from '../state/facts.ts';
-import { FOCUS_RESULTS, findSharedFocus } from '../state/focus.ts';
+import { getTopic, listAllTopicIds, listTopicIds } from '../rules/agenda.ts';
+import { getDiscussion, updateDiscussion } from '../rules/design.ts';
+import { cleanQuote } from '../rules/facts.ts';
+import { FOCUS_RESULTS, findSharedFocus } from '../rules/focus.ts';
 import { markPushback, nextQuestion } from './topics.ts';
 import type { InterviewerAction } from './working-copy.ts';
 

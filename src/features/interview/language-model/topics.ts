@@ -2,10 +2,10 @@
 
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
-import { getTopic, listAllTopicIds, OPENING_TOPIC_IDS } from '../state/agenda.ts';
-import { type InterviewState, isInterviewOver, wasDiscussed } from '../state/design.ts';
-import { openNextTopic, openTopic, revealReviewTrace } from '../state/design-transitions.ts';
-import { dismissPushback, recordAnswer } from '../state/scripted-interviewer.ts';
+import { getTopic, listAllTopicIds, OPENING_TOPIC_IDS } from '../rules/agenda.ts';
+import { type InterviewState, isInterviewOver, wasDiscussed } from '../rules/design.ts';
+import { openNextTopic, openTopic, revealReviewTrace } from '../rules/design-transitions.ts';
+import { dismissPushback, recordAnswer } from '../rules/scripted-interviewer.ts';
 import type { InterviewerAction, WorkingCopy } from './working-copy.ts';
 
 /** @throws InvalidInputError if the interview is over, or if its agenda has no such topic. */

@@ -1,8 +1,8 @@
 import type * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
+import type { InterviewState } from '../rules/design.ts';
+import type { InterviewEffect } from '../rules/effects.ts';
 import type { InterviewContext } from '../services.ts';
-import type { InterviewState } from '../state/design.ts';
-import type { InterviewEffect } from '../state/effects.ts';
 
 /** A copy of an interview. Actions change it, and their caller saves it. */
 export interface WorkingCopy {

@@ -4,9 +4,8 @@ import { deliverDueMessages } from '../../../bot/outbox.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { drawProblem } from '../flows/choose-problem.ts';
-import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyChange } from '../state/lobby.ts';
-import { findPartner, reopenLobby } from '../state/lobby-pairs.ts';
+import type { Lobby, LobbyChange } from '../rules/lobby.ts';
+import { findPartner, reopenLobby } from '../rules/lobby-pairs.ts';
 import {
   cancelLobby,
   getDueChange,
@@ -14,7 +13,8 @@ import {
   LOBBY_RETENTION_MS,
   listPeople,
   unseatInterviewers,
-} from '../state/lobby-rules.ts';
+} from '../rules/lobby-rules.ts';
+import type { InterviewServices } from '../services.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import type { RoundPart } from '../store/rounds.ts';
 import { getRoundKey, loadRoundByKey } from '../store/rounds.ts';

@@ -17,11 +17,11 @@ import {
 } from '../../../lib/time/index.ts';
 import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { lobbyActions } from '../actions.ts';
+import type { Lobby } from '../rules/lobby.ts';
+import { canBookIn } from '../rules/lobby.ts';
+import { canAcceptTime, findPartner, getSide } from '../rules/lobby-pairs.ts';
+import { announce, bookTime, needsProblem } from '../rules/lobby-rules.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { Lobby } from '../state/lobby.ts';
-import { canBookIn } from '../state/lobby.ts';
-import { canAcceptTime, findPartner, getSide } from '../state/lobby-pairs.ts';
-import { announce, bookTime, needsProblem } from '../state/lobby-rules.ts';
 import { changeLobby, loadLobby, lockOpenLobby } from './change.ts';
 
 type Proposal = ActionInteraction<{ readonly lobbyId: number; readonly timezone: string }>;

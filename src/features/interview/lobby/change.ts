@@ -8,9 +8,8 @@ import { runExclusively } from '../card/live-card.ts';
 import { assertCanShowSetup } from '../card/publishing.ts';
 import { isSameConversation } from '../card/thread.ts';
 import { drawNextTurn } from '../flows/choose-problem.ts';
-import type { InterviewContext, InterviewServices } from '../services.ts';
-import { canBookIn, type Lobby, type LobbyChange, type RoundSetup } from '../state/lobby.ts';
-import { findPartner, putFirst } from '../state/lobby-pairs.ts';
+import { canBookIn, type Lobby, type LobbyChange, type RoundSetup } from '../rules/lobby.ts';
+import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
 import {
   announce,
   isLobbyOpen,
@@ -18,7 +17,8 @@ import {
   listPeople,
   seatInterviewer,
   unseatInterviewers,
-} from '../state/lobby-rules.ts';
+} from '../rules/lobby-rules.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
 import { buildLobbyCard, buildLobbySettings, countSeats, hasFreeSeat } from '../views/lobby-card.ts';
 import { directNotice, publicNotice } from './direct-notices.ts';
 import { partnerRequest } from './partner-request.ts';

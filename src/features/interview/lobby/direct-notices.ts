@@ -19,10 +19,10 @@ import {
 } from '../../../chat/index.ts';
 import { isGeneralProblem } from '../../../content/problems/index.ts';
 import type { OutboxMessage } from '../../../infra/db/index.ts';
+import type { Lobby, LobbyNotice } from '../rules/lobby.ts';
+import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
+import { isOpenStage, lacksChannel } from '../rules/lobby-rules.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyNotice } from '../state/lobby.ts';
-import { findPartner, putFirst } from '../state/lobby-pairs.ts';
-import { isOpenStage, lacksChannel } from '../state/lobby-rules.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { createCalendarFile } from '../views/calendar.ts';
 import { createLobbyButton, loadPeople } from '../views/lobby-card.ts';

@@ -24,12 +24,13 @@ import { assertThreadIsFree, isSameConversation } from '../card/thread.ts';
 import { drawNextTurn, drawProblem } from '../flows/choose-problem.ts';
 import { addReminder } from '../flows/focus-sharing.ts';
 import { buildAlreadyRunningReply } from '../flows/start-design.ts';
+import { getTargetLevel } from '../rules/agenda.ts';
+import type { Lobby, RoundSetup } from '../rules/lobby.ts';
+import { canBookIn, isSharedPlace } from '../rules/lobby.ts';
+import { findPartner, reopenLobby } from '../rules/lobby-pairs.ts';
+import { isLobbyOpen, LOBBY_RETENTION_MS, listPeople, needsProblem } from '../rules/lobby-rules.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext } from '../services.ts';
-import { getTargetLevel } from '../state/agenda.ts';
-import type { Lobby, RoundSetup } from '../state/lobby.ts';
-import { canBookIn, isSharedPlace } from '../state/lobby.ts';
-import { findPartner, reopenLobby } from '../state/lobby-pairs.ts';
-import { isLobbyOpen, LOBBY_RETENTION_MS, listPeople, needsProblem } from '../state/lobby-rules.ts';
 import { getRoundKey, listInterviewers, loadFinishedInterview } from '../store/rounds.ts';
 import { buildLobbyCard, countSeats, formatBoldName, loadPeople } from '../views/lobby-card.ts';
 import { buildMentionBlocks } from '../views/names.ts';
@@ -53,7 +54,10 @@ export async function requestRound(
   const { people, ...choices } = await parseStartOptions(options, context);
   const interviewers = await resolveNamedPeople(people, countSeats(choices.round), context);
   if (choices.level)
-    await context.store.learners.updatePreferences(context.learner.id, { interviewLevel: choices.level });
+    await context.store.learners.updatePreferences(
+      context.learner.id,
+      interviewPreferences.change({ interviewLevel: choices.level }),
+    );
   const isDecided = (choices.problem !== undefined && !choices.isUndecided) || choices.round === 'behavioral';
   if (isDecided && !options.usesWaitingRoom && interviewers.length === 0 && !(await canOthersJoin(context))) {
     await assertCanHostInterview(context);

@@ -5,10 +5,10 @@ import { UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { findProblemByName, INTERVIEW_LEVELS, type InterviewLevel } from '../../../content/problems/index.ts';
 import { requirePrinciple } from '../flows/start-behavioral.ts';
+import type { RoundSetup } from '../rules/lobby.ts';
+import { MAX_INTERVIEWERS } from '../rules/participants.ts';
+import { findRoundKind, type RoundKind } from '../rules/round-kinds.ts';
 import type { InterviewContext } from '../services.ts';
-import type { RoundSetup } from '../state/lobby.ts';
-import { MAX_INTERVIEWERS } from '../state/participants.ts';
-import { findRoundKind, type RoundKind } from '../state/round-kinds.ts';
 import { createOwnQuestion, findProblemChoice } from '../views/general-problems.ts';
 import { assertCanHostInterview } from './post-card.ts';
 

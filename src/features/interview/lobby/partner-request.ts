@@ -7,9 +7,10 @@ import { crossFeatureActions } from '../../../bot/links.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { type Button, buttons, footnote, markChatOnly, text } from '../../../chat/index.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
+import { isSharedPlace, type Lobby } from '../rules/lobby.ts';
+import { isOpenStage } from '../rules/lobby-rules.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewServices } from '../services.ts';
-import { isSharedPlace, type Lobby } from '../state/lobby.ts';
-import { isOpenStage } from '../state/lobby-rules.ts';
 import { createPartnerRequest, LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { highlightFirst } from '../views/controls.ts';
 import { createLobbyButton, formatBoldName, loadPeople } from '../views/lobby-card.ts';
@@ -76,8 +77,10 @@ export const partnerRequest: MessageKind<InterviewServices, readonly number[] | 
 const loadLearners = async (ids: readonly number[], { store }: InterviewServices): Promise<Learner[]> =>
   compact(await Promise.all(ids.map((id) => store.learners.get(id))));
 
-const mayAsk = ({ hidden, preferences = {} }: Learner, now: number): boolean =>
-  !hidden && !preferences.declinesPartnerRequests && now - (preferences.partnerRequestedAt ?? 0) >= WEEK_MS;
+function mayAsk(learner: Learner, now: number): boolean {
+  const { declinesPartnerRequests, partnerRequestedAt = 0 } = interviewPreferences.of(learner);
+  return !learner.hidden && !declinesPartnerRequests && now - partnerRequestedAt >= WEEK_MS;
+}
 
 /**
  * Chooses whom to ask, and returns their IDs. Only playing a post counts, because the group can already see who did that.
@@ -92,7 +95,7 @@ async function chooseMembers(lobby: Lobby, services: InterviewServices): Promise
   const players = (await loadLearners(ids, services)).filter(
     (player) => !seated.includes(player.id) && mayAsk(player, now()),
   );
-  const queue = sortBy(players, [({ preferences }) => preferences?.partnerRequestedAt ?? 0]);
+  const queue = sortBy(players, [(player) => interviewPreferences.of(player).partnerRequestedAt ?? 0]);
   const chosen: number[] = [];
   for (const { id } of queue.slice(0, MAX_MEMBER_LOOKUPS)) {
     if (chosen.length === MAX_ASKED_MEMBERS) break;
@@ -115,10 +118,10 @@ const claimMember = (
 ): Promise<boolean> =>
   store.transaction(async () => {
     // This write locks the learner.
-    await store.learners.updatePreferences(id, {});
+    await store.learners.updatePreferences(id);
     const learner = await store.learners.get(id);
     if (!learner || !mayAsk(learner, now())) return false;
-    await store.learners.updatePreferences(id, { partnerRequestedAt: now() });
+    await store.learners.updatePreferences(id, interviewPreferences.change({ partnerRequestedAt: now() }));
     await store.outbox.enqueue({ ...createPartnerRequest(lobby), details: [...chosen, id] });
     return true;
   });

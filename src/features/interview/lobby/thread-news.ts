@@ -4,9 +4,9 @@ import { compact, partition } from 'es-toolkit';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import type { Button, MessageBlock } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, markChatOnly, text } from '../../../chat/index.ts';
+import type { Lobby, LobbyCard, NewsKind } from '../rules/lobby.ts';
+import { cancelLobby, isOpenStage, listPeople, needsProblem } from '../rules/lobby-rules.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyCard, NewsKind } from '../state/lobby.ts';
-import { cancelLobby, isOpenStage, listPeople, needsProblem } from '../state/lobby-rules.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { highlightFirst } from '../views/controls.ts';
 import {

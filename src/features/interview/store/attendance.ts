@@ -11,7 +11,7 @@ import {
   type RowOf,
   sqlGreatest,
 } from '../../../infra/db/sql/index.ts';
-import type { ParticipantRole } from '../state/participants.ts';
+import type { ParticipantRole } from '../rules/participants.ts';
 
 export const attendanceTables = defineTables((schema) => {
   const { table, integer, text, flag, primaryKey, index } = schema;

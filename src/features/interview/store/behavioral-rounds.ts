@@ -14,9 +14,9 @@ import {
   lockRows,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import type { BehavioralRoundState } from '../state/behavioral.ts';
-import { hasHandledEvent } from '../state/behavioral.ts';
-import { type FocusResult, parseFocusResult } from '../state/focus.ts';
+import type { BehavioralRoundState } from '../rules/behavioral.ts';
+import { hasHandledEvent } from '../rules/behavioral.ts';
+import { type FocusResult, parseFocusResult } from '../rules/focus.ts';
 
 export interface BehavioralRound {
   readonly id: number;

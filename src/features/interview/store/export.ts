@@ -4,7 +4,7 @@ import { and, eq, isNotNull } from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
 import type { DatabaseConnection } from '../../../infra/db/sql/index.ts';
-import { isInterviewOver } from '../state/design.ts';
+import { isInterviewOver } from '../rules/design.ts';
 import { behavioralTables } from './behavioral-rounds.ts';
 import { type InterviewRecord, interviewTables } from './interviews.ts';
 import type { RoundPart } from './rounds.ts';

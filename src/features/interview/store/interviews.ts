@@ -42,9 +42,9 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { type Drawing, getDrawing } from '../../../lib/drawing.ts';
-import { type InterviewState, isInterviewOver, isTeamInterview } from '../state/design.ts';
-import { formatReplyText, type InterviewEffect } from '../state/effects.ts';
-import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../state/participants.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../rules/design.ts';
+import { formatReplyText, type InterviewEffect } from '../rules/effects.ts';
+import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../rules/participants.ts';
 import { behavioralTables } from './behavioral-rounds.ts';
 
 export interface InterviewRecord {

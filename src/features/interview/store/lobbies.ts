@@ -33,7 +33,7 @@ import {
   type LobbySide,
   OPEN_STAGES,
   type RoundSetup,
-} from '../state/lobby.ts';
+} from '../rules/lobby.ts';
 
 /** The kinds of message in the outbox whose subject is a lobby. */
 export const LOBBY_MESSAGES = {

@@ -5,12 +5,12 @@ import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
 import type { DebriefRef, FocusSource } from '../debrief-api.ts';
+import { formatThreadSubject, isRoundOver, parseThreadSubject } from '../rules/behavioral.ts';
+import { getCardAudience } from '../rules/card-posts.ts';
+import { getElapsedMs, wasAbandoned } from '../rules/clock.ts';
+import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
+import type { InterviewParticipant } from '../rules/participants.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { formatThreadSubject, isRoundOver, parseThreadSubject } from '../state/behavioral.ts';
-import { getCardAudience } from '../state/card-posts.ts';
-import { getElapsedMs, wasAbandoned } from '../state/clock.ts';
-import { isInterviewOver, isTeamInterview } from '../state/design.ts';
-import type { InterviewParticipant } from '../state/participants.ts';
 import type { BehavioralRound } from './behavioral-rounds.ts';
 import type { InterviewRecord, SeatFilter } from './interviews.ts';
 

@@ -3,10 +3,10 @@
 import { truncateAtWord } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import type { RoundAdvice } from '../debrief-api.ts';
+import { listToldStories, nameRound } from '../rules/behavioral.ts';
+import { getModelReview } from '../rules/design.ts';
+import { FOCUS_RESULT_LABELS, type FocusResult } from '../rules/focus.ts';
 import type { InterviewServices } from '../services.ts';
-import { listToldStories, nameRound } from '../state/behavioral.ts';
-import { getModelReview } from '../state/design.ts';
-import { FOCUS_RESULT_LABELS, type FocusResult } from '../state/focus.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { isDesign, isPartOver, type RoundPart } from '../store/rounds.ts';
 import { getInterviewTitle, loadDisplayNames } from './names.ts';

@@ -3,9 +3,9 @@
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { buttons, formatTimeTag, type MessageBlock, text } from '../../../chat/index.ts';
 import { behavioralActions, MY_STORIES_BUTTON } from '../actions.ts';
+import { isRoundOver, listToldStories, nameRound } from '../rules/behavioral.ts';
+import { findQuestion } from '../rules/behavioral-questions.ts';
 import type { InterviewContext } from '../services.ts';
-import { isRoundOver, listToldStories, nameRound } from '../state/behavioral.ts';
-import { findQuestion } from '../state/behavioral-questions.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { isListedAlone } from './advice.ts';

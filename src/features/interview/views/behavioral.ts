@@ -22,7 +22,6 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { behavioralActions, storyActions } from '../actions.ts';
-import type { InterviewContext } from '../services.ts';
 import {
   AMAZON_ROUND,
   type BehavioralRoundState,
@@ -36,16 +35,17 @@ import {
   isRoundOver,
   nameRound,
   requireQuestion,
-} from '../state/behavioral.ts';
-import { describeEnd, formatCurrentPrompt, type RoundControl } from '../state/behavioral-machine.ts';
+} from '../rules/behavioral.ts';
+import { describeEnd, formatCurrentPrompt, type RoundControl } from '../rules/behavioral-machine.ts';
 import {
   EXPECTED_SCOPE,
   findFollowUpPrompt,
   findQuestion,
   listOpenFollowUps,
   type Principle,
-} from '../state/behavioral-questions.ts';
-import { describeStoryTime } from '../state/behavioral-timer.ts';
+} from '../rules/behavioral-questions.ts';
+import { describeStoryTime } from '../rules/behavioral-timer.ts';
+import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { type BehavioralRoundRole, getRoundRole } from '../store/rounds.ts';
 import { buildEndQuestion, formatHowToAnswer, highlightFirst } from './controls.ts';

@@ -15,7 +15,7 @@ import ical, {
   ICalEventStatus,
 } from 'ical-generator';
 import type { ChatUser, MessageBlock } from '../../../chat/index.ts';
-import type { Lobby } from '../state/lobby.ts';
+import type { Lobby } from '../rules/lobby.ts';
 
 const ALARM_LEAD_SECONDS = 15 * 60;
 /**

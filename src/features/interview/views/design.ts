@@ -14,9 +14,9 @@ import {
 import type { Problem, Topic } from '../../../content/problems/index.ts';
 import { APPLY_SIZES_LABEL, buildConfirmationButtons, type DesignSubmission } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { getSectionId, getTopic, SECTIONS } from '../state/agenda.ts';
-import { isLastTopic, listChecklist } from '../state/checklist.ts';
-import { getTimeLeft } from '../state/clock.ts';
+import { getSectionId, getTopic, SECTIONS } from '../rules/agenda.ts';
+import { isLastTopic, listChecklist } from '../rules/checklist.ts';
+import { getTimeLeft } from '../rules/clock.ts';
 import {
   getDiscussion,
   getPosition,
@@ -24,11 +24,11 @@ import {
   isLedByQuorum,
   isTeamInterview,
   type PushbackDismissal,
-} from '../state/design.ts';
-import type { InterviewControlAction } from '../state/design-machine.ts';
-import { hasDesignTask, isBriefRevealed } from '../state/design-transitions.ts';
-import { canEnterFigures } from '../state/estimates.ts';
-import { canRequestTest } from '../state/test-offer.ts';
+} from '../rules/design.ts';
+import type { InterviewControlAction } from '../rules/design-machine.ts';
+import { hasDesignTask, isBriefRevealed } from '../rules/design-transitions.ts';
+import { canEnterFigures } from '../rules/estimates.ts';
+import { canRequestTest } from '../rules/test-offer.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 
 /** Builds what follows each turn of a solo interview: any choice that is open, the time left and the main controls. */

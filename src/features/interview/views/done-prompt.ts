@@ -2,8 +2,8 @@
 
 import { takeRightWhile } from 'es-toolkit';
 import { footnote, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
-import { getPosition } from '../state/design.ts';
-import { formatPrompt, isBriefRevealed } from '../state/design-transitions.ts';
+import { getPosition } from '../rules/design.ts';
+import { formatPrompt, isBriefRevealed } from '../rules/design-transitions.ts';
 import type { InterviewRecord, TranscriptLine } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
 import { buildInterviewStatusBlocks } from './design.ts';

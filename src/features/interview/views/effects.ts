@@ -12,11 +12,11 @@ import {
 } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { formatPoint, getTopic } from '../rules/agenda.ts';
+import { getDiscussion, type InterviewState } from '../rules/design.ts';
+import type { InterviewEffect } from '../rules/effects.ts';
+import { formatFactSubject } from '../rules/facts.ts';
 import type { InterviewContext } from '../services.ts';
-import { formatPoint, getTopic } from '../state/agenda.ts';
-import { getDiscussion, type InterviewState } from '../state/design.ts';
-import type { InterviewEffect } from '../state/effects.ts';
-import { formatFactSubject } from '../state/facts.ts';
 import type { InterviewRecord, TurnResult } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
 import { buildReviewTrace } from '../whiteboard/colleague-design.ts';

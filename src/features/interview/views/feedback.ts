@@ -6,9 +6,9 @@ import { type MessageBlock, text } from '../../../chat/index.ts';
 import { breakLinks } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { Opinion } from '../debrief-api.ts';
+import { isInterviewOver } from '../rules/design.ts';
+import { listReadableFeedback } from '../rules/participants.ts';
 import type { InterviewContext } from '../services.ts';
-import { isInterviewOver } from '../state/design.ts';
-import { listReadableFeedback } from '../state/participants.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterviewDisplayNames } from './names.ts';
 

@@ -13,8 +13,8 @@ import {
   type ProblemChoice,
 } from '../../../content/problems/index.ts';
 import { breakLinks, findOwnProblemStatement } from '../../design/index.ts';
+import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
 import type { InterviewContext } from '../services.ts';
-import { MAX_OWN_QUESTION_LENGTH } from '../state/round-kinds.ts';
 import { describeReaders } from './behavioral.ts';
 
 export const NO_VETTED_ANSWER_TEXT =

@@ -18,7 +18,6 @@ import type { Problem } from '../../../content/problems/index.ts';
 import { breakLinks } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { GuideCue, InterviewerGuide } from '../api.ts';
-import type { InterviewContext } from '../services.ts';
 import {
   formatPoint,
   getTopic,
@@ -27,12 +26,13 @@ import {
   listEstimates,
   listTopicIds,
   SECTIONS,
-} from '../state/agenda.ts';
-import { findNextTopicId, isTopicOpen, listChecklist } from '../state/checklist.ts';
-import { listCues } from '../state/cues.ts';
-import { getDiscussion, getPosition, type InterviewState, isInterviewOver } from '../state/design.ts';
-import { formatList, listKeyFacts } from '../state/facts.ts';
-import { DISMISSAL_TEXTS } from '../state/scripted-interviewer.ts';
+} from '../rules/agenda.ts';
+import { findNextTopicId, isTopicOpen, listChecklist } from '../rules/checklist.ts';
+import { listCues } from '../rules/cues.ts';
+import { getDiscussion, getPosition, type InterviewState, isInterviewOver } from '../rules/design.ts';
+import { formatList, listKeyFacts } from '../rules/facts.ts';
+import { DISMISSAL_TEXTS } from '../rules/scripted-interviewer.ts';
+import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { findOwnParticipant, requireInterviewProblem } from '../store/rounds.ts';
 import { revealModelAnswer } from '../whiteboard/sketch.ts';

@@ -20,20 +20,20 @@ import {
 } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { lobbyActions } from '../actions.ts';
-import type { InterviewServices } from '../services.ts';
-import { LEVEL_NAMES } from '../state/agenda.ts';
-import { nameRound } from '../state/behavioral.ts';
-import { canBookIn, isSharedPlace, type Lobby, listRoundKeys, type RoundSetup } from '../state/lobby.ts';
-import { canAcceptTime, isCandidate, isInterviewer, putFirst } from '../state/lobby-pairs.ts';
+import { LEVEL_NAMES } from '../rules/agenda.ts';
+import { nameRound } from '../rules/behavioral.ts';
+import { canBookIn, isSharedPlace, type Lobby, listRoundKeys, type RoundSetup } from '../rules/lobby.ts';
+import { canAcceptTime, isCandidate, isInterviewer, putFirst } from '../rules/lobby-pairs.ts';
 import {
   getClosingTime,
   isLongBeforeBooking,
   isOpenStage,
   listPeople,
   needsProblem,
-} from '../state/lobby-rules.ts';
-import { MAX_INTERVIEWERS } from '../state/participants.ts';
-import { ROUND_OPTIONS, ROUNDS, type RoundKind } from '../state/round-kinds.ts';
+} from '../rules/lobby-rules.ts';
+import { MAX_INTERVIEWERS } from '../rules/participants.ts';
+import { ROUND_OPTIONS, ROUNDS, type RoundKind } from '../rules/round-kinds.ts';
+import type { InterviewServices } from '../services.ts';
 import { listInterviewers, loadRoundByKey } from '../store/rounds.ts';
 import { highlightFirst } from './controls.ts';
 import { buildGeneralNotices } from './general-problems.ts';

@@ -1,8 +1,8 @@
 /** Tells a member, from their records, whether their rounds counted. */
 
 import { footnote, type MessageBlock } from '../../../chat/index.ts';
+import { TEAM_RULE_TEXT } from '../rules/credit-rules.ts';
 import type { InterviewServices } from '../services.ts';
-import { TEAM_RULE_TEXT } from '../state/credit-rules.ts';
 import type { Attendance } from '../store/attendance.ts';
 import { getRoundKey, isDesign, type RoundPart } from '../store/rounds.ts';
 

@@ -15,10 +15,10 @@ import {
   listEstimates,
   listMisconceptions,
   listTopicIds,
-} from '../state/agenda.ts';
-import { EXPECTED_SCOPE, listStandardFollowUps } from '../state/behavioral-questions.ts';
-import type { InterviewState } from '../state/design.ts';
-import { formatList, listKeyFacts } from '../state/facts.ts';
+} from '../rules/agenda.ts';
+import { EXPECTED_SCOPE, listStandardFollowUps } from '../rules/behavioral-questions.ts';
+import type { InterviewState } from '../rules/design.ts';
+import { formatList, listKeyFacts } from '../rules/facts.ts';
 import { NO_VETTED_ANSWER_TEXT } from './general-problems.ts';
 
 export type SheetSource = { readonly lobbyId: number } | { readonly interviewId: number };

@@ -14,8 +14,8 @@ import {
   encodeCounterexample,
   judgeListedDesign,
 } from '../../design/index.ts';
+import { formatList } from '../rules/facts.ts';
 import type { InterviewContext } from '../services.ts';
-import { formatList } from '../state/facts.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadFinishedInterview, requireInterviewProblem } from '../store/rounds.ts';
 import { findLatestSubmission } from './submission.ts';

@@ -6,8 +6,8 @@ import type { ChatUser, MessageBlock } from '../../../chat/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { saveDesign } from '../../design/index.ts';
 import type { DesignDraft } from '../api.ts';
+import { isInterviewOver } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
-import { isInterviewOver } from '../state/design.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 
 /** Returns the draft's newest version. Until it has a text, that is the design last entered, or else the starter. */

@@ -12,8 +12,8 @@ import {
   mergeDrawings,
 } from '../../../lib/drawing.ts';
 import { readDrawingJob } from '../jobs.ts';
+import { isInterviewOver } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
-import { isInterviewOver } from '../state/design.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { replaceImportedDrawing } from './revise-drawing.ts';
 

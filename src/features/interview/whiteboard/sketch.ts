@@ -11,8 +11,9 @@ import { type AgendaQuestion, listAgendaQuestions, type Problem } from '../../..
 import { describeAward } from '../../leaderboard/index.ts';
 import { recordDeepDiveResult, recordFinishedProblem } from '../../practice/index.ts';
 import type { SketchPoint, SketchTask } from '../api.ts';
+import { getTargetLevel } from '../rules/agenda.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext } from '../services.ts';
-import { getTargetLevel } from '../state/agenda.ts';
 
 /** Two interviews on questions of their own share only the general probes, so they never conflict. */
 export const canReadAnswer = async (
@@ -93,7 +94,7 @@ export async function finishSketch(
   if (!(await store.designSubmissions.listViewedProblems(learner.id)).includes(problem.id))
     throw new UserError(`Read the model answer first, with \`/mock problems ${problem.id}\`.`);
   const pointIds = listSketchPoints(problem).flatMap(({ id }) => (tickedIds.includes(id) ? id : []));
-  const { repeats } = learner.preferences ?? {};
+  const { repeats } = interviewPreferences.of(learner);
   const repeat = repeats?.problemIds.includes(problem.id) ? repeats : undefined;
   const results = listSketchQuestions(problem).map(({ id, points }) => {
     const missed = points.filter((point) => !pointIds.includes(point.id));

@@ -1,7 +1,6 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
-import { allowAll, type Command, defineCommand } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import { allowAll, type Command, defineCommand, defineEndpoints } from '../../../bot/command.ts';
 import { privateReply, reply, text } from '../../../chat/index.ts';
 import { leaderboardActions, periodSchema } from '../actions.ts';
 import type { LeaderboardApi } from '../api.ts';
@@ -14,7 +13,7 @@ import {
   resolveWeekBoard,
 } from '../boards.ts';
 import { appendNeighbors, loadStreakDays } from '../ranking.ts';
-import { POINT_RULES } from '../rules.ts';
+import { POINT_RULES } from '../rules/points.ts';
 import type { LeaderboardServices } from '../services.ts';
 import { loadMarks } from '../week-board.ts';
 

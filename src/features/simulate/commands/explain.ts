@@ -3,8 +3,7 @@
 import { formatVirtualTime, type RunConfig } from '@quorum/sim';
 import { TimeoutError, withTimeout } from 'es-toolkit';
 import { splitActionId } from '../../../bot/action-id.ts';
-import { crossFeatureActions } from '../../../bot/links.ts';
-import { savedReplyCommand } from '../../../bot/saved-replies.ts';
+import { crossFeatureActions, SAVED_REPLY_COMMAND } from '../../../bot/links.ts';
 import type { PostedMessage } from '../../../chat/adapter.ts';
 import { buildTextIfNotEmpty, buttons, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { isSeparateRequest } from '../../course/index.ts';
@@ -71,7 +70,7 @@ async function findPostedRun(
   const actions = actionIds.map(splitActionId);
   // A lesson or a question can link to a run without being about it.
   const hasOtherSubject = actions.some(
-    ({ command }) => command !== 'simulate' && command !== savedReplyCommand.name,
+    ({ command }) => command !== 'simulate' && command !== SAVED_REPLY_COMMAND,
   );
   for (const { command, name, segments } of actions) {
     if (command !== 'simulate' || (name === 'open' && hasOtherSubject)) continue;

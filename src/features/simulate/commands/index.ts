@@ -17,10 +17,10 @@ import {
   type ActionInteraction,
   allowAll,
   defineCommand,
+  defineEndpoints,
   getFormFieldValue,
   UserError,
 } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { stripGreeting } from '../../../bot/fallback-reply.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { resolveScenario, suggestStories } from '../../../content/scenario-resolver.ts';

@@ -3,8 +3,7 @@
 import { createRunConfig } from '@quorum/sim';
 import { truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
-import { allowAll, UserError } from '../../../bot/command.ts';
-import { defineEndpoints } from '../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints, UserError } from '../../../bot/command.ts';
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import { listRecordingSummaries, loadRecordingLibrary } from '../../../content/recordings/index.ts';
 import { recordingImageJob } from '../../../history-files/jobs.ts';

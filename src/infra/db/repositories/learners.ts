@@ -4,6 +4,7 @@ import { and, eq, getTableColumns, type SQL, type SQLWrapper, sql } from 'drizzl
 import { omit } from 'es-toolkit/object';
 import { sanitizeDisplayName } from '../../../chat/display-names.ts';
 import { type ChatUser, getDatabaseUnwritableReason } from '../../../chat/index.ts';
+import type { DatePreferences, PreferenceChange } from '../preferences.ts';
 import { getWorkspaceScope, type PlatformIdentity, toPlatformIdentity } from '../scope.ts';
 import {
   acquireNamedLock,
@@ -32,88 +33,9 @@ export interface Learner {
   readonly interviewDate?: string;
   /** Weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
   readonly easyDays?: readonly number[];
-  readonly preferences?: StudyPreferences;
+  /** It also holds each feature's fields. See `definePreferences`. */
+  readonly preferences?: DatePreferences;
 }
-
-/** When and how much a learner wants to study. A missing field means that the default applies. */
-interface StudyPreferences {
-  /** The workspace whose IANA time zone decides the learner's dates until they have one of their own. */
-  readonly group?: { readonly scope: string; readonly timezone: string };
-  /** How many minutes after midnight still count as the previous day. */
-  readonly dayEndMinute?: number;
-  /** The maximum number of reviews per day. */
-  readonly maxDailyReviews?: number;
-  /**
-   * Rest schedules, oldest first. Each applies until the next begins, so a change neither repairs nor breaks
-   * a past streak.
-   */
-  readonly daysOffSchedules?: readonly StudyDaysOffSchedule[];
-  /** The id of the session after which the learner was offered a study plan. */
-  readonly planOfferedSessionId?: number;
-  /** The id of the daily post whose verdict offered the learner a reminder. */
-  readonly reminderOfferedPostId?: number;
-  /** The local dates of the daily reminders since the learner last did anything, oldest first. */
-  readonly unansweredReminderDays?: readonly string[];
-  /** Set from when the platform refuses a daily reminder until the learner has been told. */
-  readonly hasUndeliveredReminder?: true;
-  readonly goal?: StudyGoal;
-  /** The weak problems that the plan's last week brings back as sketches, and when they were chosen, in epoch milliseconds. */
-  readonly repeats?: { readonly chosenAt: number; readonly problemIds: readonly string[] };
-  /** The local date on which the learner last did a plan's last task, which is to reread Weak spots. */
-  readonly rereadOn?: string;
-  /** The keys of the study plan's tasks that the learner has skipped. They outlast the goal. */
-  readonly skippedTasks?: readonly string[];
-  /** The local dates on which the study plan has no tasks. They don't break a streak. */
-  readonly planRestDays?: readonly string[];
-  /** By unit, the work on what the unit had in an earlier version. It counts toward the marks and the plan. */
-  readonly earlierWork?: Readonly<Record<string, EarlierWork>>;
-  /** The level that the learner last chose for a mock interview. */
-  readonly interviewLevel?: 3 | 4 | 5;
-  /** Set if the learner is never to be asked to take a free seat as someone's interview partner. */
-  readonly declinesPartnerRequests?: true;
-  /** When they were last asked, in epoch milliseconds. */
-  readonly partnerRequestedAt?: number;
-  /** What the learner wants to do better in interviews, as one line of their own plain text. It is private. */
-  readonly focus?: string;
-  /** The tasks that the study plan listed for a local date. They are kept so that the list can't change that day. */
-  readonly dayPlan?: { readonly day: string; readonly keys: readonly string[] };
-}
-
-/** Times are in epoch milliseconds. */
-interface EarlierWork {
-  /** How many of the learner's answers were to questions that have left the unit. */
-  readonly questionCount: number;
-  readonly isRead: boolean;
-  /** When the learner viewed the unit's first or second simulation, in version 5.0. Either earned the mark. */
-  readonly viewedAt?: number;
-  readonly secondViewedAt?: number;
-  /** When stand-ins completed the plan's task for the unit's questions, in version 5.0. */
-  readonly quizzedAt?: number;
-}
-
-/** What the study plan is built from, together with `Learner.interviewDate`. */
-export interface StudyGoal {
-  /** The target level: 3 for SDE II, 4 for Senior and 5 for Principal. */
-  readonly level: 3 | 4 | 5;
-  readonly hoursPerWeek: number;
-  /** The learner's local date on which the plan began. */
-  readonly startedOn: string;
-  /** The local date on which the learner last changed the goal, or skipped or brought back a task. */
-  readonly changedOn?: string;
-}
-
-/** The days off that do not break a streak. */
-export interface StudyDaysOffSchedule {
-  /** The learner's local date on which this schedule takes effect. */
-  readonly effectiveFrom: string;
-  /** Weekdays from 1 (Monday) to 7 (Sunday). */
-  readonly weekdays: readonly number[];
-  /** Dates such as `2026-12-24`, or `12-25` for every year. */
-  readonly holidays: readonly string[];
-}
-
-/** Omitted fields are unchanged, and `null` resets a field to its default. */
-export type StudyPreferencesUpdate = { readonly [K in keyof StudyPreferences]: StudyPreferences[K] | null };
 
 export const learnerTables = defineTables(
   ({ table, permanentId, integer, text, json, flag, primaryKey, index }) => {
@@ -129,7 +51,7 @@ export const learnerTables = defineTables(
       interviewDate: text(),
       /** The weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
       easyDays: json<readonly number[]>().notNull().default(sql`'[]'`),
-      preferences: json<StudyPreferences>(),
+      preferences: json<DatePreferences>(),
       createdAt: integer().notNull(),
     });
 
@@ -290,12 +212,12 @@ export function createLearnerRepository(database: Database) {
     ): Promise<void> {
       if (Object.keys(plan).length > 0) await update(id, plan);
     },
-    updatePreferences: (id: number, changes: StudyPreferencesUpdate): Promise<void> =>
+    updatePreferences: (id: number, ...changes: readonly PreferenceChange[]): Promise<void> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [id]);
         const row = await fetchFirstRow(selectLearner(tx, { id }));
         const defined = Object.fromEntries(
-          Object.entries(changes).filter(([, value]) => value !== undefined),
+          changes.flatMap(Object.entries).filter(([, value]) => value !== undefined),
         );
         await updateLearner(tx, id, { preferences: omitNulls({ ...row?.preferences, ...defined }) });
       }),

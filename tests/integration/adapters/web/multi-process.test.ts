@@ -6,10 +6,10 @@ import { createBusyIndicatorTracker } from '../../../../adapters/web/presence.ts
 import type { WebChatMessage } from '../../../../adapters/web/wire.ts';
 import type { Store } from '../../../../src/app/store/index.ts';
 import { openStore } from '../../../../src/app/store/index.ts';
-import { createInbox } from '../../../../src/bot/inbox.ts';
 import { type ClusterCoordination, createSingleProcessCluster } from '../../../../src/chat/cluster.ts';
 import { createNonDurableInbox, type UnansweredChatEvent } from '../../../../src/chat/inbox.ts';
 import { getChatEventKey, reply, text } from '../../../../src/chat/index.ts';
+import { createInbox } from '../../../../src/pipeline/inbox.ts';
 import { createEchoBot } from '../../../contracts/echo.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 import { followEventStream } from '../../../support/web/web-event-stream.ts';

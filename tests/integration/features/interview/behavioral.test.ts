@@ -1,7 +1,7 @@
 import { HOUR_MS } from '@quorum/util';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { createBot } from '../../../../src/bot/index.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
+import { createBot } from '../../../../src/pipeline/index.ts';
 import type { TestChat } from '../../../contracts/adapter.ts';
 import { confirmEnd } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';

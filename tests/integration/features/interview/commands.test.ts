@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '@quorum/util';
 import { expect, it } from 'vitest';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
-import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
+import { listEstimates } from '../../../../src/features/interview/rules/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { type GroupOptions, openSampleGroup } from '../../../support/group/index.ts';
 import { eraseData, play, startInterview } from '../../../support/group/steps.ts';

@@ -2,11 +2,11 @@
 
 import { cloneDeepWith, memoize } from 'es-toolkit';
 import { expect, it, vi } from 'vitest';
-import { createBot } from '../../../../src/bot/index.ts';
 import type { Bot } from '../../../../src/chat/adapter.ts';
 import { type ChatEvent, type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import { POSTGRES_UNREACHABLE_CODE } from '../../../../src/infra/db/postgres/errors.ts';
 import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
+import { createBot } from '../../../../src/pipeline/index.ts';
 import { createCrashInjector } from '../../../support/app/crash-injector.ts';
 import { getListedDesign, getRequirement, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

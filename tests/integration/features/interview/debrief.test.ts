@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
+import { getTopic } from '../../../../src/features/interview/rules/agenda.ts';
 import { getListedDesign, getProblem, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

@@ -1,7 +1,7 @@
 import { DAY_MS } from '@quorum/util';
 import { beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
+import { getTopic } from '../../../../src/features/interview/rules/agenda.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
-import { getTopic, listHints } from '../../../../src/features/interview/state/agenda.ts';
+import { getTopic, listHints } from '../../../../src/features/interview/rules/agenda.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

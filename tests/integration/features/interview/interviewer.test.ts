@@ -3,7 +3,7 @@
 import { MINUTE_MS } from '@quorum/util';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { getTopic, listTopicIds } from '../../../../src/features/interview/state/agenda.ts';
+import { getTopic, listTopicIds } from '../../../../src/features/interview/rules/agenda.ts';
 import {
   createInterviewerModel,
   type InterviewerModel,

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { createBot } from '../../../../src/bot/index.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
+import { createBot } from '../../../../src/pipeline/index.ts';
 import { createCrashInjector } from '../../../support/app/crash-injector.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { listControls } from '../../../support/group/chat.ts';

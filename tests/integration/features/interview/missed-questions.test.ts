@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { listQuestionResults } from '../../../../src/features/interview/flows/deep-dive-results.ts';
-import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
-import { createInterviewState, updateDiscussion } from '../../../../src/features/interview/state/design.ts';
+import { getTopic } from '../../../../src/features/interview/rules/agenda.ts';
+import { createInterviewState, updateDiscussion } from '../../../../src/features/interview/rules/design.ts';
 import {
   listPointResults,
   recordOwnTicks,
   recordPeerTick,
-} from '../../../../src/features/interview/state/point-results.ts';
+} from '../../../../src/features/interview/rules/point-results.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { loadOwnInterview, skipToTopic, startInterview } from '../../../support/group/steps.ts';

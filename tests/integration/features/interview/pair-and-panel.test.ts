@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { WebVenue } from '../../../../src/features/interview/api.ts';
-import { getTopic } from '../../../../src/features/interview/state/agenda.ts';
+import { getTopic } from '../../../../src/features/interview/rules/agenda.ts';
 import { getProblem, getRequirement } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup } from '../../../support/group/index.ts';

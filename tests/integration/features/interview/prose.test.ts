@@ -1,8 +1,8 @@
 /** Tests a candidate who talks as they would to a person, with no language model. */
 
 import { beforeEach, expect, it } from 'vitest';
-import { getTopic, listEstimates } from '../../../../src/features/interview/state/agenda.ts';
-import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/state/facts.ts';
+import { getTopic, listEstimates } from '../../../../src/features/interview/rules/agenda.ts';
+import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/rules/facts.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 import { type Member, openSampleGroup } from '../../../support/group/index.ts';
 import {

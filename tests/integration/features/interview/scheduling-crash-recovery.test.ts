@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { AppServices } from '../../../../src/app/services.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { bookTime } from '../../../../src/features/interview/state/lobby-rules.ts';
+import { bookTime } from '../../../../src/features/interview/rules/lobby-rules.ts';
 import { createCrashInjector } from '../../../support/app/crash-injector.ts';
 import { openStore } from '../../../support/database/engine.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';

@@ -4,6 +4,7 @@ import { listUnits, type Unit } from '../../../../src/content/syllabus.ts';
 import type { PlanTask, ProgressOverview, UnitCard, WholePlan } from '../../../../src/features/plan/api.ts';
 import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
 import { markUnits } from '../../../../src/features/plan/marks.ts';
+import { planPreferences } from '../../../../src/features/plan/rules/preferences.ts';
 import { trackQuestions } from '../../../../src/features/plan/unit-questions.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { fullBank, TestGroup } from '../../../support/group/index.ts';
@@ -85,9 +86,12 @@ describe('a unit’s marks', () => {
 
   it('count work from before the unit changed, up to the whole mark', async () => {
     const ana = await createMember();
-    await group.store.learners.updatePreferences(await ana.getLearnerId(), {
-      earlierWork: { [first.id]: { questionCount: 4, isRead: true } },
-    });
+    await group.store.learners.updatePreferences(
+      await ana.getLearnerId(),
+      planPreferences.change({
+        earlierWork: { [first.id]: { questionCount: 4, isRead: true } },
+      }),
+    );
     expect(await ana.loadShares(first)).toEqual([0, 1, 0.8, 0, 0]);
     await ana.answer(first.questions.slice(0, 2));
     expect(await ana.loadShares(first)).toEqual([0, 1, 1, 0, 0]);

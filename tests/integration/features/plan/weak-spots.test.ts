@@ -7,6 +7,7 @@ import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { ProblemAnswer } from '../../../../src/features/interview/api.ts';
+import { interviewPreferences } from '../../../../src/features/interview/rules/preferences.ts';
 import type {
   PlanOverview,
   PlanTask,
@@ -180,9 +181,12 @@ describe('Weak spots', () => {
     await ana.fill('Set my focus', { focus: 'Name each failure.' });
     expect(await ana.run('/progress weak')).toContain('1. **Your focus.** Name each failure.');
     const assistant = group.join('Ana', {}, { platform: 'mcp' });
-    await group.store.learners.updatePreferences(await assistant.getLearnerId(), {
-      focus: 'Name each failure.',
-    });
+    await group.store.learners.updatePreferences(
+      await assistant.getLearnerId(),
+      interviewPreferences.change({
+        focus: 'Name each failure.',
+      }),
+    );
     expect(await assistant.run('/progress weak')).toMatch(/^(?!.*Name each).*Weak spots, page 1/s);
   });
 });

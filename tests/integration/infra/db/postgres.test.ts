@@ -7,7 +7,6 @@ import pg from 'pg';
 import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { allTables } from '../../../../src/app/store/schema.ts';
-import { createInbox } from '../../../../src/bot/inbox.ts';
 import type { Bot } from '../../../../src/chat/adapter.ts';
 import type { Reply } from '../../../../src/chat/index.ts';
 import { createPostgresDatabase } from '../../../../src/infra/db/postgres/database.ts';
@@ -15,6 +14,7 @@ import { PostgresConnectionPool } from '../../../../src/infra/db/postgres/pool.t
 import { POSTGRES_CONNECT_TIMEOUT_MS } from '../../../../src/infra/db/postgres/settings.ts';
 import { prepareQuery } from '../../../../src/infra/db/sql/index.ts';
 import { listSchemasInForeignKeyOrder } from '../../../../src/infra/db/table-copy.ts';
+import { createInbox } from '../../../../src/pipeline/inbox.ts';
 import { describeStoreContract } from '../../../contracts/store.ts';
 import {
   createTestDatabase,

@@ -8,7 +8,7 @@ import { createRandomStream } from '@quorum/sim';
 import Database from 'better-sqlite3';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
-import { createInbox } from '../../../../src/bot/inbox.ts';
+import { createInbox } from '../../../../src/pipeline/inbox.ts';
 import { createChatUser } from '../../../support/database/store.ts';
 import { createEmptyDatabase, createUsedDatabase } from '../../../support/database/used-database.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';

@@ -9,8 +9,8 @@ import {
 import { encodeSlackModal } from '../../../../adapters/slack/form.ts';
 import { SLACK_LIMITS } from '../../../../adapters/slack/limits.ts';
 import { decodeSlackText, toCodeFenceChunks, toMrkdwnChunks } from '../../../../adapters/slack/mrkdwn.ts';
-import { fitFormToPlatform } from '../../../../src/bot/form-limits.ts';
 import type { Form, MessageBlock } from '../../../../src/chat/index.ts';
+import { fitFormToPlatform } from '../../../../src/pipeline/form-limits.ts';
 import { countBlockCharacters, findBlockErrors, findViewErrors } from '../../../support/slack/blockkit.ts';
 
 /**

@@ -5,19 +5,19 @@ import {
   createRound,
   getCurrentStory,
   requireQuestion,
-} from '../../../../src/features/interview/state/behavioral.ts';
+} from '../../../../src/features/interview/rules/behavioral.ts';
 import {
   applyRoundMove,
   type BehavioralRoundInput,
-} from '../../../../src/features/interview/state/behavioral-machine.ts';
+} from '../../../../src/features/interview/rules/behavioral-machine.ts';
 import {
   findQuestion,
   getPrinciples,
   listOpenFollowUps,
   parseQuestionBank,
   searchPrinciples,
-} from '../../../../src/features/interview/state/behavioral-questions.ts';
-import { recordSelfAssessment } from '../../../../src/features/interview/state/story-assessment.ts';
+} from '../../../../src/features/interview/rules/behavioral-questions.ts';
+import { recordSelfAssessment } from '../../../../src/features/interview/rules/story-assessment.ts';
 
 const SITUATION = 'Last spring, checkout errors at my company increased by 30%.';
 const ACTION = 'I rewrote the retry logic.';

@@ -1,6 +1,6 @@
 import ICAL from 'ical.js';
 import { expect, it } from 'vitest';
-import type { Lobby } from '../../../../src/features/interview/state/lobby.ts';
+import type { Lobby } from '../../../../src/features/interview/rules/lobby.ts';
 import { createCalendarFile } from '../../../../src/features/interview/views/calendar.ts';
 
 it('a calendar file follows RFC 5546, and a cancellation refers to the same event', () => {

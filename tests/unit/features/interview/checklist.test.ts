@@ -11,23 +11,23 @@ import {
   listAllTopicIds,
   listTopicIds,
   SECTIONS,
-} from '../../../../src/features/interview/state/agenda.ts';
-import { listChecklist } from '../../../../src/features/interview/state/checklist.ts';
-import { getTimeLeft, tickClock } from '../../../../src/features/interview/state/clock.ts';
-import { isDesignCompleted } from '../../../../src/features/interview/state/credit-rules.ts';
+} from '../../../../src/features/interview/rules/agenda.ts';
+import { listChecklist } from '../../../../src/features/interview/rules/checklist.ts';
+import { getTimeLeft, tickClock } from '../../../../src/features/interview/rules/clock.ts';
+import { isDesignCompleted } from '../../../../src/features/interview/rules/credit-rules.ts';
 import {
   createInterviewState,
   getPosition,
   type Interviewer,
   type InterviewState,
   isInterviewOver,
-} from '../../../../src/features/interview/state/design.ts';
+} from '../../../../src/features/interview/rules/design.ts';
 import {
   applyInterviewMove,
   type InterviewMove,
-} from '../../../../src/features/interview/state/design-machine.ts';
-import { isBriefRevealed } from '../../../../src/features/interview/state/design-transitions.ts';
-import { formatReplyText } from '../../../../src/features/interview/state/effects.ts';
+} from '../../../../src/features/interview/rules/design-machine.ts';
+import { isBriefRevealed } from '../../../../src/features/interview/rules/design-transitions.ts';
+import { formatReplyText } from '../../../../src/features/interview/rules/effects.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 
 const problem = getProblem('url-shortener');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { evaluateFormula, getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { isFigureRight } from '../../../../src/features/interview/parsing/figures.ts';
-import { listEstimates } from '../../../../src/features/interview/state/agenda.ts';
+import { listEstimates } from '../../../../src/features/interview/rules/agenda.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 
 function check(id: string, name: string, input: string): boolean {

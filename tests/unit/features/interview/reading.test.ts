@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { findClarifyingQuestions } from '../../../../src/features/interview/parsing/clarifying-questions.ts';
-import { createInterviewState } from '../../../../src/features/interview/state/design.ts';
-import { say } from '../../../../src/features/interview/state/effects.ts';
-import { answerQuestions } from '../../../../src/features/interview/state/facts.ts';
+import { createInterviewState } from '../../../../src/features/interview/rules/design.ts';
+import { say } from '../../../../src/features/interview/rules/effects.ts';
+import { answerQuestions } from '../../../../src/features/interview/rules/facts.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 
 const problem = getProblem('rate-limiter');

@@ -12,8 +12,8 @@ import {
   PAST_PROJECT_ID,
 } from '../../../../src/content/problems/index.ts';
 import { countWords } from '../../../../src/features/interview/parsing/sentences.ts';
-import { chooseDeepDives } from '../../../../src/features/interview/state/agenda.ts';
-import { createInterviewState } from '../../../../src/features/interview/state/design.ts';
+import { chooseDeepDives } from '../../../../src/features/interview/rules/agenda.ts';
+import { createInterviewState } from '../../../../src/features/interview/rules/design.ts';
 import { listSheetPages } from '../../../../src/features/interview/views/prep-sheet.ts';
 
 const ids = [...getProblemCatalog().problems.map(({ id }) => id), OWN_QUESTION_ID, PAST_PROJECT_ID];

@@ -15,22 +15,22 @@ import {
   listEstimates,
   listTopicIds,
   SECTIONS,
-} from '../../../../src/features/interview/state/agenda.ts';
-import { getTimeLeft, tickClock } from '../../../../src/features/interview/state/clock.ts';
-import { isDesignCompleted } from '../../../../src/features/interview/state/credit-rules.ts';
+} from '../../../../src/features/interview/rules/agenda.ts';
+import { getTimeLeft, tickClock } from '../../../../src/features/interview/rules/clock.ts';
+import { isDesignCompleted } from '../../../../src/features/interview/rules/credit-rules.ts';
 import {
   createInterviewState,
   getPosition,
   type Interviewer,
   type InterviewState,
   isInterviewOver,
-} from '../../../../src/features/interview/state/design.ts';
+} from '../../../../src/features/interview/rules/design.ts';
 import {
   applyInterviewMove,
   type InterviewMove,
-} from '../../../../src/features/interview/state/design-machine.ts';
-import { formatReplyText, type Transition } from '../../../../src/features/interview/state/effects.ts';
-import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/state/facts.ts';
+} from '../../../../src/features/interview/rules/design-machine.ts';
+import { formatReplyText, type Transition } from '../../../../src/features/interview/rules/effects.ts';
+import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/rules/facts.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';

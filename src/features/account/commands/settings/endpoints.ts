@@ -1,7 +1,6 @@
 /** Implements `AccountApi`. Every endpoint acts on the requester's own account. */
 import * as z from 'zod';
-import { allowAll } from '../../../../bot/command.ts';
-import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints } from '../../../../bot/command.ts';
 import { clearFormDrafts, refreshFormDraft } from '../../../../bot/form-drafts.ts';
 import { DRAFT_LIMITS, isEditableInChat } from '../../../../lib/drafts.ts';
 import { BOX_SHAPES, DRAWING_LIMITS, type Drawing, getDrawing } from '../../../../lib/drawing.ts';

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { adminsOnlyPolicy } from '../../../../bot/access.ts';
 import { defineSubcommand, UserError } from '../../../../bot/command.ts';
 import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
-import { HOME_CHANNEL_TOPIC } from '../../../../bot/visibility.ts';
+import { HOME_CHANNEL_TOPIC } from '../../../../bot/publishing.ts';
 import { buttons, formatChannelTag, privateReply, type Reply, text } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';

@@ -31,6 +31,7 @@ import {
 } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import type { Learner } from '../../../../infra/db/index.ts';
+import { datePreferences } from '../../../../infra/db/preferences.ts';
 import {
   type CityTimeZone,
   findCityTimeZones,
@@ -54,6 +55,7 @@ import {
   refreshThreadAnswers,
   stopPersonalSchedule,
 } from '../../../daily/index.ts';
+import { interviewPreferences } from '../../../interview/index.ts';
 import { parseInterviewDate, saveStudyGoal } from '../../../plan/index.ts';
 import { countDaysUntil } from '../../../practice/index.ts';
 import { settingsActions } from '../../actions.ts';
@@ -279,7 +281,7 @@ async function applySettingsChanges(changes: LearnerSettingsInput, context: Acco
     !interview || OFF_KEYWORD_PATTERN.test(interview)
       ? null
       : parseInterviewDate(interview, { ...learner, timezone }, now());
-  const routineChange = parseStudyRoutineChange(changes, { ...learner, timezone }, now());
+  const routineChanges = parseStudyRoutineChange(changes, { ...learner, timezone }, now());
   if (Object.values(changes).every((requested) => requested === undefined)) return showSettings(context);
 
   const zonedContext = { ...context, learner: { ...learner, timezone } };
@@ -292,8 +294,7 @@ async function applySettingsChanges(changes: LearnerSettingsInput, context: Acco
     if (interview !== undefined)
       await saveStudyGoal({ ...learner, timezone }, { interviewDate }, store, now());
     if (easyDays !== undefined) await store.learners.setStudyPlan(learner.id, { easyDays });
-    if (Object.keys(routineChange).length > 0)
-      await store.learners.updatePreferences(learner.id, routineChange);
+    if (routineChanges.length > 0) await store.learners.updatePreferences(learner.id, ...routineChanges);
     if (changes.public !== undefined) await store.learners.setHidden(learner.id, !changes.public);
     return [await saveReminder(), await saveDaily()].filter((result) => typeof result === 'string');
   });
@@ -327,7 +328,10 @@ const ASK_AGAIN_BUTTON: Button = {
 };
 
 async function setPartnerRequests(isOn: boolean, { store, learner }: AccountContext): Promise<Reply> {
-  await store.learners.updatePreferences(learner.id, { declinesPartnerRequests: isOn ? null : true });
+  await store.learners.updatePreferences(
+    learner.id,
+    interviewPreferences.change({ declinesPartnerRequests: isOn ? null : true }),
+  );
   return isOn
     ? privateReply(text('I may ask you when someone wants an interview partner, at most once a week.'))
     : privateReply(
@@ -344,7 +348,8 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
     store.learners.listIdentities(learner.id),
     store.questionReports.listSetAside(learner.id),
   ]);
-  const { dayEndMinute, group, declinesPartnerRequests } = learner.preferences ?? {};
+  const { dayEndMinute, group } = datePreferences.of(learner);
+  const { declinesPartnerRequests } = interviewPreferences.of(learner);
   const identities = allIdentities.filter(({ userId }) => !isGuestId(userId) && !isAssistantId(userId));
   const platformNames = identities.map((i) => PLATFORM_TRAITS[i.platform].name);
   const lines = [

@@ -10,7 +10,9 @@ import {
 } from '../../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import type { Form } from '../../../../chat/index.ts';
-import type { Learner, StudyPreferencesUpdate } from '../../../../infra/db/index.ts';
+import type { Learner } from '../../../../infra/db/index.ts';
+import type { PreferenceChange } from '../../../../infra/db/preferences.ts';
+import { datePreferences } from '../../../../infra/db/preferences.ts';
 import {
   formatDateRanges,
   formatTimeOfDay,
@@ -18,7 +20,8 @@ import {
   parseDatesAndRanges,
   parseTimeOfDay,
 } from '../../../../lib/time/parse-and-format.ts';
-import { DAILY_REVIEW_LIMITS, getDailyReviewLimit } from '../../../practice/index.ts';
+import { streakPreferences } from '../../../leaderboard/index.ts';
+import { DAILY_REVIEW_LIMITS, getDailyReviewLimit, practicePreferences } from '../../../practice/index.ts';
 import { settingsActions } from '../../actions.ts';
 import { type LearnerSettingsInput, OFF_KEYWORD_PATTERN, parseWeekdaySubset } from './parse-settings.ts';
 
@@ -72,14 +75,18 @@ export function parseStudyRoutineChange(
   { ends, rest, holidays, limit }: LearnerSettingsInput,
   learner: Learner,
   now: number,
-): StudyPreferencesUpdate {
-  const change = {
-    ...(ends !== undefined && { dayEndMinute: parseDayEndMinute(ends, learner) }),
-    ...(limit !== undefined && { maxDailyReviews: parseReviewLimit(limit) }),
-  };
-  if (rest === undefined && holidays === undefined) return change;
+): PreferenceChange[] {
+  const changes = [
+    ...(ends === undefined
+      ? []
+      : [datePreferences.change({ dayEndMinute: parseDayEndMinute(ends, learner) })]),
+    ...(limit === undefined
+      ? []
+      : [practicePreferences.change({ maxDailyReviews: parseReviewLimit(limit) })]),
+  ];
+  if (rest === undefined && holidays === undefined) return changes;
   const effectiveFrom = getLearnerStudyDate(learner, now);
-  const history = learner.preferences?.daysOffSchedules ?? [];
+  const history = streakPreferences.of(learner).daysOffSchedules ?? [];
   const latest = {
     effectiveFrom,
     weekdays: rest === undefined ? (history.at(-1)?.weekdays ?? []) : parseWeekdaySubset(rest, 'a rest day'),
@@ -88,12 +95,8 @@ export function parseStudyRoutineChange(
         ? (history.at(-1)?.holidays ?? [])
         : parseUpcomingHolidays(holidays, effectiveFrom),
   };
-  return {
-    ...change,
-    daysOffSchedules: [...history.filter((one) => one.effectiveFrom < effectiveFrom), latest].slice(
-      -MAX_REST_DAY_CHANGES,
-    ),
-  };
+  const schedules = [...history.filter((one) => one.effectiveFrom < effectiveFrom), latest];
+  return [...changes, streakPreferences.change({ daysOffSchedules: schedules.slice(-MAX_REST_DAY_CHANGES) })];
 }
 
 function parseDayEndMinute(input: string, { timezone }: Learner): number | null {
@@ -133,7 +136,7 @@ function parseUpcomingHolidays(input: string, today: string): readonly string[] 
 
 export function describeStudyRoutine(learner: Learner, now: number): string[] {
   const today = getLearnerStudyDate(learner, now);
-  const { weekdays = [], holidays = [] } = learner.preferences?.daysOffSchedules?.at(-1) ?? {};
+  const { weekdays = [], holidays = [] } = streakPreferences.of(learner).daysOffSchedules?.at(-1) ?? {};
   const daysOff = [formatWeekdays(weekdays), ...formatDateRanges(filterUpcomingDays(holidays, today))]
     .filter(Boolean)
     .join(', ');

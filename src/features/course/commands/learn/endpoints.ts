@@ -1,7 +1,6 @@
 import { stripMarkdown } from '@quorum/util';
 import * as z from 'zod';
-import { allowAll, UserError } from '../../../../bot/command.ts';
-import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
 import { buildArticle, buildExcerpt, drawFigure, summarizeLesson } from '../../article.ts';
 import { getCurriculum, getGlossary, type Lesson } from '../../course.ts';

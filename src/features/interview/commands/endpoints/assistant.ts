@@ -25,10 +25,10 @@ import {
 import { listFocusNotes } from '../../language-model/focus.ts';
 import { INTERVIEWER_ACTIONS, writeDebrief } from '../../language-model/tools.ts';
 import type { InterviewerAction, WorkingCopy } from '../../language-model/working-copy.ts';
+import { isInterviewOver } from '../../rules/design.ts';
+import { endInterview } from '../../rules/design-transitions.ts';
+import { addTestOffer } from '../../rules/test-offer.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
-import { isInterviewOver } from '../../state/design.ts';
-import { endInterview } from '../../state/design-transitions.ts';
-import { addTestOffer } from '../../state/test-offer.ts';
 import { type InterviewRecord, listCandidateMessages, type TurnResult } from '../../store/interviews.ts';
 import { requireInterviewProblem } from '../../store/rounds.ts';
 import { showEffects } from '../../views/effects.ts';

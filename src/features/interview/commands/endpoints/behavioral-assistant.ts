@@ -11,19 +11,19 @@ import { startBehavioralRound } from '../../flows/start-behavioral.ts';
 import { FOLLOW_UP_INSTRUCTIONS, formatStoryBrief } from '../../language-model/behavioral.ts';
 import { listFocusNotes } from '../../language-model/focus.ts';
 import { parseTypedControl } from '../../parsing/typed-controls.ts';
-import type { InterviewContext } from '../../services.ts';
-import { getTargetLevel } from '../../state/agenda.ts';
+import { getTargetLevel } from '../../rules/agenda.ts';
 import {
   type BehavioralRoundState,
   getCurrentStory,
   hasHandledEvent,
   isRoundOver,
   listExchanges,
-} from '../../state/behavioral.ts';
-import { formatCurrentPrompt, isStoryOutOfTime } from '../../state/behavioral-machine.ts';
-import { MODEL_FOLLOW_UPS } from '../../state/behavioral-questions.ts';
-import { describeStoryTime } from '../../state/behavioral-timer.ts';
-import { FEEDBACK_INSTRUCTIONS, notesSchema } from '../../state/story-feedback.ts';
+} from '../../rules/behavioral.ts';
+import { formatCurrentPrompt, isStoryOutOfTime } from '../../rules/behavioral-machine.ts';
+import { MODEL_FOLLOW_UPS } from '../../rules/behavioral-questions.ts';
+import { describeStoryTime } from '../../rules/behavioral-timer.ts';
+import { FEEDBACK_INSTRUCTIONS, notesSchema } from '../../rules/story-feedback.ts';
+import type { InterviewContext } from '../../services.ts';
 import { ASSISTANT_READERS_NOTICE, MAX_STORY_ANSWER_LENGTH } from '../../views/behavioral.ts';
 import { assistantChoiceSchema, resolveAssistantChoice } from '../../views/general-problems.ts';
 import type { AssistantAction } from './assistant-action.ts';

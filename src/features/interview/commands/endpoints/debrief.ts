@@ -1,8 +1,7 @@
 /** Serves the browser's debrief. `debrief-api.ts` documents the endpoints. */
 
 import * as z from 'zod';
-import { allowAll, UserError } from '../../../../bot/command.ts';
-import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
 import { saveOwnTicks } from '../../debrief/assess.ts';
 import { loadDebrief } from '../../debrief/load.ts';
 import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
@@ -11,6 +10,7 @@ import { exportTranscript } from '../../debrief/transcript.ts';
 import type { DebriefApi } from '../../debrief-api.ts';
 import { describeCurrentFocus, describeFormAdvice, saveFocus } from '../../flows/focus.ts';
 import { describeReminder, shareFocus } from '../../flows/focus-sharing.ts';
+import { interviewPreferences } from '../../rules/preferences.ts';
 import type { InterviewServices } from '../../services.ts';
 import { loadLatestPart } from '../../store/rounds.ts';
 import { describeReviewTrace, loadReviewedProblem } from '../../whiteboard/colleague-design.ts';
@@ -59,7 +59,7 @@ export const debriefEndpoints = defineEndpoints<DebriefApi, InterviewServices>({
     input: z.object({ interviewId: counter, roundId: counter }).partial(),
     policy: focusSourcePolicy,
     async run(source, context) {
-      const focus = context.learner.preferences?.focus;
+      const focus = interviewPreferences.of(context.learner).focus;
       const advice = await describeFormAdvice(context.learner, source, context);
       return { focus, about: `${advice}\n\n${describeCurrentFocus(focus)}`.trim() };
     },

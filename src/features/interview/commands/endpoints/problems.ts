@@ -10,9 +10,10 @@ import { encodeImage } from '../../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../../infra/render/palette.ts';
 import { getCurriculum, renderFigure } from '../../../course/index.ts';
 import type { ProblemAnswer, ProblemDetails, ProblemSummary } from '../../api.ts';
+import { LEVEL_NAMES } from '../../rules/agenda.ts';
+import { isInterviewOver } from '../../rules/design.ts';
+import { interviewPreferences } from '../../rules/preferences.ts';
 import type { InterviewContext } from '../../services.ts';
-import { LEVEL_NAMES } from '../../state/agenda.ts';
-import { isInterviewOver } from '../../state/design.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 import { listSketchPoints, revealModelAnswer } from '../../whiteboard/sketch.ts';
 
@@ -91,7 +92,7 @@ export async function drawAnswerFigure(
 }
 
 export async function listSketches({ store, learner }: InterviewContext) {
-  const { problemIds = [], chosenAt = 0 } = learner.preferences?.repeats ?? {};
+  const { problemIds = [], chosenAt = 0 } = interviewPreferences.of(learner).repeats ?? {};
   return (await store.sketches.listByLearner(learner.id)).map(({ problem, at, retickedAt, pointIds }) => ({
     problem,
     pointIds,

@@ -2,8 +2,7 @@
 
 import { pick } from 'es-toolkit/object';
 import * as z from 'zod';
-import { type AuthorizationPolicy, allowAll } from '../../../../bot/command.ts';
-import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import { type AuthorizationPolicy, allowAll, defineEndpoints } from '../../../../bot/command.ts';
 import type { SavedStory, StoryApi, TellingRef } from '../../api.ts';
 import {
   deleteStory,
@@ -15,8 +14,8 @@ import {
   saveTelling,
   writeStory,
 } from '../../flows/saved-stories.ts';
+import { formatBehavioralRoomId } from '../../rules/behavioral.ts';
 import type { InterviewServices } from '../../services.ts';
-import { formatBehavioralRoomId } from '../../state/behavioral.ts';
 import { practiceStory } from '../saved-stories.ts';
 
 const counter = z.int32().nonnegative();

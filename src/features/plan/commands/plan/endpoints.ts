@@ -1,7 +1,6 @@
 /** Implements `PlanApi`. Every endpoint acts on the requester's own records. */
 import * as z from 'zod';
-import { allowAll, UserError } from '../../../../bot/command.ts';
-import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { PlanApi } from '../../api.ts';
 import { parseHoursPerWeek, parseInterviewDate, parseTargetLevel, saveStudyGoal } from '../../goal.ts';

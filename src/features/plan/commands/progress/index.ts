@@ -2,8 +2,13 @@ import { formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
-import { allowAll, defineCommandGroup, defineSubcommand, UserError } from '../../../../bot/command.ts';
-import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import {
+  allowAll,
+  defineCommandGroup,
+  defineEndpoints,
+  defineSubcommand,
+  UserError,
+} from '../../../../bot/command.ts';
 import { createUnitButton, crossFeatureActions } from '../../../../bot/links.ts';
 import {
   disambiguateName,

@@ -2,8 +2,13 @@
 
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
-import { type AuthorizationPolicy, allowAll, PermissionError, UserError } from '../../../../bot/command.ts';
-import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import {
+  type AuthorizationPolicy,
+  allowAll,
+  defineEndpoints,
+  PermissionError,
+  UserError,
+} from '../../../../bot/command.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   getOutcomeForScore,

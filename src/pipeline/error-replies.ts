@@ -1,4 +1,5 @@
 import { InvalidInputError } from '@quorum/util';
+import { type RequestContext, UserError } from '../bot/command.ts';
 import type { AppLogger } from '../chat/adapter.ts';
 import {
   type ChatEvent,
@@ -10,7 +11,6 @@ import {
   text,
 } from '../chat/index.ts';
 import { recordMeasurement } from '../chat/metrics.ts';
-import { type RequestContext, UserError } from './command.ts';
 import type { BotServices } from './services.ts';
 
 const ERASED_MESSAGE = 'You erased your data while this request was running, so nothing was saved.';

@@ -3,10 +3,11 @@
  * the same reply without running its command again. A command reruns only if it was interrupted or
  * `serializeReply` declined to store its reply.
  */
+
+import type { ChatEventHandler, CommandRegistry } from '../bot/command.ts';
 import { getChatEventKey } from '../chat/index.ts';
 import { retryOnDatabaseOutage } from '../chat/outage.ts';
 import { getCurrentWorkClaim } from '../chat/request-context.ts';
-import type { ChatEventHandler, CommandRegistry } from './command.ts';
 import { type EventDeduplicationDependencies, withChatEventDeduplication } from './deduplication.ts';
 import { reportUnexpectedError } from './error-replies.ts';
 import { instrumentRequest } from './instrumentation.ts';

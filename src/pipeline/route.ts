@@ -1,18 +1,7 @@
 /** Routes typed commands, free text and interactions to a command, subcommand or action. */
 
 import { findClosestMatch } from '@quorum/util';
-import type { ParsedCommandLine, PostedMessage } from '../chat/adapter.ts';
-import { isClickableCommand } from '../chat/command-links.ts';
-import {
-  type ChatEvent,
-  EMPTY_REPLY,
-  type Form,
-  type MessageBlock,
-  type Reply,
-  text,
-} from '../chat/index.ts';
-import { isOneEditAway } from '../content/questions/index.ts';
-import { splitActionId } from './action-id.ts';
+import { splitActionId } from '../bot/action-id.ts';
 import {
   coerceOptionValue,
   getCommandOptionSpecs,
@@ -20,7 +9,7 @@ import {
   readFirstToken,
   unwrapOptionValues,
   validateCommandOptions,
-} from './argument-parser.ts';
+} from '../bot/argument-parser.ts';
 import {
   type ActionInteraction,
   type AuthorizationPolicy,
@@ -33,11 +22,26 @@ import {
   PermissionError,
   type RequestContext,
   UserError,
-} from './command.ts';
-import { buildSubcommandForm, COMMAND_BUTTON_PREFIX, SUBCOMMAND_ACTION_PATTERN } from './command-buttons.ts';
-import { type ConfirmationServices, runIfConfirmed } from './confirmation.ts';
-import { formatUnknownCommandMessage, replyToSmallTalk, stripGreeting } from './fallback-reply.ts';
-import { unwrapCommandLine } from './pasted-formatting.ts';
+} from '../bot/command.ts';
+import {
+  buildSubcommandForm,
+  COMMAND_BUTTON_PREFIX,
+  SUBCOMMAND_ACTION_PATTERN,
+} from '../bot/command-buttons.ts';
+import { type ConfirmationServices, runIfConfirmed } from '../bot/confirmation.ts';
+import { formatUnknownCommandMessage, replyToSmallTalk, stripGreeting } from '../bot/fallback-reply.ts';
+import { unwrapCommandLine } from '../bot/pasted-formatting.ts';
+import type { ParsedCommandLine, PostedMessage } from '../chat/adapter.ts';
+import { isClickableCommand } from '../chat/command-links.ts';
+import {
+  type ChatEvent,
+  EMPTY_REPLY,
+  type Form,
+  type MessageBlock,
+  type Reply,
+  text,
+} from '../chat/index.ts';
+import { isOneEditAway } from '../content/questions/index.ts';
 import { savedReplyCommand } from './saved-replies.ts';
 
 export type RouteMatch =

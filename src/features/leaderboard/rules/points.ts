@@ -2,9 +2,9 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
-import { getLocalDate } from '../../bot/learner-days.ts';
-import { type Group, getSeasonStatus, getWeekSpan } from '../season/index.ts';
-import type { Award, Credit, EarlierCredit, PointRule, Work } from './types.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
+import { type Group, getSeasonStatus, getWeekSpan } from '../../season/index.ts';
+import type { Award, Credit, EarlierCredit, PointRule, Work } from '../types.ts';
 
 const POINTS = { rightPost: 20, triedPost: 5, interview: 30, answer: 2, task: 10 };
 const WEEKLY_LIMITS = { interview: POINTS.interview, practice: 40 };

@@ -14,6 +14,8 @@ import {
   type Topic,
 } from '../../../content/problems/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
+import { practicePreferences } from '../../practice/rules/preferences.ts';
+import { interviewPreferences } from './preferences.ts';
 
 export const LEVEL_NAMES: Readonly<Record<InterviewLevel, string>> = {
   3: 'SDE II',
@@ -169,5 +171,7 @@ export const describeExpectations = ({ general, modelAnswer }: Problem, level: I
 /** A learner who has neither set a goal nor chosen a level is assumed to be preparing for Senior SDE. */
 export const DEFAULT_LEVEL = 4;
 
-export const getTargetLevel = ({ preferences }: Pick<Learner, 'preferences'>): InterviewLevel =>
-  preferences?.goal?.level ?? preferences?.interviewLevel ?? DEFAULT_LEVEL;
+export const getTargetLevel = (learner: Pick<Learner, 'preferences'>): InterviewLevel =>
+  practicePreferences.of(learner).goal?.level ??
+  interviewPreferences.of(learner).interviewLevel ??
+  DEFAULT_LEVEL;

@@ -1,9 +1,9 @@
+import { splitActionId } from '../bot/action-id.ts';
+import type { CommandRegistry } from '../bot/command.ts';
 import type { AppLogger, Inbox } from '../chat/adapter.ts';
 import type { ChatEvent, Reply } from '../chat/index.ts';
 import { type RequestOutcome, recordMeasurement, trackQueueDepth } from '../chat/metrics.ts';
 import { runWithCurrentChatEvent } from '../chat/request-context.ts';
-import { splitActionId } from './action-id.ts';
-import type { CommandRegistry } from './command.ts';
 import { internalErrorReplies } from './error-replies.ts';
 
 /** Runs `work` under the event's request id, then records one log line and one measurement of the outcome. */

@@ -2,47 +2,22 @@
 import { hash } from 'node:crypto';
 import { InvalidInputError } from '@quorum/util';
 import type * as z from 'zod';
+import {
+  type Command,
+  type CommandRegistry,
+  PermissionError,
+  type RequestContext,
+  UserError,
+} from '../bot/command.ts';
 import type { AppLogger } from '../chat/adapter.ts';
-import type { ApiContract, EndpointRequest, EndpointResult } from '../chat/endpoints.ts';
+import type { EndpointRequest, EndpointResult } from '../chat/endpoints.ts';
 import { type ChatEvent, getAccountKey, getChatEventKey, toPlainText } from '../chat/index.ts';
 import { recordMeasurement } from '../chat/metrics.ts';
 import { runAsRequester, runWithCurrentChatEvent } from '../chat/request-context.ts';
 import { BusyError } from '../chat/user-error.ts';
 import { createInFlightCounter } from './admission.ts';
-import {
-  type AuthorizationPolicy,
-  type Command,
-  type CommandRegistry,
-  type Endpoint,
-  type EndpointContext,
-  PermissionError,
-  type RequestContext,
-  UserError,
-} from './command.ts';
 import type { createErasureTracker } from './erasure.ts';
 import { reportUnexpectedError } from './error-replies.ts';
-
-/**
- * Implements a feature's API contract. Pass the result as a command's `endpoints`. A handler throws `UserError` to
- * reject a request. Requests are retried, so a handler that writes must be idempotent (see `RequestContext.eventKey`).
- *
- * @example
- * const endpoints = defineEndpoints<CourseApi, CourseServices>({
- *   'learn/lesson': { input: z.object({ id: z.string() }), policy: allowAll, run: ({ id }) => buildArticle(id) },
- * });
- */
-export const defineEndpoints = <Api extends ApiContract, Services>(
-  endpoints: {
-    readonly [Name in keyof Api]: {
-      readonly input: z.ZodType<Api[Name]['input']>;
-      readonly policy: AuthorizationPolicy<Services, Api[Name]['input']>;
-      run(
-        input: Api[Name]['input'],
-        context: EndpointContext<Api[Name]['progress']> & Services,
-      ): Promise<Api[Name]['output']> | Api[Name]['output'];
-    };
-  },
-) => endpoints as Readonly<Record<string, Endpoint<Services>>>;
 
 /** A page needs only a few requests at a time. The limit keeps one user from filling the worker queues. */
 const MAX_CONCURRENT_REQUESTS_PER_USER = 12;

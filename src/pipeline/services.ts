@@ -1,6 +1,7 @@
+import type { TimezoneStore } from '../bot/timezone-prompt.ts';
 import type { Allowlist, Messenger } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
-import type { ChannelRef, ChatUser, Platform } from '../chat/index.ts';
+import type { ChannelRef, ChatUser, Platform, Reply } from '../chat/index.ts';
 import type {
   DeliveryRepository,
   Learner,
@@ -10,7 +11,6 @@ import type {
   ThreadBindingRepository,
   WorkspaceMembershipRepository,
 } from '../infra/db/index.ts';
-import type { TimezoneStore } from './timezone-prompt.ts';
 
 /** The repositories that the bot framework itself uses. */
 export interface BotStore extends TimezoneStore {
@@ -40,4 +40,10 @@ export interface BotServices {
     user: ChatUser;
     channelRef: ChannelRef;
   }): Promise<Learner>;
+  readonly reminders?: {
+    /** Notes that the learner has made a request. */
+    markAnswered(learner: Learner): Promise<void>;
+    /** Adds to a private reply, once, that the learner's last reminder was refused. */
+    takeUndeliveredNotice(reply: Reply, learner: Learner): Promise<Reply>;
+  };
 }

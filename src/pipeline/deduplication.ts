@@ -1,12 +1,12 @@
 import { InvalidInputError } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
+import { type ChatEventHandler, UserError } from '../bot/command.ts';
 import type { AppLogger, Bot, InterimReply } from '../chat/adapter.ts';
 import { EMPTY_REPLY, getChatEventKey, text } from '../chat/index.ts';
 import { recordMeasurement } from '../chat/metrics.ts';
 import { createKeyedQueue } from '../chat/ordering.ts';
 import { retryOnDatabaseOutage } from '../chat/outage.ts';
 import { getCurrentWorkClaim } from '../chat/request-context.ts';
-import { type ChatEventHandler, UserError } from './command.ts';
 import { createErrorReply } from './error-replies.ts';
 import type { RejectedFormRecovery } from './forms.ts';
 import { deserializeReply, serializeReply } from './reply-serialization.ts';

@@ -5,11 +5,11 @@
 
 import { createHash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
+import { deleteAccountEntries, echoLongText, getFormCacheKey } from '../bot/form-drafts.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
 import {
   buttons,
   type ChatEvent,
-  code,
   type Form,
   type FormField,
   getChatEventKey,
@@ -35,19 +35,6 @@ export interface RejectedFormRecovery {
   findRejectedForm(event: ButtonPressEvent): Form | undefined;
   /** Forgets the opened and rejected forms of these accounts, in every process. */
   clear(identities: readonly PlatformIdentity[]): Promise<void>;
-}
-
-/** The account is part of the key, so a forged button cannot open another user's text. */
-export const getFormCacheKey = ({ platform, userIdScope, userId }: PlatformIdentity, name: string): string =>
-  `${platform}:${userIdScope}:${userId} ${name}`;
-
-export function deleteAccountEntries<Value extends object>(
-  cache: LRUCache<string, Value>,
-  identities: readonly PlatformIdentity[],
-): void {
-  const prefixes = identities.map((identity) => getFormCacheKey(identity, ''));
-  for (const key of [...cache.keys()])
-    if (prefixes.some((prefix) => key.startsWith(prefix))) cache.delete(key);
 }
 
 /**
@@ -119,7 +106,6 @@ function prefillField(field: FormField, { fields }: SubmitEvent): FormField {
 
 /** Longer values are echoed as code, and then as a file, because formatting them for a platform takes ever longer. */
 const MAX_INLINE_ECHO_LENGTH = 400;
-const MAX_CODE_ECHO_LENGTH = 20_000;
 
 /**
  * Echoes the user's input in full, since no other copy exists. Fields that still have their initial value are
@@ -142,8 +128,3 @@ function echoSubmittedText({ fields }: SubmitEvent, form: Form | undefined): Mes
     ...others.map(([name, value]) => echoLongText(value, getLabel(name))),
   ];
 }
-
-export const echoLongText = (value: string, title: string): MessageBlock =>
-  value.length <= MAX_CODE_ECHO_LENGTH
-    ? code(value)
-    : { kind: 'file', name: 'your-text.txt', title, bytes: new TextEncoder().encode(value) };

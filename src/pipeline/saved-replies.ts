@@ -5,7 +5,12 @@
  */
 import { hash } from 'node:crypto';
 import { DAY_MS } from '@quorum/util';
-import * as z from 'zod';
+import { assertCanReadChannel, isRequestFromChannel } from '../bot/access.ts';
+import { bindActionHandlers } from '../bot/action-handlers.ts';
+import { assertSenderCan } from '../bot/assistant-policy.ts';
+import { type ActionInteraction, type Command, type RequestContext, UserError } from '../bot/command.ts';
+import { SAVED_REPLY_COMMAND, savedReplyActions } from '../bot/links.ts';
+import { assertCanPublish } from '../bot/publishing.ts';
 import { disambiguateName, escapeDisplayName } from '../chat/display-names.ts';
 import {
   type Button,
@@ -21,12 +26,6 @@ import {
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { postOnce } from '../chat/post-once.ts';
 import type { SavedReply } from '../infra/db/index.ts';
-import { assertCanReadChannel, isRequestFromChannel } from './access.ts';
-import { bindActionHandlers } from './action-handlers.ts';
-import { defineActions } from './action-id.ts';
-import { assertSenderCan } from './assistant-policy.ts';
-import { type ActionInteraction, type Command, type RequestContext, UserError } from './command.ts';
-import { assertCanPublish } from './publishing.ts';
 import { deserializeBlocks, serializeBlocks } from './reply-serialization.ts';
 import type { BotServices } from './services.ts';
 
@@ -34,9 +33,6 @@ type Context = RequestContext & BotServices;
 type Interaction = ActionInteraction<{ readonly replyId: string }>;
 
 const RETENTION_MS: Readonly<Record<SavedReply['kind'], number>> = { details: 30 * DAY_MS, share: DAY_MS };
-
-const replyArgs = z.object({ replyId: z.string() });
-const replyActions = defineActions('reply', { details: replyArgs, share: replyArgs });
 
 /** @returns The action id of the button that uses the saved blocks. */
 async function saveBlocks(
@@ -53,7 +49,7 @@ async function saveBlocks(
     { id, kind, learner: learner.id, channelRef, content, expiresAt, isImpersonal: isImpersonal === true },
     now(),
   );
-  return replyActions[kind].id({ replyId: id });
+  return savedReplyActions[kind].id({ replyId: id });
 }
 
 /** Returns what a channel sees of a reply: its summary and a Details button, or all of it if it has no summary. */
@@ -134,9 +130,9 @@ async function shareReply(interaction: Interaction, context: Context): Promise<R
 
 /** Owns the two buttons. It is not registered, so it cannot be typed and does not appear in help. */
 export const savedReplyCommand: Command<BotServices> = {
-  name: 'reply',
+  name: SAVED_REPLY_COMMAND,
   summary: 'Expands or shares a reply.',
-  actions: bindActionHandlers(replyActions, {
+  actions: bindActionHandlers(savedReplyActions, {
     details: {
       policy: {
         audienceDescription: 'people in the channel',

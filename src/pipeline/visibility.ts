@@ -2,6 +2,15 @@
 
 import { formatTruncatedInlineCode, MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
+import type { Command, RequestContext } from '../bot/command.ts';
+import { COMMAND_BUTTON_PREFIX } from '../bot/command-buttons.ts';
+import {
+  assertCanPublish,
+  buildRefusalNote,
+  findOwnWriteRefusal,
+  HOME_CHANNEL_TOPIC,
+  type PublishRefusal,
+} from '../bot/publishing.ts';
 import type { AppLogger } from '../chat/adapter.ts';
 import { disambiguateName, escapeDisplayName } from '../chat/display-names.ts';
 import {
@@ -15,22 +24,11 @@ import {
 } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { getWorkspaceScope } from '../infra/db/index.ts';
-import type { Command, RequestContext } from './command.ts';
-import { COMMAND_BUTTON_PREFIX } from './command-buttons.ts';
-import {
-  assertCanPublish,
-  buildRefusalNote,
-  findOwnWriteRefusal,
-  type PublishRefusal,
-} from './publishing.ts';
 import type { RouteMatch } from './route.ts';
 import { buildPublicBlocks, createShareButton } from './saved-replies.ts';
 import type { BotServices } from './services.ts';
 
 type HandlerMatch = Extract<RouteMatch, { readonly command: Command }>;
-
-/** A process announces on this topic that it has changed a workspace's home channel. */
-export const HOME_CHANNEL_TOPIC = 'home channel';
 
 /** Fills this process's cache of home channels, and keeps it in step with the other processes. */
 export async function loadHomeChannels({ store, cluster }: BotServices, log: AppLogger): Promise<void> {

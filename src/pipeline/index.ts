@@ -1,24 +1,30 @@
 /**
- * The bot framework, which turns a chat event into exactly one reply. Commands decide the content, and
- * adapters render it.
+ * The request pipeline, which turns a chat event into exactly one reply. It runs the commands that features define with
+ * `src/bot`, and no feature imports it.
  *
- * Start with `command.ts`, which defines a command. Then:
- * - `route.ts` finds the handler and authorizes it, and `argument-parser.ts` parses its arguments.
- * - `command-buttons.ts` offers a command as a button, with a form for its options.
- * - `access.ts` has the building blocks of policies, and `confirmation.ts` guards destructive actions.
+ * - `inbox.ts` stores acknowledged events, and `delivery.ts` stores their replies, so both survive a restart.
+ * - `admission.ts` sheds load, `claims.ts` tracks this process's events, and `orphan-recovery.ts` adopts
+ *   abandoned ones.
+ * - `route.ts` finds the handler and authorizes it.
  * - `endpoints.ts` runs the JSON endpoints of the web app's views, under the same policies.
  * - `threads.ts` passes thread messages to the command that opened the thread.
  * - `long-requests.ts` announces and cancels slow requests, and `forms.ts` reopens rejected forms.
  * - `erasure.ts` cancels the requests of a learner whose data is erased.
- * - `inbox.ts` stores acknowledged events, and `delivery.ts` stores their replies, so both survive a restart.
- * - `admission.ts` sheds load, `claims.ts` tracks this process's events, and `orphan-recovery.ts` adopts
- *   abandoned ones.
- * - `reminder-status.ts` notes that a learner has answered their reminders, and tells them if one was refused.
  * - `visibility.ts` decides who sees a reply, and `saved-replies.ts` handles its Details and Share buttons.
  * - `welcome.ts` greets new users, and `workspaces.ts` handles the bot being added or removed.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
+import { toCommandSpec } from '../bot/argument-parser.ts';
+import type {
+  ChatEventHandler,
+  Command,
+  CommandRegistry,
+  InterimReplyListener,
+  RequestContext,
+} from '../bot/command.ts';
+import { appendCommandButtons } from '../bot/command-buttons.ts';
+import { setLearnerTimezone } from '../bot/timezone-prompt.ts';
 import type { AppLogger, AutocompleteRequest, Bot } from '../chat/adapter.ts';
 import { createSingleProcessCluster } from '../chat/cluster.ts';
 import {
@@ -32,15 +38,6 @@ import {
 } from '../chat/index.ts';
 import type { Learner } from '../infra/db/index.ts';
 import { resolveTimeZone } from '../lib/time/index.ts';
-import { toCommandSpec } from './argument-parser.ts';
-import type {
-  ChatEventHandler,
-  Command,
-  CommandRegistry,
-  InterimReplyListener,
-  RequestContext,
-} from './command.ts';
-import { appendCommandButtons } from './command-buttons.ts';
 import { withExactlyOnceReply } from './delivery.ts';
 import { createEndpointCaller } from './endpoints.ts';
 import { createErasureTracker } from './erasure.ts';
@@ -48,7 +45,6 @@ import { runWithLearnerRemovalRecovery } from './error-replies.ts';
 import { assertFieldsAreComplete, fitFormToPlatform } from './form-limits.ts';
 import { createRejectedFormRecovery } from './forms.ts';
 import { createLongRequestTracker } from './long-requests.ts';
-import { appendUndeliveredReminderNotice, markRemindersAnswered } from './reminder-status.ts';
 import {
   isBuiltInButtonPress,
   parseCommandLine,
@@ -58,7 +54,6 @@ import {
 } from './route.ts';
 import type { BotServices } from './services.ts';
 import { createThreadRouter } from './threads.ts';
-import { setLearnerTimezone } from './timezone-prompt.ts';
 import { assertCanShareHere, createReplyPresenter, isReplyPrivate } from './visibility.ts';
 import { createWorkspaceHooks } from './workspaces.ts';
 
@@ -114,7 +109,7 @@ export function createBot<Services extends BotServices>(
     const learner = await resolveLearner(event, services);
     const eventKey = getChatEventKey(event);
     erasures.setLearner(eventKey, learner.id);
-    await markRemindersAnswered(learner, services.store);
+    await services.reminders?.markAnswered(learner);
     return {
       ...services,
       channelRef: event.channelRef,
@@ -164,8 +159,8 @@ export function createBot<Services extends BotServices>(
     const isReplacement = shouldReplaceMessage(match, event);
     const presented = await presentReply(reply, match, type === 'update' && !isReplacement, context);
     if (isReplacement && !presented.isRejection) return { ...presented, replacesMessage: true };
-    return type === 'reply' && (presented.private || event.channelRef.isDirect)
-      ? appendUndeliveredReminderNotice(presented, context.learner, services.store)
+    return services.reminders && type === 'reply' && (presented.private || event.channelRef.isDirect)
+      ? services.reminders.takeUndeliveredNotice(presented, context.learner)
       : presented;
   };
 

@@ -3,12 +3,12 @@
  * retained.
  */
 
+import type { Command, RemovedChannelPredicate } from '../bot/command.ts';
 import type { AppLogger, WorkspaceLifecycle } from '../chat/adapter.ts';
 import { getDatabaseUnwritableReason } from '../chat/index.ts';
 import { createKeyedQueue } from '../chat/ordering.ts';
 import { postOnce } from '../chat/post-once.ts';
 import { retry } from '../lib/retry.ts';
-import type { Command, RemovedChannelPredicate } from './command.ts';
 import type { BotServices } from './services.ts';
 
 /** Platforms send these events only once, so they are retried while the database is unavailable. */

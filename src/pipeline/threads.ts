@@ -1,10 +1,10 @@
 /** Passes ordinary messages in a thread to the command that opened it. */
 
+import type { Command, CommandRegistry, RequestContext } from '../bot/command.ts';
 import type { ChannelRef, ChatMessageEvent, MessageBlock, Reply, ReplyThread } from '../chat/index.ts';
 import { createKeyedQueue } from '../chat/ordering.ts';
 import { retryOnDatabaseOutage } from '../chat/outage.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
-import type { Command, CommandRegistry, RequestContext } from './command.ts';
 import { isCommandInThread } from './route.ts';
 import type { BotServices } from './services.ts';
 

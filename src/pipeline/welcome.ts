@@ -3,11 +3,11 @@
  * permissions that the bot does not request. The web app has its own welcome.
  */
 import { LRUCache } from 'lru-cache';
+import { COMMAND_BUTTON_PREFIX } from '../bot/command-buttons.ts';
+import { ROUTINE_BUTTON } from '../bot/links.ts';
 import type { Bot } from '../chat/adapter.ts';
 import { buttons, type ChatEvent, type MessageBlock, type Reply, text, toPlainText } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
-import { COMMAND_BUTTON_PREFIX } from './command-buttons.ts';
-import { ROUTINE_BUTTON } from './links.ts';
 import type { BotStore } from './services.ts';
 
 /**
