@@ -40,8 +40,7 @@
 export { MY_STORIES_BUTTON } from './actions.ts';
 export type { InterviewApi } from './api.ts';
 export { loadProblemResults, type ProblemResult, rankWeakProblems } from './debrief/problem-results.ts';
-export { prepareFocusButton } from './flows/focus.ts';
-export { buildStoryInventory } from './flows/story-inventory.ts';
+export { cacheFocusForm } from './flows/focus.ts';
 export { withdrawFromInterviews } from './lobby/erasure.ts';
 export { DEFAULT_LEVEL, getTargetLevel, INTERVIEW_DURATION_MS, LEVEL_NAMES } from './rules/agenda.ts';
 export {
@@ -53,6 +52,7 @@ export {
 } from './rules/behavioral.ts';
 export { EXPECTED_SCOPE } from './rules/behavioral-questions.ts';
 export { interviewPreferences } from './rules/preferences.ts';
-export type { InterviewServices, InterviewUnitSource } from './services.ts';
+export type { InterviewServices, InterviewUnitSource, InterviewViewStore } from './services.ts';
 export { loadLatestAdvice, toExcerpt } from './views/advice.ts';
-export { formatAdvice, formatFocus } from './views/focus.ts';
+export { createFocusButton, formatAdvice, formatFocus } from './views/focus.ts';
+export { buildStoryInventory } from './views/story-inventory.ts';

@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
+import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
 import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -83,3 +84,7 @@ export interface InterviewServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type InterviewContext = RequestContext & InterviewServices;
+
+export type InterviewViewStore = ReadOnlyStore<InterviewStore>;
+export type InterviewViewServices = ReadOnly<InterviewServices>;
+export type InterviewViewContext = ReadOnly<InterviewContext>;

@@ -8,7 +8,13 @@ import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../..
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import { type Button, buttons, code, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import { adaptMarkdownForChat } from '../../content/markdown.ts';
-import { formatAdvice, formatFocus, MY_STORIES_BUTTON, prepareFocusButton } from '../interview/index.ts';
+import {
+  cacheFocusForm,
+  createFocusButton,
+  formatAdvice,
+  formatFocus,
+  MY_STORIES_BUTTON,
+} from '../interview/index.ts';
 import { escapeMemberText } from '../practice/index.ts';
 import { progressActions } from './actions.ts';
 import type { WeakProblem, WeakSpot, WeakSpots } from './api.ts';
@@ -67,6 +73,8 @@ async function buildAdvicePage(
   context: PlanContext,
 ): Promise<Page | undefined> {
   if (!focus && !latestAdvice) return undefined;
+  const canUseFocus = canSender('use-focus', context);
+  if (canUseFocus) await cacheFocusForm(context.learner, context);
   return {
     id: 'advice',
     title: 'Focus and advice',
@@ -74,7 +82,7 @@ async function buildAdvicePage(
       focus && text(formatFocus(focus)),
       latestAdvice && text(formatAdvice(latestAdvice, MAX_LENGTHS.advice)),
     ]),
-    actions: canSender('use-focus', context) ? [await prepareFocusButton(context.learner, context)] : [],
+    actions: canUseFocus ? [createFocusButton(context.learner)] : [],
   };
 }
 

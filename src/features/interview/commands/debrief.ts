@@ -9,6 +9,7 @@ import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } 
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import type { DebriefRef } from '../api.ts';
 import { loadRow, saveOwnTicks } from '../debrief/assess.ts';
 import { loadDebrief } from '../debrief/load.ts';
 import {
@@ -26,18 +27,19 @@ import {
   createAskButton,
   toButton,
 } from '../debrief/view.ts';
-import type { DebriefRef } from '../debrief-api.ts';
-import { prepareFocusButton } from '../flows/focus.ts';
+import { cacheFocusForm } from '../flows/focus.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { loadFinishedInterview } from '../store/rounds.ts';
 import { createButtonFactory } from '../views/design.ts';
 import { buildDebriefDrawingBlocks } from '../views/drawing.ts';
+import { createFocusButton } from '../views/focus.ts';
 import { buildReviewTrace, loadReviewedProblem } from '../whiteboard/colleague-design.ts';
 
 async function presentDebrief(ref: DebriefRef, context: InterviewContext): Promise<MessageBlock[]> {
   const debrief = await loadDebrief(ref, context);
   if (!canSender('use-focus', context)) return buildDebriefBlocks(ref, debrief);
-  return buildDebriefBlocks(ref, debrief, await prepareFocusButton(context.learner, context, ref));
+  await cacheFocusForm(context.learner, context, ref);
+  return buildDebriefBlocks(ref, debrief, createFocusButton(context.learner, ref));
 }
 
 export async function showDebrief(ref: DebriefRef, context: InterviewContext): Promise<Reply> {

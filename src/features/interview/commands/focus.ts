@@ -2,23 +2,25 @@
 
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { buttons, footnote, privateReply, type Reply, text } from '../../../chat/index.ts';
-import type { FocusSource } from '../debrief-api.ts';
-import { prepareFocusButton, saveFocus } from '../flows/focus.ts';
+import type { FocusSource } from '../api.ts';
+import { cacheFocusForm, saveFocus } from '../flows/focus.ts';
 import { buildReminderBlocks, findOwnRunningPart, shareFocus } from '../flows/focus-sharing.ts';
 import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext } from '../services.ts';
 import { loadLatestPart } from '../store/rounds.ts';
-import { formatFocus } from '../views/focus.ts';
+import { createFocusButton, formatFocus } from '../views/focus.ts';
 
 /** Answers a press whose form's text is no longer in memory. */
-export const offerFocusForm = async (
+export async function offerFocusForm(
   { args }: ActionInteraction<FocusSource>,
   context: InterviewContext,
-): Promise<Reply> =>
-  privateReply(
+): Promise<Reply> {
+  await cacheFocusForm(context.learner, context, args);
+  return privateReply(
     text('One more step:'),
-    buttons({ ...(await prepareFocusButton(context.learner, context, args)), style: 'primary' }),
+    buttons({ ...createFocusButton(context.learner, args), style: 'primary' }),
   );
+}
 
 export async function handleFocusForm(
   interaction: ActionInteraction,

@@ -14,7 +14,6 @@ import { showQuiz } from '../debrief/quiz.ts';
 import { formatStoryRowId } from '../debrief/rows.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
 import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../flows/feedback.ts';
-import { buildFocusForm } from '../flows/focus.ts';
 import { endRoundsInRemovedChannels } from '../flows/lost-thread.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import { showLatestVerdict } from '../flows/team-status.ts';
@@ -25,6 +24,7 @@ import type { InterviewControlAction } from '../rules/design-machine.ts';
 import { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_OPTIONS } from '../rules/round-kinds.ts';
 import type { InterviewServices } from '../services.ts';
 import { loadInterview } from '../store/rounds.ts';
+import { buildFocusForm } from '../views/focus.ts';
 import { guardForms, recordPresses } from './activity.ts';
 import { behavioralHandlers, completePrinciple } from './behavioral.ts';
 import {

@@ -6,7 +6,7 @@ import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../
 import { isGuest } from '../../../chat/guest-sessions.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
-import type { DebriefRef, FocusSource } from '../debrief-api.ts';
+import type { DebriefRef, FocusSource } from '../api.ts';
 import { createExpiredError, loadLobby, NOT_CANDIDATE_TEXT } from '../lobby/change.ts';
 import { getCardAudience } from '../rules/card-posts.ts';
 import { isInterviewOver, isTeamInterview } from '../rules/design.ts';

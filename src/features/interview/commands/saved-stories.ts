@@ -38,7 +38,6 @@ import {
   writeStory,
 } from '../flows/saved-stories.ts';
 import { saveNewRound } from '../flows/start-behavioral.ts';
-import { findLatestAssessment, removeFollowUps } from '../flows/story-inventory.ts';
 import { formatThreadSubject, getCurrentStory, hasHandledEvent, isRoundOver } from '../rules/behavioral.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
@@ -51,6 +50,7 @@ import {
   buildStoryForm,
   replacePart,
 } from '../views/saved-stories.ts';
+import { findLatestAssessment, removeFollowUps } from '../views/story-inventory.ts';
 import { DELETION_WARNING } from '../views/story-wording.ts';
 import { playRoundMove } from './behavioral-moves.ts';
 import { roundAnswerPolicy } from './policies.ts';

@@ -1,7 +1,7 @@
 /** Saves the ticks that a candidate makes in their debrief. */
 
 import { UserError } from '../../../bot/command.ts';
-import type { DebriefRef, DebriefRow } from '../debrief-api.ts';
+import type { DebriefRef, DebriefRow } from '../api.ts';
 import { saveMove } from '../flows/design-turn.ts';
 import { recordSelfAssessment } from '../rules/story-assessment.ts';
 import type { InterviewContext } from '../services.ts';

@@ -3,7 +3,7 @@
 import { compact } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
-import type { Debrief, DebriefRef, Opinion } from '../debrief-api.ts';
+import type { Debrief, DebriefRef, Opinion } from '../api.ts';
 import { listQuestionResults } from '../flows/deep-dive-results.ts';
 import { LEVEL_NAMES, listMisconceptions } from '../rules/agenda.ts';
 import { nameRound } from '../rules/behavioral.ts';

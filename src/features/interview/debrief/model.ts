@@ -8,7 +8,7 @@ import { findInterviewProblem } from '../../../content/problems/index.ts';
 import type { InterviewerModel } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { assertNotInterviewedOn, breakLinks } from '../../design/index.ts';
-import type { DebriefRef, Passage } from '../debrief-api.ts';
+import type { DebriefRef, Passage } from '../api.ts';
 import { saveSlowUpdate } from '../flows/design-turn.ts';
 import { findModel as findStoryModel, requestFeedback } from '../language-model/behavioral.ts';
 import { describeDesign, formatBrief } from '../language-model/brief.ts';

@@ -13,7 +13,7 @@ import { formatDeepDiveCardId } from '../../practice/index.ts';
 import { simulateAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import { type MockInterviewActionArgs, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
-import type { DebriefLink, DebriefRow, NextStep, Opinion } from '../debrief-api.ts';
+import type { DebriefLink, DebriefRow, NextStep, Opinion } from '../api.ts';
 import { getTopicTitle } from '../rules/agenda.ts';
 import { getModelReview, isTeamInterview, wasDiscussed } from '../rules/design.ts';
 import { hasDesignTask } from '../rules/design-transitions.ts';

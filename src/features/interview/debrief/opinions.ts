@@ -5,7 +5,7 @@ import { compact, uniq } from 'es-toolkit';
 import { disambiguateName } from '../../../chat/display-names.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { breakLinks } from '../../design/index.ts';
-import type { DebriefRow, Opinion, Passage } from '../debrief-api.ts';
+import type { DebriefRow, Opinion, Passage } from '../api.ts';
 import { listToldStories } from '../rules/behavioral.ts';
 import { getModelReview, type InterviewState } from '../rules/design.ts';
 import { formatList } from '../rules/facts.ts';

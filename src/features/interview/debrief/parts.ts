@@ -1,6 +1,6 @@
 /** Loads what a debrief is about: a design, some stories or, in an Amazon round, both. */
 
-import type { DebriefRef } from '../debrief-api.ts';
+import type { DebriefRef } from '../api.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';

@@ -5,7 +5,7 @@ import { findInterviewProblem, type Problem, type RubricPoint } from '../../../c
 import { type AnswerSummary, formatDeepDiveCardId, readTicks } from '../../practice/index.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import { listPointResults } from '../rules/point-results.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewViewStore } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import type { FinishedSketch } from '../store/sketches.ts';
 import { listSketchQuestions } from '../whiteboard/sketch.ts';
@@ -72,7 +72,7 @@ export async function loadProblemResults(
     readonly sketches: readonly FinishedSketch[];
     readonly answers: readonly AnswerSummary[];
   },
-  store: Pick<InterviewServices['store'], 'answers' | 'interviews'>,
+  store: Pick<InterviewViewStore, 'answers' | 'interviews'>,
 ): Promise<ProblemResult[]> {
   const latestResults = new Map(history.answers.map((row) => [row.question, row]));
   const assessments = [
@@ -107,7 +107,7 @@ export async function loadProblemResults(
 /** Lists the IDs of the problems that have missed points, weakest first. */
 export async function rankWeakProblems(
   learner: { readonly id: number },
-  store: Pick<InterviewServices['store'], 'answers' | 'interviews' | 'sketches'>,
+  store: Pick<InterviewViewStore, 'answers' | 'interviews' | 'sketches'>,
 ): Promise<string[]> {
   const [sketches, answers] = await Promise.all([
     store.sketches.listByLearner(learner.id),

@@ -10,7 +10,7 @@ import { OPTION_LETTERS } from '../../../content/questions/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { breakLinks } from '../../design/index.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import type { QuizMove, QuizStep } from '../debrief-api.ts';
+import type { QuizMove, QuizStep } from '../api.ts';
 import { probeDesignJob } from '../jobs.ts';
 import { listPointResults } from '../rules/point-results.ts';
 import type { InterviewContext } from '../services.ts';

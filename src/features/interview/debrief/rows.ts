@@ -3,7 +3,7 @@
 import { compact, union } from 'es-toolkit';
 import { findTopic, type Problem, type Topic } from '../../../content/problems/index.ts';
 import { findInterviewQuestion } from '../../practice/index.ts';
-import type { DebriefPoint, DebriefRow, Passage } from '../debrief-api.ts';
+import type { DebriefPoint, DebriefRow, Passage } from '../api.ts';
 import { formatPoint, getTopicTitle, listAllTopicIds } from '../rules/agenda.ts';
 import { type BehavioralStory, listExchanges, listToldStories } from '../rules/behavioral.ts';
 import { EXPECTED_SCOPE, findQuestion, type Principle } from '../rules/behavioral-questions.ts';

@@ -8,7 +8,7 @@ import { type Button, buttons, footnote, heading, type MessageBlock, text } from
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { createSaveStoryButton, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
-import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from '../debrief-api.ts';
+import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from '../api.ts';
 import { toExcerpt } from '../views/advice.ts';
 import { buildOpinionBlocks } from '../views/feedback.ts';
 

@@ -22,7 +22,7 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { mockInterviewActions } from '../actions.ts';
-import type { DebriefRef, FocusReminder } from '../debrief-api.ts';
+import type { DebriefRef, FocusReminder } from '../api.ts';
 import { findModel } from '../language-model/behavioral.ts';
 import { listFocusNotes } from '../language-model/focus.ts';
 import {
@@ -47,9 +47,9 @@ import {
   updatePart,
 } from '../store/rounds.ts';
 import { loadLatestAdvice } from '../views/advice.ts';
-import { escapeWords, formatAdvice, formatFocus } from '../views/focus.ts';
+import { createFocusButton, escapeWords, formatAdvice, formatFocus } from '../views/focus.ts';
 import { loadDisplayNames } from '../views/names.ts';
-import { prepareFocusButton } from './focus.ts';
+import { cacheFocusForm } from './focus.ts';
 
 /** The reminder has to be read in a moment. The focus form shows more of the advice. */
 const MAX_REMINDER_ADVICE_LENGTH = 300;
@@ -126,9 +126,8 @@ export async function buildReminderBlocks(
   const reminder = await describeReminder(part, context);
   if (!reminder || (isOnlyToShare && !reminder.canShare)) return [];
   const share = { action: mockInterviewActions['focus-share'].id(getPartRef(part)), label: 'Share my focus' };
-  const button = reminder.offersForm
-    ? await prepareFocusButton(context.learner, context)
-    : reminder.canShare && share;
+  if (reminder.offersForm) await cacheFocusForm(context.learner, context);
+  const button = reminder.offersForm ? createFocusButton(context.learner) : reminder.canShare && share;
   // The room has a banner for it.
   return compact([
     text(reminder.text),

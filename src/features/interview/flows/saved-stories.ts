@@ -19,7 +19,7 @@ import {
   listTellings,
   type Telling,
   transcribeTelling,
-} from './story-inventory.ts';
+} from '../views/story-inventory.ts';
 
 const MAX_STORIES = 100;
 

@@ -4,7 +4,7 @@ import { isRequestFromChannel } from '../../../bot/access.ts';
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
-import type { DebriefRef, FocusSource } from '../debrief-api.ts';
+import type { DebriefRef, FocusSource } from '../api.ts';
 import { formatThreadSubject, isRoundOver, parseThreadSubject } from '../rules/behavioral.ts';
 import { getCardAudience } from '../rules/card-posts.ts';
 import { getElapsedMs, wasAbandoned } from '../rules/clock.ts';

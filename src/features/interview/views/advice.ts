@@ -2,17 +2,17 @@
 
 import { truncateAtWord } from '@quorum/util';
 import { compact } from 'es-toolkit';
-import type { RoundAdvice } from '../debrief-api.ts';
+import type { RoundAdvice } from '../api.ts';
 import { listToldStories, nameRound } from '../rules/behavioral.ts';
 import { getModelReview } from '../rules/design.ts';
 import { FOCUS_RESULT_LABELS, type FocusResult } from '../rules/focus.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewViewServices, InterviewViewStore } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { isDesign, isPartOver, type RoundPart } from '../store/rounds.ts';
 import { getInterviewTitle, loadDisplayNames } from './names.ts';
 
-export interface AdviceServices extends Pick<InterviewServices, 'now'> {
-  readonly store: Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds'>;
+export interface AdviceViewServices extends Pick<InterviewViewServices, 'now'> {
+  readonly store: Pick<InterviewViewStore, 'interviews' | 'behavioralRounds'>;
 }
 
 interface Conclusion {
@@ -36,7 +36,7 @@ export const toExcerpt = (words: string, maxLength: number): string =>
   truncateAtWord(words.replace(/\s+/g, ' '), maxLength);
 
 /** People come before models. */
-async function listConclusions(part: RoundPart, { store, now }: AdviceServices): Promise<Conclusion[]> {
+async function listConclusions(part: RoundPart, { store, now }: AdviceViewServices): Promise<Conclusion[]> {
   // Feedback from someone who left early could give away the answers.
   if (!isPartOver(part, now())) return [];
   if (!isDesign(part)) return compact([findPartnerConclusion(part), findModelStoryConclusion(part)]);
@@ -66,7 +66,7 @@ function findModelStoryConclusion({ state }: BehavioralRound): Conclusion | unde
 }
 
 /** Returns the conclusions with their authors' names, in plain text. */
-export async function loadConclusions(part: RoundPart, services: AdviceServices) {
+export async function loadConclusions(part: RoundPart, services: AdviceViewServices) {
   const conclusions = await listConclusions(part, services);
   if (conclusions.length === 0) return [];
   const authors = conclusions.flatMap(({ learner }) => (learner === undefined ? [] : { learner }));
@@ -80,7 +80,7 @@ export async function loadConclusions(part: RoundPart, services: AdviceServices)
 /** Works like `loadLatestAdvice`, for one round. */
 export async function loadAdvice(
   part: RoundPart,
-  services: AdviceServices,
+  services: AdviceViewServices,
 ): Promise<RoundAdvice | undefined> {
   const advice = (await loadConclusions(part, services)).flatMap(({ author, change }) =>
     change ? { author, text: change } : [],
@@ -95,7 +95,7 @@ export async function loadAdvice(
  */
 export async function loadLatestAdvice(
   learnerId: number,
-  services: AdviceServices,
+  services: AdviceViewServices,
 ): Promise<RoundAdvice | undefined> {
   const { interviews, behavioralRounds } = services.store;
   const parts = [
@@ -110,7 +110,7 @@ export async function loadLatestAdvice(
 }
 
 /** Returns a history's line of plain text, such as `No hire · Focus: the same · “You never say…”`, or an empty one. */
-export async function summarizeFeedback(part: RoundPart, services: AdviceServices): Promise<string> {
+export async function summarizeFeedback(part: RoundPart, services: AdviceViewServices): Promise<string> {
   const conclusions = await listConclusions(part, services);
   const votes = conclusions.flatMap(({ hire }) => (hire === undefined ? [] : hire ? 'Hire' : 'No hire'));
   const results = conclusions.flatMap(({ focusResult }) =>

@@ -5,7 +5,7 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { breakLinks } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import type { Opinion } from '../debrief-api.ts';
+import type { Opinion } from '../api.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import { listReadableFeedback } from '../rules/participants.ts';
 import type { InterviewContext } from '../services.ts';

@@ -11,10 +11,10 @@ import {
 } from '../../../chat/index.ts';
 import { findInterviewProblem, type ProblemChoice } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewViewServices, InterviewViewStore } from '../services.ts';
 import type { InterviewRecord, SeatFilter } from '../store/interviews.ts';
 
-type NameServices = { readonly store: Pick<InterviewServices['store'], 'interviews'> };
+type NameViewServices = { readonly store: Pick<InterviewViewStore, 'interviews'> };
 
 /** A problem may have been removed since it was used, and then its id stands in for the title. */
 export const getProblemTitle = (choice: ProblemChoice): string =>
@@ -27,7 +27,7 @@ export const getInterviewTitle = ({ state }: InterviewRecord): string =>
 export async function loadDisplayNames<Person extends { readonly learner: number }>(
   people: readonly Person[],
   channelRef: ChannelRef,
-  { store }: NameServices,
+  { store }: NameViewServices,
 ): Promise<(Person & { readonly name: string })[]> {
   const names = await store.interviews.listNames(
     people.map(({ learner }) => learner),
@@ -43,7 +43,7 @@ export async function loadDisplayNames<Person extends { readonly learner: number
 /** Returns unambiguous names for the candidate and the other participants. */
 export async function loadInterviewDisplayNames(
   { id, learner, channelRef }: InterviewRecord,
-  services: NameServices,
+  services: NameViewServices,
   filter?: SeatFilter,
 ) {
   const participants = await services.store.interviews.listParticipants(id, filter);
@@ -59,7 +59,7 @@ export async function loadInterviewDisplayNames(
 export async function buildMentionBlocks(
   people: readonly { readonly learner: number; readonly name: string }[],
   channelRef: ChannelRef,
-  { store }: Pick<InterviewServices, 'store'>,
+  { store }: Pick<InterviewViewServices, 'store'>,
 ): Promise<MessageBlock[]> {
   const users: NamedUser[] = [];
   for (const { learner, name } of people) {

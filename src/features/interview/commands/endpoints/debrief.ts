@@ -1,18 +1,19 @@
-/** Serves the browser's debrief. `debrief-api.ts` documents the endpoints. */
+/** Serves the browser's debrief. `api.ts` documents the endpoints. */
 
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
+import type { DebriefApi } from '../../api.ts';
 import { saveOwnTicks } from '../../debrief/assess.ts';
 import { loadDebrief } from '../../debrief/load.ts';
 import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
 import { playQuizMove } from '../../debrief/quiz.ts';
 import { exportTranscript } from '../../debrief/transcript.ts';
-import type { DebriefApi } from '../../debrief-api.ts';
-import { describeCurrentFocus, describeFormAdvice, saveFocus } from '../../flows/focus.ts';
+import { saveFocus } from '../../flows/focus.ts';
 import { describeReminder, shareFocus } from '../../flows/focus-sharing.ts';
 import { interviewPreferences } from '../../rules/preferences.ts';
 import type { InterviewServices } from '../../services.ts';
 import { loadLatestPart } from '../../store/rounds.ts';
+import { describeCurrentFocus, describeFormAdvice } from '../../views/focus.ts';
 import { describeReviewTrace, loadReviewedProblem } from '../../whiteboard/colleague-design.ts';
 import { focusSourcePolicy, debriefCandidatePolicy as policy } from '../policies.ts';
 
