@@ -39,5 +39,5 @@ export {
   startQuizOnLesson,
 } from './read-pages.ts';
 export { isSeparateRequest, matchRequest } from './requests.ts';
-export type { AnswerPolicyStore, CourseServices } from './services.ts';
+export type { AnswerPolicyViewStore, CourseServices } from './services.ts';
 export { createSubjectResolver } from './subjects.ts';

@@ -4,7 +4,7 @@ import { loadExposure } from '../season/index.ts';
 import type { Answer } from './answers.ts';
 import { getLessonSearch } from './course.ts';
 import type { LessonSearchResult } from './search.ts';
-import type { AnswerPolicyStore, CourseContext } from './services.ts';
+import type { AnswerPolicyViewStore, CourseContext, CourseViewContext } from './services.ts';
 
 export const WITHHELD_ANSWER_MESSAGE =
   'That answer is unavailable while it’s part of an exam, an interview or an open question.';
@@ -33,9 +33,9 @@ export async function loadAnswerPolicy({
   learner,
   learning: { bank },
   now,
-}: Pick<CourseContext, 'learner' | 'learning' | 'now'> & { readonly store: AnswerPolicyStore }): Promise<
-  (answer: Pick<Answer, 'question' | 'problem'>) => boolean
-> {
+}: Pick<CourseViewContext, 'learner' | 'learning' | 'now'> & {
+  readonly store: AnswerPolicyViewStore;
+}): Promise<(answer: Pick<Answer, 'question' | 'problem'>) => boolean> {
   const at = now();
   const [isTakingExam, interview, dailyQuestions, quizQuestions] = await Promise.all([
     store.exams.isTakingExam(learner.id, at),

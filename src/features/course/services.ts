@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
@@ -28,7 +29,10 @@ interface CourseStore extends RunViewStore, SessionSummaryStore {
 }
 
 /** What decides whether an answer is withheld. */
-export type AnswerPolicyStore = Pick<CourseStore, 'exams' | 'interviews' | 'dailyPosts' | 'practiceSessions'>;
+export type AnswerPolicyViewStore = Pick<
+  CourseViewContext['store'],
+  'exams' | 'interviews' | 'dailyPosts' | 'practiceSessions'
+>;
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface CourseServices {
@@ -47,3 +51,4 @@ export interface CourseServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type CourseContext = RequestContext & CourseServices;
+export type CourseViewContext = ReadOnly<CourseContext>;

@@ -13,7 +13,7 @@ import type {
 } from '../../infra/db/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { AnswerPolicyStore, CourseServices } from '../course/index.ts';
+import type { AnswerPolicyViewStore, CourseServices } from '../course/index.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type {
   AnswerRepository,
@@ -74,7 +74,7 @@ export interface UnitQuestionSource {
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface DailyServices {
   readonly store: DailyStore &
-    AnswerPolicyStore &
+    AnswerPolicyViewStore &
     Pick<CourseServices['store'], 'pageViews' | 'practiceSessions'>;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
