@@ -45,7 +45,7 @@ async function isWorthAsking(
 export async function startOwnQuestion(context: DailyContext): Promise<QuizItem | undefined> {
   const { learning, learner, now, random } = context;
   const filter = { count: 1, post: { at: now(), isSeason: false } };
-  const [next] = await context.planAdvisor.listNextUnitQuestions(learner, now());
+  const [next] = await context.planAdvisor.savePlanAndListQuestions(learner, now());
   return next
     ? learning.openSession(learner, 'quiz', [next.id], filter, now())
     : learning.startQuiz(learner, filter, now(), random);

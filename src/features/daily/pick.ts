@@ -97,7 +97,7 @@ export async function pickQuestion(
     for (const { id: question } of listUnits().flatMap((unit) => unit.questions))
       if (!uses.has(question)) uses.set(question, { question, count: 1, lastUsedOn: '' });
   if (learner && generatedPercent < 100) {
-    const open = (await services.planAdvisor.listNextUnitQuestions(learner, services.now())).filter(
+    const open = (await services.planAdvisor.savePlanAndListQuestions(learner, services.now())).filter(
       (one) =>
         isEligible(one) && one.topic === (topic ?? one.topic) && one.level === (targetLevel ?? one.level),
     );

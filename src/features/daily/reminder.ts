@@ -104,7 +104,7 @@ async function describeOpenWork(
   now: number,
   { planAdvisor, learning }: DailyPostingServices,
 ): Promise<OpenWork | undefined> {
-  const plan = await planAdvisor.listOpenTasks(learner, now);
+  const plan = await planAdvisor.savePlanAndListTasks(learner, now);
   if (plan) {
     const { tasks, daysLeft } = plan;
     const [first] = tasks;

@@ -51,8 +51,8 @@ export interface DailyStore extends OutboxStore, ExposureStore {
 
 /** The study plan builds on this feature, so what a reminder reads from it is described here. */
 export interface ReminderPlanSource {
-  /** Returns what is left of today's plan, in order, or `undefined` if the learner has no plan. */
-  listOpenTasks(
+  /** Saves today's plan, and returns what is left of it, in order, or `undefined` if the learner has no plan. */
+  savePlanAndListTasks(
     learner: Learner,
     now: number,
   ): Promise<
@@ -67,8 +67,11 @@ export interface ReminderPlanSource {
 
 /** What the personal daily question reads from the study plan. */
 export interface UnitQuestionSource {
-  /** Lists the unanswered questions of the learner's own unit, in order. There are none while their season runs. */
-  listNextUnitQuestions(learner: Learner, now: number): Promise<readonly Question[]>;
+  /**
+   * Saves today's plan, if the learner has one, and lists the unanswered questions of their own unit, in order. There are
+   * none while their season runs.
+   */
+  savePlanAndListQuestions(learner: Learner, now: number): Promise<readonly Question[]>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

@@ -57,7 +57,7 @@ interface InterviewStore
 /** The marks belong to a feature that builds on this one. */
 export interface InterviewUnitSource {
   /** Returns the ID of the unit whose Interview mark a round fills, unless every unit has one. */
-  chooseInterviewUnit(learner: Learner, round: Attendance): Promise<string | undefined>;
+  findInterviewUnit(learner: Learner, round: Attendance): Promise<string | undefined>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

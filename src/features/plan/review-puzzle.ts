@@ -31,7 +31,7 @@ export function listReviewPuzzles({ plan, history }: StudyState): StudyTask[] {
  * Returns **Break one yourself** if this question, which has been answered, leads to a puzzle. A whole group asks at once,
  * so this reads one row instead of the learner's history.
  */
-export async function offerReviewPuzzle(
+export async function findReviewPuzzleButton(
   questionId: string,
   learner: Learner,
   now: number,

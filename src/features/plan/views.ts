@@ -27,7 +27,7 @@ import { chooseInterviewUnit } from './interview-unit.ts';
 import { listNextUnitQuestions } from './next-task.ts';
 import { loadStudyPlan, loadStudyState, type StudyPlan } from './plan.ts';
 import { getProblemTitle } from './problem-tasks.ts';
-import { offerReviewPuzzle } from './review-puzzle.ts';
+import { findReviewPuzzleButton } from './review-puzzle.ts';
 import type { ScheduledDay } from './schedule.ts';
 import type { PlanSources } from './services.ts';
 import { getTaskKey, isInterview, isProblemTask, type StudyTask, sumMinutes } from './task.ts';
@@ -329,15 +329,16 @@ const countByKind = (tasks: readonly StudyTask[]): string =>
 export const createStudyPlanAdvisor = (
   sources: PlanSources,
 ): StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource => ({
-  describeQuizOutcome: (answers) => describeQuizOutcome(answers, sources),
-  offerReviewPuzzle: (questionId, learner, now) => offerReviewPuzzle(questionId, learner, now, sources),
-  async chooseInterviewUnit(learner, round) {
+  getQuizOutcome: (answers) => describeQuizOutcome(answers, sources),
+  findReviewPuzzleButton: (questionId, learner, now) =>
+    findReviewPuzzleButton(questionId, learner, now, sources),
+  async findInterviewUnit(learner, round) {
     const history = await loadStudyHistory({ ...sources, learner, now: () => round.at });
     return chooseInterviewUnit(round, { ...history, interviews: [...history.interviews, round] });
   },
-  listNextUnitQuestions: async (learner, now) =>
+  savePlanAndListQuestions: async (learner, now) =>
     listNextUnitQuestions(await loadStudyState({ ...sources, learner, now: () => now })),
-  async listOpenTasks(learner, now) {
+  async savePlanAndListTasks(learner, now) {
     const plan = await loadStudyPlan({ ...sources, learner, now: () => now });
     return (
       plan && {

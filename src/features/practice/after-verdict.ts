@@ -21,7 +21,9 @@ export async function offerReviewsOrContinue(
   }: Pick<PracticeContext, 'learning' | 'learner' | 'now'> & { readonly planAdvisor: ReviewPuzzleSource },
 ): Promise<Button> {
   if (learning.bank.getFix(question.id))
-    return (await planAdvisor.offerReviewPuzzle(question.id, learner, now())) ?? createContinueButton(unitId);
+    return (
+      (await planAdvisor.findReviewPuzzleButton(question.id, learner, now())) ?? createContinueButton(unitId)
+    );
   const count = await learning.countDueReviews(learner, now());
   return count === 0
     ? createContinueButton(unitId)

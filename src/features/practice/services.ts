@@ -24,7 +24,7 @@ interface PracticeStore extends LearningStore, SessionSummaryStore, BugCardRepos
 
 export interface ReviewPuzzleSource {
   /** Returns the button that replaces **Continue** if this is a design review that leads to a puzzle. */
-  offerReviewPuzzle(questionId: string, learner: Learner, now: number): Promise<Button | undefined>;
+  findReviewPuzzleButton(questionId: string, learner: Learner, now: number): Promise<Button | undefined>;
 }
 
 /** The plan feature provides this, because it builds on the course and on this feature. */

@@ -33,7 +33,7 @@ export interface SessionSummaryStore {
 /** Pass marks belong to the course, which builds on this feature. */
 export interface QuizOutcomeSource {
   /** Says whether a session's answers pass a lesson's quiz. Returns `undefined` for any other session. */
-  describeQuizOutcome(answers: readonly Review[]): string | undefined;
+  getQuizOutcome(answers: readonly Review[]): string | undefined;
 }
 
 interface SummaryContext {
@@ -87,7 +87,7 @@ function formatSessionResult(
   const missed = answers.filter(({ score }) => score < 1);
   const points = sumBy(answers, (answer) => answer.points);
   const tally = `**${right.length} of ${answers.length} correct${showsPoints && points > 0 ? `, ${points} points` : ''}.**`;
-  const outcome = planAdvisor.describeQuizOutcome(answers);
+  const outcome = planAdvisor.getQuizOutcome(answers);
   if (outcome) return `${tally} ${outcome}`;
   const hardest = Math.max(...right.map(({ level }) => level));
   if (missed.length === 0) return `${tally} You got every question right, up to level ${hardest} of 5.`;

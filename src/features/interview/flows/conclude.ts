@@ -76,7 +76,7 @@ async function credit(round: Round, { store, planAdvisor }: InterviewServices): 
     const result = {
       countedAs,
       unitId:
-        before.unitId ?? (await planAdvisor.chooseInterviewUnit(learner, { ...before, problem, at })) ?? null,
+        before.unitId ?? (await planAdvisor.findInterviewUnit(learner, { ...before, problem, at })) ?? null,
       problem,
       seenProblem: before.seenProblem ?? problem,
       at,

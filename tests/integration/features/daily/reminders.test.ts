@@ -86,7 +86,9 @@ describe('the daily reminder', () => {
       interview: 'in 3 days',
     });
     // The stub lasts until the restart.
-    Object.assign(group.services.planAdvisor, { listOpenTasks: async () => ({ daysLeft: 2, tasks: [] }) });
+    Object.assign(group.services.planAdvisor, {
+      savePlanAndListTasks: async () => ({ daysLeft: 2, tasks: [] }),
+    });
     await passDays(1);
     await play(user, '/quiz consensus level=2 count=1', 'I don’t know');
     await passDays(4);

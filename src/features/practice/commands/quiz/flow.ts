@@ -184,7 +184,7 @@ export async function showAnswerResult(
           }
         : {
             fixButton: offerFix(answered, context.learning.bank),
-            nextButton: await context.planAdvisor.offerReviewPuzzle(
+            nextButton: await context.planAdvisor.findReviewPuzzleButton(
               answered.question.id,
               context.learner,
               context.now(),

@@ -104,7 +104,7 @@ const quizCommand: Command<PracticeServices> = defineCommand({
         const { position, session } = item.sessionItem;
         const { markdown, hasStrongAnswer } = await explainFix(item, args.optionKey, context);
         const { planAdvisor, learner, now } = context;
-        const puzzleButton = await planAdvisor.offerReviewPuzzle(item.question.id, learner, now());
+        const puzzleButton = await planAdvisor.findReviewPuzzleButton(item.question.id, learner, now());
         return privateReply(
           text(markdown),
           ...(hasStrongAnswer ? [offerStrongAnswer(item, args.optionKey)] : []),
