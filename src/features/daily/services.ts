@@ -13,7 +13,7 @@ import type {
 } from '../../infra/db/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { AnswerPolicyStore, CourseServices } from '../course/index.ts';
+import type { AnswerPolicyViewStore, CourseServices } from '../course/index.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type {
   AnswerRepository,
@@ -51,8 +51,8 @@ export interface DailyStore extends OutboxStore, ExposureStore {
 
 /** The study plan builds on this feature, so what a reminder reads from it is described here. */
 export interface ReminderPlanSource {
-  /** Returns what is left of today's plan, in order, or `undefined` if the learner has no plan. */
-  listOpenTasks(
+  /** Saves today's plan, and returns what is left of it, in order, or `undefined` if the learner has no plan. */
+  savePlanAndListTasks(
     learner: Learner,
     now: number,
   ): Promise<
@@ -67,14 +67,17 @@ export interface ReminderPlanSource {
 
 /** What the personal daily question reads from the study plan. */
 export interface UnitQuestionSource {
-  /** Lists the unanswered questions of the learner's own unit, in order. There are none while their season runs. */
-  listNextUnitQuestions(learner: Learner, now: number): Promise<readonly Question[]>;
+  /**
+   * Saves today's plan, if the learner has one, and lists the unanswered questions of their own unit, in order. There are
+   * none while their season runs.
+   */
+  savePlanAndListQuestions(learner: Learner, now: number): Promise<readonly Question[]>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface DailyServices {
   readonly store: DailyStore &
-    AnswerPolicyStore &
+    AnswerPolicyViewStore &
     Pick<CourseServices['store'], 'pageViews' | 'practiceSessions'>;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
