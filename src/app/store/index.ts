@@ -17,6 +17,7 @@ import { createDailyPostRepository } from '../../features/daily/store/daily-post
 import { selectGroupDaysOff } from '../../features/daily/store/days-off.ts';
 import { createDiscussionRepository } from '../../features/daily/store/discussions.ts';
 import { createScheduleRepository } from '../../features/daily/store/schedules.ts';
+import { createPostTurnout } from '../../features/daily/store/turnout.ts';
 import { createDesignRepository } from '../../features/design/store/designs.ts';
 import { createOwnProblemRepository } from '../../features/design/store/own-problems.ts';
 import { createDesignSubmissionRepository } from '../../features/design/store/submissions.ts';
@@ -117,7 +118,7 @@ export function createStore(opened: Database) {
     ratings: createRatingRepository(database),
     modelUsage: createModelUsageRepository(database),
     cards: createCardRepository(database),
-    leaderboards: createLeaderboardRepository(database),
+    leaderboards: createLeaderboardRepository(database, createPostTurnout(database)),
     schedules: createScheduleRepository(database),
     seasons: createSeasonRepository(database),
     dailyPosts: { ...createDailyPostRepository(database), ...createDailyAnswerRepository(database) },

@@ -4,6 +4,7 @@ import { assistantTokenTables } from '../../features/account/store/assistant-tok
 import { erasureTables } from '../../features/account/store/erasures.ts';
 import { guestSessionTables } from '../../features/account/store/guest-sessions.ts';
 import { pageViewTables } from '../../features/course/store/page-views.ts';
+import { dailyAnswerTables, dailyPostTables, discussionTables } from '../../features/daily/store/tables.ts';
 import { designTables } from '../../features/design/store/designs.ts';
 import { ownProblemTables } from '../../features/design/store/own-problems.ts';
 import { designSubmissionTables } from '../../features/design/store/submissions.ts';
@@ -26,11 +27,6 @@ import { questionReportTables } from '../../features/practice/store/question-rep
 import { sessionTables } from '../../features/practice/store/sessions.ts';
 import { puzzlePlayTables } from '../../features/puzzles/store/plays.ts';
 import { runConfigTables } from '../../features/run-view/store/runs.ts';
-import {
-  dailyAnswerTables,
-  dailyPostTables,
-  discussionTables,
-} from '../../features/season/store/post-tables.ts';
 import { scheduleTables } from '../../features/season/store/schedule-tables.ts';
 import { seasonTables } from '../../features/season/store/seasons.ts';
 import { deliveryTables } from '../../infra/db/repositories/deliveries.ts';

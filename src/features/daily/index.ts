@@ -25,20 +25,26 @@ export { refreshThreadAnswers } from './discussion/thread-answers.ts';
 export { createReminderTracker } from './flows/reminder-status.ts';
 export { followGroupTimezone } from './own-group.ts';
 export {
+  beginSavingPersonalSchedule,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
-  preparePersonalSchedule,
   stopPersonalSchedule,
 } from './personal.ts';
 export { buildTodaysPostBlocks } from './post-content.ts';
 export { describeReminder } from './reminder.ts';
 export { createDailyScheduler, type DailyScheduler } from './scheduler.ts';
 export { findSectionLink } from './section.ts';
-export type { DailyServices, ReminderPlanSource, UnitQuestionSource } from './services.ts';
+export type {
+  DailyServices,
+  DailyViewContext,
+  DailyViewServices,
+  ReminderPlanSource,
+  UnitQuestionSource,
+} from './services.ts';
 export { buildScheduleListReply } from './setup/list.ts';
 export { buildSetupForm } from './setup/start.ts';
 export type { DailyAnswerRepository } from './store/daily-answers.ts';
 export type { DailyPostRepository } from './store/daily-posts.ts';
 export type { DiscussionRepository } from './store/discussions.ts';
 export type { DailySchedule, ScheduleRepository } from './store/schedules.ts';
-export { showTurnout, TURNOUT_BUTTON } from './turnout.ts';
+export { buildTurnoutReply, TURNOUT_BUTTON } from './turnout.ts';

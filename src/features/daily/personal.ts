@@ -60,14 +60,14 @@ const KIND_LABELS = { personal: 'question of the day', reminder: 'reminder' } as
  * @returns The schedule, or an error message if the learner blocks direct messages.
  */
 export async function startPersonalSchedule(
-  ...args: Parameters<typeof preparePersonalSchedule>
+  ...args: Parameters<typeof beginSavingPersonalSchedule>
 ): Promise<DailySchedule | string> {
-  const save = await preparePersonalSchedule(...args);
+  const save = await beginSavingPersonalSchedule(...args);
   return save();
 }
 
 /** Does the part of `startPersonalSchedule` that may call the platform, and returns the rest, which can join a transaction. */
-export async function preparePersonalSchedule(
+export async function beginSavingPersonalSchedule(
   kind: PersonalScheduleKind,
   { minuteOfDay, ...options }: PersonalScheduleOptions,
   requester: { readonly learner: Learner; readonly user: ChatUser; readonly channelRef: ChannelRef },

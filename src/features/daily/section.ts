@@ -3,12 +3,13 @@
 import { crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
 import type { Question } from '../../content/questions/index.ts';
 import { findQuestionSection, getCurriculum } from '../course/index.ts';
-import type { DailyServices } from './services.ts';
-
-type SectionContext = Pick<DailyServices, 'scenarios' | 'learning'>;
+import type { DailyViewServices } from './services.ts';
 
 /** Returns a button and a web path for the section that explains a question, if there is one. A pair shares a section. */
-export function findSectionLink(question: Question, context: SectionContext) {
+export function findSectionLink(
+  question: Question,
+  context: Pick<DailyViewServices, 'scenarios' | 'learning'>,
+) {
   const original = (question.twinOf && context.learning.bank.get(question.twinOf)) || question;
   const curriculum = getCurriculum(context);
   const section = findQuestionSection(original, curriculum);

@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { AppLogger, Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
@@ -105,3 +106,8 @@ export interface DailyPostingServices
   /** Whether so many posts are due that the messenger doesn't look up who has left. */
   readonly isRushed?: boolean;
 }
+
+/** What a view of a post gets, whether a request or the scheduler asks for it. */
+export type DailyViewServices = ReadOnly<DailyPostingServices>;
+export type DailyViewContext = ReadOnly<DailyContext>;
+export type DailyViewStore = DailyViewServices['store'];

@@ -17,9 +17,9 @@ import {
   scoreResponse,
 } from '../../content/questions/index.ts';
 import type { AnsweredQuizItem } from '../practice/index.ts';
-import type { AnswerSplit } from '../season/index.ts';
 import type { DailyStore } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
+import type { AnswerSplit } from './store/tables.ts';
 
 /** Batches grow with the split, because a larger one can more often be broken down by option. */
 const BATCH_SIZE = { first: 5, largest: 20 };

@@ -15,7 +15,7 @@ import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { getWeekSpan } from '../season/index.ts';
 import { createModerateButton, dailyActions, SET_UP_BUTTON } from './actions.ts';
 import { describePosition } from './season/status.ts';
-import type { DailyContext } from './services.ts';
+import type { DailyViewContext } from './services.ts';
 import { describeNextPostTime } from './setup/settings.ts';
 
 const WEEK_COUNT = 4;
@@ -34,7 +34,7 @@ function listWeeks(timezone: string, at: number, count: number): ReturnType<type
 }
 
 /** Shows the workspace's counts. An organizer also gets the controls of this channel's schedule, or else the season's. */
-export async function showTurnout(context: DailyContext): Promise<Reply> {
+export async function buildTurnoutReply(context: DailyViewContext): Promise<Reply> {
   const { store, channelRef, user, now } = context;
   const schedules = await store.schedules.listByWorkspace(channelRef.platform, channelRef.workspaceId);
   if (schedules.length === 0) {

@@ -1,10 +1,12 @@
 /**
- * A workspace's season: which unit the group is on, until when, and what it has yet to use. `daily/` does the posting.
+ * A workspace's season: which unit the group is on, until when, and what it has yet to use. `daily` does the posting.
  *
  * Reading order:
- * 1. `position.ts` says where a season stands and how a delivered post moves it, and `store/` holds that.
- * 2. `calendar.ts` fits the units to the calendar weeks of `week.ts`.
- * 3. `exposure.ts` says what a member has seen, and what their season is saving for later.
+ * 1. `rules/`: `position.ts` says where a season stands and how a delivered post moves it, and `calendar.ts` fits the
+ *   units to the calendar weeks of `week.ts`.
+ * 2. `store/`: `seasons.ts` holds the position, and reads it together with the schedule that posts it. That is why
+ *   `schedule-tables.ts` defines the table of schedules here, although `daily` owns and writes it.
+ * 3. `views/`: `exposure.ts` says what a member has seen, and what their season is saving for later.
  */
 
 export {
@@ -12,8 +14,7 @@ export {
   listUnitsAhead,
   PUZZLE_SLOT,
   planSeasonPost,
-} from './calendar.ts';
-export { type Exposure, type ExposureServices, type ExposureStore, loadExposure } from './exposure.ts';
+} from './rules/calendar.ts';
 export {
   findSeasonSpan,
   getSeasonStatus,
@@ -21,8 +22,9 @@ export {
   type Season,
   type SeasonChoice,
   type SeasonPost,
-} from './position.ts';
-export type { AnswerSplit } from './store/post-tables.ts';
+} from './rules/position.ts';
+export { DEFAULT_SEASON_WEEKDAYS, getWeekSpan, isScheduledOn } from './rules/week.ts';
+export type { ExposureServices, ExposureStore, ExposureViewServices } from './services.ts';
 export { DAILY_CONTENTS, type DailyContent } from './store/schedule-tables.ts';
 export type { Group, SeasonRepository } from './store/seasons.ts';
-export { DEFAULT_SEASON_WEEKDAYS, getWeekSpan, isScheduledOn } from './week.ts';
+export { type Exposure, loadExposure } from './views/exposure.ts';

@@ -11,6 +11,7 @@ import {
   getPrimaryKey,
   type TableGroup,
 } from '../../../infra/db/sql/index.ts';
+import { dailyPostTables } from '../../daily/store/tables.ts';
 import { certificateTables } from '../../exam/store/certificates.ts';
 import { examTables, selectExamHolds } from '../../exam/store/exams.ts';
 import { behavioralTables } from '../../interview/store/behavioral-rounds.ts';
@@ -18,7 +19,6 @@ import { exportInterviews } from '../../interview/store/export.ts';
 import { interviewTables } from '../../interview/store/interviews.ts';
 import { lobbyTables } from '../../interview/store/lobbies.ts';
 import { sessionTables } from '../../practice/store/sessions.ts';
-import { dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 
 type RowsByTable = Record<string, readonly object[]>;
@@ -88,8 +88,8 @@ async function readOwnedRows(database: Database, table: PgTable, id: number): Pr
 /** Reads the rows that need a join to find, or that have to be redacted. */
 async function readRelatedRows(db: DatabaseConnection, id: number): Promise<RowsByTable> {
   const { sessionItems, practiceSessions } = sessionTables(db);
-  const { schedules, questionUsage } = scheduleTables(db);
-  const { dailyPosts } = dailyPostTables(db);
+  const { schedules } = scheduleTables(db);
+  const { dailyPosts, questionUsage } = dailyPostTables(db);
   const { certificateHolders, certificates } = certificateTables(db);
   const { examAttempts } = examTables(db);
   const { lobbies, lobbyInterviewers: seats } = lobbyTables(db);

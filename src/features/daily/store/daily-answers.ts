@@ -29,9 +29,9 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { type AnswerSplit, dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { markPostsStale } from './stale-messages.ts';
+import { type AnswerSplit, dailyAnswerTables, dailyPostTables } from './tables.ts';
 
 export interface DailyAnswer {
   readonly postId: number;

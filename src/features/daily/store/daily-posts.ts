@@ -35,12 +35,12 @@ import {
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
 import type { SeasonPost } from '../../season/index.ts';
-import { type AnswerSplit, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { recordSeasonPost } from '../../season/store/seasons.ts';
 import { chooseThreadAnswers } from './discussions.ts';
 import { type QuestionUsage, setScheduleDueTimes } from './schedules.ts';
 import { markPostsStale } from './stale-messages.ts';
+import { type AnswerSplit, dailyPostTables } from './tables.ts';
 
 export interface NewDailyPost {
   readonly schedule: number;
@@ -89,8 +89,8 @@ const EMPTY_POST = {
 export type DailyPostRepository = ReturnType<typeof createDailyPostRepository>;
 
 export function createDailyPostRepository(database: Database) {
-  const { schedules, questionUsage } = scheduleTables(database);
-  const { dailyPosts } = dailyPostTables(database);
+  const { schedules } = scheduleTables(database);
+  const { dailyPosts, questionUsage } = dailyPostTables(database);
   const dayParam = placeholderFor(dailyPosts.day);
   const nowParam = placeholderFor(dailyPosts.at, 'now');
   const isPosted = isNotNull(dailyPosts.messageId);

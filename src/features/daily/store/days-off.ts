@@ -9,7 +9,7 @@ import { groupBy } from 'es-toolkit';
 import { type DatabaseConnection, equalsPlaceholder, prepareQuery } from '../../../infra/db/sql/index.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { GroupDaysOff } from '../../leaderboard/index.ts';
-import { dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
+import { dailyAnswerTables, dailyPostTables } from './tables.ts';
 
 /** A member plays in a schedule for as long as they have played one of this many latest posts. */
 const RECENT_POST_COUNT = 7;

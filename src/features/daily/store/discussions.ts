@@ -12,8 +12,8 @@ import {
   hasRows,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { dailyPostTables, discussionTables } from '../../season/store/post-tables.ts';
 import { markDiscussionsStale, THREAD_ANSWER } from './stale-messages.ts';
+import { dailyPostTables, discussionTables } from './tables.ts';
 
 const MAX_THREAD_ANSWERS = 5;
 const PRIVATE = { isShared: false, mayBePosted: false, isInThread: false };

@@ -31,6 +31,7 @@ import {
   type DailyQuestionOrReminderKind,
   scheduleTables,
 } from '../../season/store/schedule-tables.ts';
+import { dailyPostTables } from './tables.ts';
 
 export interface ScheduleSettings {
   readonly kind: DailyQuestionOrReminderKind;
@@ -121,7 +122,8 @@ const matchLatestPost = (id: number) =>
 export type ScheduleRepository = ReturnType<typeof createScheduleRepository>;
 
 export function createScheduleRepository(database: Database) {
-  const { schedules, questionUsage } = scheduleTables(database);
+  const { schedules } = scheduleTables(database);
+  const { questionUsage } = dailyPostTables(database);
   const { learners, identities } = learnerTables(database);
   const isRunning = isNotNull(schedules.nextDueAt);
   const isRunningOrAutoPaused = or(isRunning, isNotNull(schedules.autoPausedAt));

@@ -8,8 +8,8 @@ import {
   ONLY_MESSAGE,
 } from '../../../infra/db/repositories/outbox.ts';
 import { pipelineQueries, type Transaction } from '../../../infra/db/sql/index.ts';
-import { dailyPostTables } from '../../season/store/post-tables.ts';
 import { SCHEDULE_SCOPE, scheduleTables } from '../../season/store/schedule-tables.ts';
+import { dailyPostTables } from './tables.ts';
 
 export const DAILY_POST = 'daily-post';
 /** A message in a post's thread. Its subject is the post, and its occasion is a written answer's ID or `THREAD_OPENING`. */

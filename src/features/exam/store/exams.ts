@@ -42,9 +42,9 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import { dailyAnswerTables, dailyPostTables } from '../../daily/store/tables.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { sessionTables } from '../../practice/store/sessions.ts';
-import { dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import type { DesignTask } from '../design/variants.ts';
 import { findCurrentDesignAttempt, getWaitingPeriodEnd } from '../eligibility.ts';

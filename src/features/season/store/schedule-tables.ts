@@ -1,10 +1,14 @@
-/** The tables of schedules. `daily/` writes them, and they are defined here so that a season can read its calendar. */
+/**
+ * The table of schedules, which `daily` owns and writes through `daily/store/schedules.ts`. It is defined here because
+ * every read of a season or of a group's time zone joins it, even from the features below `daily`. This feature writes only
+ * `seasonChoice`, which it clears when a post applies the choice.
+ */
 
 import { sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { defineTables } from '../../../infra/db/sql/index.ts';
-import type { SeasonChoice } from '../position.ts';
+import type { SeasonChoice } from '../rules/position.ts';
 
 /**
  * A schedule posts a channel's daily question, or a learner's personal question or their daily reminder.
@@ -18,7 +22,7 @@ export type DailyContent = (typeof DAILY_CONTENTS)[number];
 export const SCHEDULE_SCOPE = sql`schedules.platform || ':' || schedules."workspaceId"`;
 
 export const scheduleTables = defineTables((schema) => {
-  const { table, id, integer, text, json, boolean, primaryKey, index, uniqueIndex } = schema;
+  const { table, id, integer, text, json, boolean, index, uniqueIndex } = schema;
   const { learners } = learnerTables(schema);
 
   /** Messages that are sent at a local time: a channel's daily question, a personal one, or a daily reminder. */
@@ -83,19 +87,5 @@ export const scheduleTables = defineTables((schema) => {
     ],
   );
 
-  /** Counts how often a schedule has asked each question, so that choosing the next one never scans `dailyPosts`. */
-  const questionUsage = table(
-    'question_usage',
-    {
-      schedule: integer()
-        .notNull()
-        .references(() => schedules.id, { onDelete: 'cascade' }),
-      question: text().notNull(),
-      count: integer().notNull(),
-      lastUsedOn: text().notNull(),
-    },
-    (t) => [primaryKey(t.schedule, t.question)],
-  );
-
-  return { schedules, questionUsage };
+  return { schedules };
 });

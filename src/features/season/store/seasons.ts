@@ -16,7 +16,7 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { advanceSeason, type Season, type SeasonPost, type SeasonSpan } from '../position.ts';
+import { advanceSeason, type Season, type SeasonPost, type SeasonSpan } from '../rules/position.ts';
 import { scheduleTables } from './schedule-tables.ts';
 
 /** What a workspace's weeks and points depend on. */

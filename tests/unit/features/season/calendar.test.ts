@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { listUnits } from '../../../../src/content/syllabus.ts';
-import { listUnitsAhead, planSeasonPost } from '../../../../src/features/season/calendar.ts';
-import { advanceSeason, type Season, type SeasonPost } from '../../../../src/features/season/position.ts';
-import { getWeekSpan, isScheduledOn } from '../../../../src/features/season/week.ts';
+import { listUnitsAhead, planSeasonPost } from '../../../../src/features/season/rules/calendar.ts';
+import {
+  advanceSeason,
+  type Season,
+  type SeasonPost,
+} from '../../../../src/features/season/rules/position.ts';
+import { getWeekSpan, isScheduledOn } from '../../../../src/features/season/rules/week.ts';
 import { addDays } from '../../../../src/lib/time/index.ts';
 
 const SEATTLE = 'America/Los_Angeles';

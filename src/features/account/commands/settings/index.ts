@@ -47,11 +47,11 @@ import {
   WEEKDAY_NAMES,
 } from '../../../../lib/time/parse-and-format.ts';
 import {
+  beginSavingPersonalSchedule,
   type DailySchedule,
   describeReminder,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
-  preparePersonalSchedule,
   refreshThreadAnswers,
   stopPersonalSchedule,
 } from '../../../daily/index.ts';
@@ -314,7 +314,7 @@ async function prepareScheduleChange(
   if (requested === 'off') return () => stopPersonalSchedule(kind, learner, context);
   if (requested === undefined)
     return async () => (zone === undefined ? undefined : movePersonalScheduleToZone(kind, zone, context));
-  return preparePersonalSchedule(
+  return beginSavingPersonalSchedule(
     kind,
     { ...requested, timezone: zone },
     { learner, user, channelRef },

@@ -6,7 +6,7 @@ import { crossFeatureActions } from '../../../../bot/links.ts';
 import { buttons, type Form, type MessageBlock, text } from '../../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../../content/problems/index.ts';
 import { parseTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
-import { type DailySchedule, describeReminder, preparePersonalSchedule } from '../../../daily/index.ts';
+import { beginSavingPersonalSchedule, type DailySchedule, describeReminder } from '../../../daily/index.ts';
 import { LEVEL_NAMES } from '../../../interview/index.ts';
 import { planActions } from '../../actions.ts';
 import {
@@ -97,7 +97,7 @@ export async function saveGoalForm(
   const saveReminder =
     minuteOfDay === undefined
       ? undefined
-      : await preparePersonalSchedule('reminder', { minuteOfDay }, context, context);
+      : await beginSavingPersonalSchedule('reminder', { minuteOfDay }, context, context);
   const reminder = await store.transaction(async () => {
     await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);
     return saveReminder?.();

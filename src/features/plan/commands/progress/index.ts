@@ -18,7 +18,7 @@ import {
 } from '../../../../chat/display-names.ts';
 import { buttons, heading, privateReply, type Reply, text } from '../../../../chat/index.ts';
 import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
-import { showTurnout, TURNOUT_BUTTON } from '../../../daily/index.ts';
+import { buildTurnoutReply, TURNOUT_BUTTON } from '../../../daily/index.ts';
 import { type LearnerProgress, renderQuizItem, startWeakDrill } from '../../../practice/index.ts';
 import { progressActions, WEAK_SPOTS_BUTTON } from '../../actions.ts';
 import type { ProgressApi, WeakSpots } from '../../api.ts';
@@ -117,7 +117,7 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => showTurnout(context),
+      run: (_input, context) => buildTurnoutReply(context),
     }),
   },
 });

@@ -1,13 +1,12 @@
 /** Says what a member has seen, and what their season has yet to use. Whatever chooses a question or a problem asks here. */
 
 import { uniqBy } from 'es-toolkit';
-import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { getProblemCatalog } from '../../content/problems/index.ts';
-import type { QuestionBank } from '../../content/questions/index.ts';
-import type { Learner } from '../../infra/db/index.ts';
-import { listUnitsAhead, type UnitWeek } from './calendar.ts';
-import type { Season } from './position.ts';
-import type { SeasonRepository } from './store/seasons.ts';
+import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import type { Learner } from '../../../infra/db/index.ts';
+import { listUnitsAhead, type UnitWeek } from '../rules/calendar.ts';
+import type { Season } from '../rules/position.ts';
+import type { ExposureViewServices } from '../services.ts';
 
 export interface Exposure {
   /** The workspace's own season, or else the learner's first. It may be paused or stopped. */
@@ -29,23 +28,6 @@ export interface Exposure {
   listSeenProblems(): Promise<ReadonlyMap<string, number>>;
 }
 
-/** Most of these belong to features that build on this one, so what is read from them is described here. */
-export interface ExposureStore {
-  readonly seasons: SeasonRepository;
-  readonly cards: { listByLearner(learner: number): Promise<readonly { readonly question: string }[]> };
-  readonly attendance: {
-    listByLearner(learner: number): Promise<readonly { seenProblem: string | null; at: number }[]>;
-  };
-  readonly designSubmissions: {
-    listSeenProblems(learner: number): Promise<readonly { problem: string; at: number }[]>;
-  };
-}
-
-export interface ExposureServices {
-  readonly store: ExposureStore;
-  readonly learning: { readonly bank: QuestionBank };
-}
-
 /**
  * Loads the exposure of a learner, of a workspace, or of a learner in a workspace. Unless it is stopped, a group's first
  * season reserves all its remaining units, and a later one only the current unit. A unit that would end too late for the
@@ -55,7 +37,7 @@ export interface ExposureServices {
  */
 export async function loadExposure(
   { learner, scope }: { readonly learner?: Learner; readonly scope?: string },
-  { store, learning: { bank } }: ExposureServices,
+  { store, learning: { bank } }: ExposureViewServices,
   now: number,
 ): Promise<Exposure> {
   const [group, joined] = await Promise.all([
@@ -101,7 +83,10 @@ const canWaitFor = ({ endsOn }: UnitWeek, learner: Learner | undefined, now: num
   learner.interviewDate > endsOn ||
   learner.interviewDate < getLearnerStudyDate(learner, now);
 
-async function loadSeenProblems(learner: number, store: ExposureStore): Promise<Map<string, number>> {
+async function loadSeenProblems(
+  learner: number,
+  store: ExposureViewServices['store'],
+): Promise<Map<string, number>> {
   const [interviews, designs] = await Promise.all([
     store.attendance.listByLearner(learner),
     store.designSubmissions.listSeenProblems(learner),

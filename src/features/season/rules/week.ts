@@ -1,7 +1,7 @@
 /** A group's week runs from Monday to Sunday in its time zone. A `day` is a local date such as `2026-11-22`. */
 
-import { getLocalDate } from '../../bot/learner-days.ts';
-import { addDays, getIsoWeekday, localTimeToEpochMs } from '../../lib/time/index.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
+import { addDays, getIsoWeekday, localTimeToEpochMs } from '../../../lib/time/index.ts';
 
 /** Monday to Friday, as ISO weekdays. */
 export const DEFAULT_SEASON_WEEKDAYS: readonly number[] = [1, 2, 3, 4, 5];

@@ -6,9 +6,9 @@
 
 import { getElementOrThrow } from '@quorum/util';
 import { clamp, sortBy } from 'es-toolkit';
-import { getLocalDate } from '../../bot/learner-days.ts';
-import { listUnits, type Unit } from '../../content/syllabus.ts';
-import { addDays, getIsoWeekday } from '../../lib/time/index.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
+import { listUnits, type Unit } from '../../../content/syllabus.ts';
+import { addDays, getIsoWeekday } from '../../../lib/time/index.ts';
 import {
   createNextSeason,
   isRestartPending,

@@ -1,7 +1,7 @@
 /** Where a season stands. Days are local dates such as `2026-11-22`, and times are epoch milliseconds. */
 
-import { getLocalDate } from '../../bot/learner-days.ts';
-import type { ChannelRef } from '../../chat/index.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
+import type { ChannelRef } from '../../../chat/index.ts';
 import { getSunday, type PostingDays } from './week.ts';
 
 /** A unit ends on the first Sunday by which it has had this many posts. */

@@ -1,11 +1,11 @@
-/** The tables of posts and who took part in them. `daily/` writes them, and they are defined here so that boards can read them. */
+/** The tables of posts and of who took part in them. `season/store/schedule-tables.ts` defines this feature's schedules. */
 
 import { sql } from 'drizzle-orm';
 import type { PublishRefusal } from '../../../bot/publishing.ts';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import { defineTables } from '../../../infra/db/sql/index.ts';
-import type { SeasonPost } from '../position.ts';
-import { scheduleTables } from './schedule-tables.ts';
+import type { SeasonPost } from '../../season/rules/position.ts';
+import { scheduleTables } from '../../season/store/schedule-tables.ts';
 
 /** Anonymous totals of a post's answers. `daily/split.ts` decides which answers they include. */
 export interface AnswerSplit {
@@ -16,7 +16,7 @@ export interface AnswerSplit {
 }
 
 export const dailyPostTables = defineTables((schema) => {
-  const { table, id, integer, text, json, flag, index, uniqueIndex } = schema;
+  const { table, id, integer, text, json, flag, primaryKey, index, uniqueIndex } = schema;
   const { schedules } = scheduleTables(schema);
 
   /**
@@ -68,7 +68,21 @@ export const dailyPostTables = defineTables((schema) => {
     ],
   );
 
-  return { dailyPosts };
+  /** Counts how often a schedule has asked each question, so that choosing the next one never scans `dailyPosts`. */
+  const questionUsage = table(
+    'question_usage',
+    {
+      schedule: integer()
+        .notNull()
+        .references(() => schedules.id, { onDelete: 'cascade' }),
+      question: text().notNull(),
+      count: integer().notNull(),
+      lastUsedOn: text().notNull(),
+    },
+    (t) => [primaryKey(t.schedule, t.question)],
+  );
+
+  return { dailyPosts, questionUsage };
 });
 
 export const dailyAnswerTables = defineTables((schema) => {
