@@ -32,7 +32,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           at: TEST_NOON_MS,
         });
         expect(await store.practiceSessions.getItem(opened.id, 0)).toBeUndefined();
-        const first = await store.practiceSessions.presentItem(opened.id, 0, TEST_NOON_MS + 10);
+        const first = await store.practiceSessions.markShown(opened.id, 0, TEST_NOON_MS + 10);
         expect(first).toEqual({
           session: opened,
           position: 0,
@@ -40,7 +40,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           at: TEST_NOON_MS + 10,
           hinted: false,
         });
-        expect(await store.practiceSessions.presentItem(opened.id, 0, TEST_NOON_MS + 99)).toEqual(first);
+        expect(await store.practiceSessions.markShown(opened.id, 0, TEST_NOON_MS + 99)).toEqual(first);
         await store.practiceSessions.markHinted(opened.id, 0);
         await store.practiceSessions.saveDraft(opened.id, 0, 'my words');
         const reopened = await getFixture().reopen();
@@ -49,8 +49,8 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
           hinted: true,
           draft: 'my words',
         });
-        expect(await reopened.practiceSessions.presentItem(opened.id, 2, TEST_NOON_MS)).toBeUndefined();
-        expect(await reopened.practiceSessions.presentItem(999, 0, TEST_NOON_MS)).toBeUndefined();
+        expect(await reopened.practiceSessions.markShown(opened.id, 2, TEST_NOON_MS)).toBeUndefined();
+        expect(await reopened.practiceSessions.markShown(999, 0, TEST_NOON_MS)).toBeUndefined();
       });
     });
 

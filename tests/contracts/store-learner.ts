@@ -186,7 +186,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
           filter: {},
           at: TEST_NOON_MS,
         });
-        await store.practiceSessions.presentItem(session.id, 0, TEST_NOON_MS);
+        await store.practiceSessions.markShown(session.id, 0, TEST_NOON_MS);
         await store.answers.record(
           createAnswer(id, `e${id}`, { session: session.id, position: 0 }),
           createFixedDecider(20),

@@ -300,7 +300,7 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
       filter: {},
       at: TEST_NOON_MS,
     });
-    await practiceSessions.presentItem(session.id, 0, TEST_NOON_MS);
+    await practiceSessions.markShown(session.id, 0, TEST_NOON_MS);
     await practiceSessions.saveDraft(session.id, 0, 'a\0b\ud83dc');
     expect((await practiceSessions.getItem(session.id, 0))?.draft).toBe('a\ufffdb\ufffdc');
     for (const invalidId of [1.5, Number.NaN, 1e30, Number.POSITIVE_INFINITY])

@@ -7,12 +7,12 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ExerciseAttemptRepository } from '../exercises/index.ts';
 import type { LearningService, PracticeSessionRepository, SessionSummaryStore } from '../practice/index.ts';
 import type { PuzzleServices } from '../puzzles/index.ts';
-import type { RunViewStore } from '../run-view/index.ts';
+import type { RunStore } from '../run-view/index.ts';
 import type { SeasonRepository } from '../season/index.ts';
 import type { PageViewRepository } from './store/page-views.ts';
 
 /** The repositories that this feature uses. */
-interface CourseStore extends RunViewStore, SessionSummaryStore {
+interface CourseStore extends RunStore, SessionSummaryStore {
   readonly pageViews: PageViewRepository;
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly seasons: SeasonRepository;

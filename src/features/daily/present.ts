@@ -28,7 +28,7 @@ import {
   buildAnswerSelectOptions,
   formatLetteredOptions,
   joinMarkdownLines,
-  type QuestionRenderServices,
+  type QuestionViewServices,
   renderRunUpToQuestionMoment,
   splitMarkdownIntoBlocks,
 } from '../practice/index.ts';
@@ -80,7 +80,7 @@ export const buildOpenQuestionBlocks = async (
   post: DailyPost,
   question: Question,
   { status, otherButtons }: PostFrame,
-  services: QuestionRenderServices,
+  services: QuestionViewServices,
 ): Promise<MessageBlock[]> => [
   ...buildQuestionText(post, question, status),
   ...(await renderRunUpToQuestionMoment(question, services)),
@@ -98,7 +98,7 @@ const renderOldRun: typeof renderRunUpToQuestionMoment = (question, services) =>
 export const buildLateQuestionBlocks = async (
   post: DailyPost,
   question: Question,
-  services: QuestionRenderServices,
+  services: QuestionViewServices,
 ): Promise<MessageBlock[]> => [
   ...buildQuestionText(post, question, 'Closed, so it counts as practice'),
   ...(await renderOldRun(question, services)),
@@ -194,7 +194,7 @@ export const buildClosedQuestionBlocks = async (
   post: DailyPost,
   question: Question,
   { status, otherButtons }: PostFrame,
-  services: QuestionRenderServices,
+  services: QuestionViewServices,
 ): Promise<MessageBlock[]> => [
   ...buildQuestionText(post, question, status),
   ...(await renderOldRun(question, services)),

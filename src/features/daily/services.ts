@@ -82,6 +82,8 @@ export interface DailyServices {
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly learning: LearningService;
+  /** The language model, if one is configured. A written answer offers its feedback. */
+  readonly model?: { readonly name: string };
   readonly planAdvisor: ReminderPlanSource & UnitQuestionSource & ReviewPuzzleSource;
   /** The other processes. It is absent when this is the only one. */
   readonly cluster?: ClusterCoordination;

@@ -14,12 +14,12 @@ import type {
 } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository, CardRepository } from '../practice/index.ts';
-import type { RunViewStore } from '../run-view/index.ts';
+import type { RunStore } from '../run-view/index.ts';
 import type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';
 import type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';
 
 /** The repositories that this feature uses. */
-export interface ExerciseStore extends TransactionalStore, RunViewStore {
+export interface ExerciseStore extends TransactionalStore, RunStore {
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly drafts: DraftRepository;
   readonly bugHuntSolutions: BugHuntSolutionRepository;

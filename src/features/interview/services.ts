@@ -21,7 +21,7 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { DesignRepository, DesignServices, DesignSubmissionRepository } from '../design/index.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type { LearningService } from '../practice/index.ts';
-import type { RunViewStore } from '../run-view/index.ts';
+import type { RunStore } from '../run-view/index.ts';
 import type { Attendance, AttendanceRepository } from './store/attendance.ts';
 import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
 import type { InterviewRepository } from './store/interviews.ts';
@@ -31,7 +31,7 @@ import type { SketchRepository } from './store/sketches.ts';
 
 /** The repositories that this feature uses. */
 interface InterviewStore
-  extends RunViewStore,
+  extends RunStore,
     OutboxStore,
     Omit<TimezoneStore, 'answers'>,
     Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'exams' | 'ownProblems'> {

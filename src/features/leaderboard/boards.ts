@@ -9,7 +9,7 @@ import { toLocalTimeMs } from '../../lib/time/index.ts';
 import { findSeasonSpan, getWeekSpan } from '../season/index.ts';
 import { type BoardArgs, leaderboardActions, periodSchema } from './actions.ts';
 import { buildRankingTable, describeStanding, loadNeighbors, loadRanking } from './ranking.ts';
-import type { LeaderboardContext } from './services.ts';
+import type { LeaderboardViewContext } from './services.ts';
 import type { Board } from './store/leaderboards.ts';
 import { buildMarkedRows, buildTopRows, createWeekRankButton } from './week-board.ts';
 
@@ -24,7 +24,7 @@ const PERIODS = {
 const NO_SEASON_NOTICE = 'No season has started here. An organizer can start one with `/setup`.';
 
 /** @throws UserError if there is no such board where the request comes from. */
-export async function resolveBoard(args: BoardArgs, { channelRef, store, now }: LeaderboardContext) {
+export async function resolveBoard(args: BoardArgs, { channelRef, store, now }: LeaderboardViewContext) {
   const isChannelOnly = args.of === 'channel';
   if (channelRef.isDirect === true && channelRef.workspaceId === channelRef.channel)
     throw new UserError(
@@ -72,7 +72,7 @@ type BoardView = Pick<Awaited<ReturnType<typeof resolveBoard>>, 'board' | 'phras
 export async function resolveWeekBoard(
   at: number,
   of: BoardArgs['of'],
-  context: LeaderboardContext,
+  context: LeaderboardViewContext,
 ): Promise<BoardView> {
   const current = await resolveBoard({ period: 'week', of }, context);
   const week = getWeekSpan(current.timezone, at);
@@ -85,7 +85,7 @@ export async function resolveWeekBoard(
 /** Builds a member's rank with their neighbors, for a private reply. */
 export async function buildOwnRankBlocks(
   view: BoardView,
-  context: LeaderboardContext,
+  context: LeaderboardViewContext,
 ): Promise<MessageBlock[]> {
   const standing = text(await describeStanding(context, view));
   const rows = await loadNeighbors(await loadRanking(view.board, context), context);
@@ -105,7 +105,7 @@ function formatDates({ from, to }: Board, timezone: string): string {
 }
 
 /** @throws UserError like `resolveBoard`. */
-export async function loadBoard(args: BoardArgs, context: LeaderboardContext) {
+export async function loadBoard(args: BoardArgs, context: LeaderboardViewContext) {
   const view = await resolveBoard(args, context);
   const ranking = await loadRanking(view.board, context);
   return {
@@ -118,7 +118,7 @@ export async function loadBoard(args: BoardArgs, context: LeaderboardContext) {
 /** Builds a board. Unless it is private, it reads the same for everyone. */
 export async function buildBoardBlocks(
   args: BoardArgs,
-  context: LeaderboardContext,
+  context: LeaderboardViewContext,
   { isPrivate = false } = {},
 ): Promise<MessageBlock[]> {
   const requested = await loadBoard(args, context);
@@ -161,6 +161,6 @@ export async function buildBoardBlocks(
 /** Builds a season's board with the requester's own rank, for a private reply. */
 export const buildSeasonBoardBlocks = (
   seasonAt: number,
-  context: LeaderboardContext,
+  context: LeaderboardViewContext,
 ): Promise<MessageBlock[]> =>
   buildBoardBlocks({ period: 'season', of: 'all', seasonAt }, context, { isPrivate: true });

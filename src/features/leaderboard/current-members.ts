@@ -2,19 +2,17 @@
  * Keeps former members out of a group's figures. Discord reports departures only with a privileged intent, but it answers a
  * lookup of one member without it. Nothing is deleted, so a member who rejoins has all of their points.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS } from '@quorum/util';
 import { noop } from 'es-toolkit/function';
 import { LRUCache } from 'lru-cache';
 import { listUserIds } from '../../bot/access.ts';
-import type { Messenger } from '../../chat/adapter.ts';
-import type { Platform } from '../../chat/index.ts';
-import { getWorkspaceScope, type LearnerRepository, type WorkspaceIdentity } from '../../infra/db/index.ts';
+import { getWorkspaceScope, type WorkspaceIdentity } from '../../infra/db/index.ts';
+import type { LeaderboardViewServices, LeaderboardViewStore } from './services.ts';
 
-export interface MembershipServices {
-  readonly store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> };
-  messenger(platform: Platform): Messenger | undefined;
-  now(): number;
+interface MembershipViewServices extends Pick<LeaderboardViewServices, 'messenger' | 'now'> {
+  readonly store: Pick<LeaderboardViewStore, 'learners'>;
 }
 
 /** The most former members that one leaderboard skips, which bounds the calls to the platform. */
@@ -36,7 +34,7 @@ const lookups = new LRUCache<string, Lookup>({ max: 10_000 });
 async function isCurrentMember(
   learner: number,
   { platform, workspaceId }: WorkspaceIdentity,
-  { store, messenger, now }: MembershipServices,
+  { store, messenger, now }: MembershipViewServices,
   shouldWait: boolean,
 ): Promise<boolean> {
   const isWorkspaceMember = messenger(platform)?.isWorkspaceMember;
@@ -68,7 +66,7 @@ export async function takeCurrentMembers<Row extends { readonly learner: number 
   rows: readonly Row[],
   limit: number,
   workspace: WorkspaceIdentity,
-  services: MembershipServices,
+  services: MembershipViewServices,
   requester?: number,
 ): Promise<{ readonly members: readonly Row[]; readonly formerMembers: readonly Row[] }> {
   const unchecked = rows.slice(0, limit + MAX_FORMER_MEMBERS);

@@ -13,7 +13,7 @@ export { MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
 export { describeStanding, loadRanking } from './ranking.ts';
 export { decideAward, describeAward, LIMIT_NOTICE, TEAM_INTERVIEW_MINUTES } from './rules/points.ts';
 export { streakPreferences } from './rules/preferences.ts';
-export type { LeaderboardServices, LeaderboardStore } from './services.ts';
+export type { LeaderboardServices, LeaderboardStore, LeaderboardViewServices } from './services.ts';
 export type { LeaderboardRepository } from './store/leaderboards.ts';
 export { type GroupDaysOff, loadCurrentStreak, type StudyStreak } from './streak.ts';
 export type { Award, Credit, EarlierCredit, PointRule, Work } from './types.ts';

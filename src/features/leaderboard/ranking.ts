@@ -7,14 +7,14 @@ import { type MessageBlock, table } from '../../chat/index.ts';
 import { getWorkspaceScope, type Learner, type WorkspaceIdentity } from '../../infra/db/index.ts';
 import { getWeekSpan } from '../season/index.ts';
 import { MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
-import type { LeaderboardServices } from './services.ts';
+import type { LeaderboardViewServices } from './services.ts';
 import type { Board } from './store/leaderboards.ts';
 import { loadCurrentStreak } from './streak.ts';
 
 const MIN_NAMES_PER_TIE = 3;
 const NEIGHBORS_PER_SIDE = 2;
 
-export interface RankingContext extends LeaderboardServices {
+export interface RankingViewContext extends LeaderboardViewServices {
   readonly channelRef: WorkspaceIdentity;
   /** The member who is asking, if anyone is. */
   readonly learner?: Learner;
@@ -44,7 +44,7 @@ export interface Ranking {
  */
 export async function loadRanking(
   board: Board,
-  context: RankingContext,
+  context: RankingViewContext,
   { lastRank, maxRows } = { lastRank: 10, maxRows: 20 },
 ): Promise<Ranking> {
   const { store, channelRef, learner } = context;
@@ -80,7 +80,7 @@ export async function loadRanking(
 /** Returns the row of the member who is asking between those just above and below it, or none if they aren't ranked. */
 export async function loadNeighbors(
   { rows, standings }: Ranking,
-  context: RankingContext,
+  context: RankingViewContext,
 ): Promise<RankingRow[]> {
   const index = standings.findIndex((row) => row.learner === context.learner?.id);
   const own = standings[index];
@@ -98,7 +98,7 @@ export async function loadNeighbors(
 /** Returns the top of the board, followed by the member who is asking and their neighbors if the top doesn't name that member. */
 export async function appendNeighbors(
   ranking: Ranking,
-  context: RankingContext,
+  context: RankingViewContext,
 ): Promise<readonly RankingRow[]> {
   const { rows, ownRow } = ranking;
   if (!ownRow || rows.some(({ learner }) => learner === ownRow.learner)) return rows;
@@ -110,7 +110,7 @@ export async function appendNeighbors(
 export async function loadStreakDays(
   { learner }: RankingRow,
   at: number,
-  store: RankingContext['store'],
+  store: RankingViewContext['store'],
 ): Promise<number> {
   const owner = learner === undefined ? undefined : await store.learners.get(learner);
   return owner ? (await loadCurrentStreak(store, owner, at)).lengthDays : 0;
@@ -120,7 +120,7 @@ export async function loadStreakDays(
 export async function buildRankingTable(
   rows: readonly RankingRow[],
   at: number,
-  store: RankingContext['store'],
+  store: RankingViewContext['store'],
 ): Promise<MessageBlock> {
   const cells = await Promise.all(
     rows.map(async (row) => {
@@ -154,7 +154,7 @@ export async function buildRankingTable(
  * await describeStanding(context); // 'You’re **#2** of 5 this week, with 160 points. Your streak is **6 days**.'
  */
 export async function describeStanding(
-  context: RankingContext & { readonly learner: Learner },
+  context: RankingViewContext & { readonly learner: Learner },
   view?: { readonly board: Board; readonly phrase: string },
 ): Promise<string> {
   const { store, learner, channelRef, now } = context;

@@ -1,7 +1,9 @@
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
+import type { Messenger } from '../../chat/adapter.ts';
+import type { Platform } from '../../chat/index.ts';
 import type { LearnerRepository } from '../../infra/db/index.ts';
 import type { SeasonRepository } from '../season/index.ts';
-import type { MembershipServices } from './current-members.ts';
 import type { LeaderboardRepository } from './store/leaderboards.ts';
 import type { StreakSource } from './streak.ts';
 
@@ -14,9 +16,15 @@ export interface LeaderboardStore {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface LeaderboardServices extends MembershipServices {
+export interface LeaderboardServices {
   readonly store: LeaderboardStore;
+  /** Returns the current time in epoch milliseconds. */
+  now(): number;
+  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
+  messenger(platform: Platform): Messenger | undefined;
 }
 
-/** What this feature's handlers receive: the request and the services. */
-export type LeaderboardContext = RequestContext & LeaderboardServices;
+/** What `views/` receives: the services without any method that writes, and for a request, who made it. */
+export type LeaderboardViewServices = ReadOnly<LeaderboardServices>;
+export type LeaderboardViewContext = ReadOnly<RequestContext & LeaderboardServices>;
+export type LeaderboardViewStore = ReadOnlyStore<LeaderboardStore>;

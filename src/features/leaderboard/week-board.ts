@@ -10,7 +10,7 @@ import { SHORT_WEEKDAY_NAMES } from '../../lib/time/parse-and-format.ts';
 import { leaderboardActions } from './actions.ts';
 import type { DayMark } from './api.ts';
 import { loadRanking, type Ranking, type RankingRow } from './ranking.ts';
-import type { LeaderboardServices, LeaderboardStore } from './services.ts';
+import type { LeaderboardViewServices, LeaderboardViewStore } from './services.ts';
 import type { Board } from './store/leaderboards.ts';
 
 /** A result of `getWeekSpan`, in epoch milliseconds. */
@@ -31,7 +31,7 @@ const MARKS = {
  * Returns the `days` of a week's board that had a post, such as `Mon`, and the rows with a mark for each of them. A row
  * that counts a tie has no marks. A mark belongs to the day of the post, whenever it was played.
  */
-export async function loadMarks(board: Board, rows: readonly RankingRow[], store: LeaderboardStore) {
+export async function loadMarks(board: Board, rows: readonly RankingRow[], store: LeaderboardViewStore) {
   const { timezone } = await store.seasons.getGroup(board.scope);
   const posts = await store.leaderboards.listPosts(board);
   const plays = await store.leaderboards.listPlays(
@@ -57,7 +57,7 @@ export async function loadMarks(board: Board, rows: readonly RankingRow[], store
 export async function buildMarkedRows(
   board: Board,
   rows: readonly RankingRow[],
-  { store, now }: LeaderboardServices,
+  { store, now }: LeaderboardViewServices,
   { rest, viewer }: { readonly rest?: string; readonly viewer?: number },
 ): Promise<MessageBlock[]> {
   const { days, rows: marked } = await loadMarks(board, rows, store);
@@ -100,7 +100,7 @@ function formatDays(days: readonly string[]): string {
 export function buildTopRows(
   board: Board,
   { rows, standings }: Ranking,
-  services: LeaderboardServices,
+  services: LeaderboardViewServices,
 ): Promise<MessageBlock[]> {
   const top = rows.slice(0, MAX_ROWS);
   const others = standings.slice(top.length);
@@ -124,7 +124,7 @@ export function buildTopRows(
 export async function buildWeekBoardBlocks(
   workspace: WorkspaceIdentity,
   week: Week,
-  services: LeaderboardServices,
+  services: LeaderboardViewServices,
   label = 'Last week',
 ): Promise<MessageBlock[]> {
   const { store, now, messenger } = services;

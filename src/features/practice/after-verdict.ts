@@ -3,7 +3,7 @@
 import { createContinueButton, crossFeatureActions } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
 import type { Question } from '../../content/questions/index.ts';
-import type { PracticeContext, ReviewPuzzleSource } from './services.ts';
+import type { PracticeViewContext, ReviewPuzzleSource } from './services.ts';
 
 /**
  * Returns the button that goes on from a daily question: today's reviews while any are left, or else **Continue**, which
@@ -18,7 +18,7 @@ export async function offerReviewsOrContinue(
     learner,
     now,
     planAdvisor,
-  }: Pick<PracticeContext, 'learning' | 'learner' | 'now'> & { readonly planAdvisor: ReviewPuzzleSource },
+  }: Pick<PracticeViewContext, 'learning' | 'learner' | 'now'> & { readonly planAdvisor: ReviewPuzzleSource },
 ): Promise<Button> {
   if (learning.bank.getFix(question.id))
     return (

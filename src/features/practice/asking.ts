@@ -122,7 +122,7 @@ export interface PracticeSessionService {
    * Presents the item at a position. Repeated calls return the same item, and a position past the end returns
    * `undefined`.
    */
-  presentItem(session: number, position: number, now: number): Promise<QuizItem | undefined>;
+  markShown(session: number, position: number, now: number): Promise<QuizItem | undefined>;
   /**
    * Returns an item that was already presented, or `undefined` if it or its question does not exist.
    * @param postedQuestion A saved copy of the question, to use instead of its current version.
@@ -227,7 +227,7 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
     store.transaction(async () => {
       const { id } = await store.practiceSessions.open(session);
       return requireDefined(
-        await store.practiceSessions.presentItem(id, 0, session.at),
+        await store.practiceSessions.markShown(id, 0, session.at),
         'the first item of a new session',
       );
     });
@@ -307,8 +307,8 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
         now,
       );
     },
-    async presentItem(session, position, now) {
-      return loadItem(await store.practiceSessions.presentItem(session, position, now), now);
+    async markShown(session, position, now) {
+      return loadItem(await store.practiceSessions.markShown(session, position, now), now);
     },
     findItem: async (session, position, now, postedQuestion) =>
       loadItem(await store.practiceSessions.getItem(session, position), now, postedQuestion),

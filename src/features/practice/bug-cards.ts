@@ -3,6 +3,7 @@
 import type { Bug } from '@quorum/judge/bugs';
 import type { Puzzle } from '@quorum/judge/puzzle-play';
 import { listPuzzles } from '../../content/puzzles.ts';
+import type { PracticeViewStore } from './services.ts';
 import type { CardRepository } from './store/cards.ts';
 
 export const toBugCardId = ({ id }: Bug) => `bug:${id}` as const;
@@ -21,7 +22,7 @@ export interface BugCardRepositories {
 export async function findDuePuzzle(
   learner: number,
   now: number,
-  store: BugCardRepositories,
+  store: Pick<PracticeViewStore, 'cards' | 'puzzlePlays'>,
   isEligible: (puzzle: Puzzle) => boolean = () => true,
 ): Promise<Puzzle | undefined> {
   const due = (await store.cards.listDue(learner, now)).filter(({ question }) => isBugCardId(question));

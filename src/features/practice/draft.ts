@@ -4,7 +4,6 @@
  */
 
 import { truncateAtWord } from '@quorum/util';
-import type { RequestContext } from '../../bot/command.ts';
 import { type Button, buttons, footnote, type MessageBlock, text } from '../../chat/index.ts';
 import { getQuestionKindHandler } from '../../content/questions/index.ts';
 import type { ModelTurnResult } from '../../infra/llm/interviewer-model.ts';
@@ -25,15 +24,10 @@ import {
   toQuizItemArgs,
 } from './present.ts';
 
-interface AnswerDraftContext extends RequestContext {
-  /** The language model, if one is configured. */
-  readonly model?: { readonly name: string };
-}
-
-/** `opinion` is the language model's reply, once it has been requested. */
+/** `modelName` is the language model's, if one is configured, and `opinion` is its reply, once it has been requested. */
 export function buildDraftAnswerBlocks(
   item: QuizItem,
-  { model }: AnswerDraftContext,
+  modelName: string | undefined,
   opinion?: ModelTurnResult,
 ): MessageBlock[] {
   const { question, sessionItem } = item;
@@ -71,7 +65,7 @@ export function buildDraftAnswerBlocks(
     text(formatBlockquote(truncateAtWord(draftText, maxDraftLength))),
     text(pointsText),
     ...(followUp === undefined ? [] : [text(`An interviewer might ask next: *${followUp}*`)]),
-    ...(model && opinion !== undefined ? [buildOpinionBlock(model.name, opinion)] : []),
+    ...(modelName !== undefined && opinion !== undefined ? [buildOpinionBlock(modelName, opinion)] : []),
     footnote(
       `Each quote shows where your answer seems to cover a rubric point, based on keywords. You decide which points you covered.${truncationNote}`,
     ),
@@ -86,7 +80,7 @@ export function buildDraftAnswerBlocks(
           ]
         : []),
       ...(isEditable ? [createButton('write', 'Rewrite answer')] : []),
-      ...(model && opinion === undefined ? [createButton('think', 'Get AI feedback')] : []),
+      ...(modelName !== undefined && opinion === undefined ? [createButton('think', 'Get AI feedback')] : []),
       buildReportQuestionButton(item),
     ),
   ];

@@ -70,6 +70,7 @@ export {
 export type {
   LessonQuiz,
   PracticeServices,
+  PracticeViewServices,
   QuestionGuide,
   ReviewPuzzleSource,
   StudyPlanAdvisor,
@@ -77,11 +78,11 @@ export type {
 export type { SessionSummaryStore } from './session-summary.ts';
 export {
   findPredictionRuns,
-  getQuestionRunActionId,
-  type QuestionRenderServices,
+  type QuestionViewServices,
   renderFullQuestionRun,
   renderQuizItem,
   renderRunUpToQuestionMoment,
+  saveQuestionRun,
 } from './show.ts';
 export { startWeakDrill } from './start.ts';
 export type { AnswerRepository, AnswerSummary } from './store/answers.ts';

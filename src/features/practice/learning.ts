@@ -31,7 +31,7 @@ export interface LearningService extends PracticeSessionService, AnswerService {
   /** Returns the model that schedules the learner's cards. */
   loadMemoryModel(learner: number, now: number): Promise<FsrsMemoryModel>;
   /** Returns a function that merges two histories of one question when accounts are linked. */
-  createReplayer(learner: Learner): (log: readonly Review[]) => ReplayedCardHistory;
+  getReplayer(learner: Learner): (log: readonly Review[]) => ReplayedCardHistory;
 }
 
 export function createLearningService({
@@ -73,6 +73,6 @@ export function createLearningService({
       });
     },
     loadMemoryModel: models.load,
-    createReplayer: models.createReplayer,
+    getReplayer: models.getReplayer,
   };
 }

@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { Button, Platform } from '../../chat/index.ts';
@@ -38,17 +39,17 @@ export interface LessonQuiz {
 
 /** What a quiz needs from the course and the judge, which both build on this feature. */
 export interface QuestionGuide {
-  getLessonQuiz(lesson: Lesson, context: Pick<PracticeServices, 'scenarios' | 'learning'>): LessonQuiz;
+  getLessonQuiz(lesson: Lesson, context: Pick<PracticeViewServices, 'scenarios' | 'learning'>): LessonQuiz;
   /** Returns a button for the lesson section that explains a question, with the section's path in the web app. */
   findSectionLink(
     question: Question,
-    context: Pick<PracticeServices, 'scenarios' | 'learning'>,
+    context: Pick<PracticeViewServices, 'scenarios' | 'learning'>,
   ): { button: Button; path: string } | undefined;
   /** Returns the judge's finding as Markdown. */
   describeFixVerdict(
     problem: string,
     path: string,
-    context: Pick<PracticeServices, 'workers'>,
+    context: Pick<PracticeViewServices, 'workers'>,
   ): Promise<string>;
 }
 
@@ -73,3 +74,8 @@ export interface PracticeServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type PracticeContext = RequestContext & PracticeServices;
+
+/** What `views/` receives: the same, without any method that writes. */
+export type PracticeViewServices = ReadOnly<PracticeServices>;
+export type PracticeViewContext = ReadOnly<PracticeContext>;
+export type PracticeViewStore = ReadOnlyStore<PracticeStore>;

@@ -19,14 +19,14 @@ import {
 import type { QuizItem } from './learning.ts';
 import { buildQuestionBlocks } from './present.ts';
 
-export interface QuestionRenderServices {
+export interface QuestionViewServices {
   readonly workers: JobRunner;
   readonly scenarios: ScenarioRegistry;
   readonly theme?: ColorTheme;
 }
 
 /** `channelRef` is where a private reply was asked for. A scheduled message has none. */
-type ReplyServices = QuestionRenderServices & { readonly channelRef?: ChannelRef };
+type ReplyServices = QuestionViewServices & { readonly channelRef?: ChannelRef };
 
 /** A prediction's prompt stands alone, so it goes without a picture that would move it to a direct message. */
 const wouldLeaveChannel = ({ channelRef }: ReplyServices): boolean =>
@@ -52,8 +52,8 @@ export async function renderQuizItem(
   ];
 }
 
-/** Returns the id of the action that opens the question's run, or `undefined` if there is no valid run. */
-export async function getQuestionRunActionId(
+/** Saves the question's run, and returns the id of the action that opens it, or `undefined` if there is no valid run. */
+export async function saveQuestionRun(
   question: Question,
   {
     scenarios,
@@ -107,7 +107,7 @@ function omitPicture(error: unknown): MessageBlock[] {
  */
 export async function renderRunUpToQuestionMoment(
   question: Question,
-  { workers, scenarios, theme }: QuestionRenderServices,
+  { workers, scenarios, theme }: QuestionViewServices,
 ): Promise<MessageBlock[]> {
   const story = findPredictionRuns(question, scenarios)?.runConfig;
   if (story)

@@ -5,7 +5,7 @@ import { formatFailedCheck, formatPassedChecks, listFailedChecks, UNTESTED_CHECK
 import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { heading, privateReply, type Reply, text } from '../../chat/index.ts';
 import { simulationSummaryJob } from './jobs.ts';
-import type { RunViewContext } from './services.ts';
+import type { RunContext } from './services.ts';
 
 const endSentence = (sentence: string) => sentence.replace(/\.?$/, '.');
 
@@ -71,7 +71,7 @@ export function formatMutantCheckResults(original: RunSummary, mutant: RunSummar
 }
 
 /** Lists every check of a run with its result and its definition. */
-export async function showRunChecks(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
+export async function buildRunChecksReply(runConfig: RunConfig, context: RunContext): Promise<Reply> {
   const {
     title,
     verdicts,

@@ -33,7 +33,7 @@ import {
   formatTruncationNote,
 } from './message.ts';
 import { formatMetricDifferences } from './metrics.ts';
-import type { RunViewContext } from './services.ts';
+import type { RunContext } from './services.ts';
 
 /** When more settings than this differ, their values would fill a phone's screen, so only their names are listed. */
 const MAX_SETTINGS_WITH_VALUES = 4;
@@ -46,10 +46,7 @@ interface ComparisonText {
 }
 
 /** Shows two runs, one above the other, in the layout for a phone. */
-export async function showRunComparison(
-  compared: ComparedRunConfigs,
-  context: RunViewContext,
-): Promise<Reply> {
+export async function saveAndCompareRuns(compared: ComparedRunConfigs, context: RunContext): Promise<Reply> {
   const { runConfig, against } = compared;
   const { picture, above, below } = await context.workers.run(comparisonOverviewJob, { runConfig, against });
   const runId = await context.store.runs.save(runConfig, context.now());
@@ -77,7 +74,7 @@ function describeComparison(
   { runConfig, against, explanation }: ComparedRunConfigs,
   above: RunSummary,
   below: RunSummary,
-  { scenarios }: RunViewContext,
+  { scenarios }: RunContext,
 ): ComparisonText {
   const scenario = scenarios.get(runConfig.scenario);
   const formatOutcomes = (formatChecks?: (summary: RunSummary) => string | undefined) =>
@@ -138,10 +135,10 @@ const formatComparisonTitle = ({ title }: RunSummary): string =>
   formatTitledHeadline({ title, headline: 'Two runs compared' });
 
 /** Privately shows two runs in full on one time axis, with their first difference marked. */
-export async function showFullComparison(
+export async function buildFullComparisonReply(
   runConfig: RunConfig,
   against: RunConfig,
-  { workers }: RunViewContext,
+  { workers }: RunContext,
 ): Promise<Reply> {
   const { picture, summary: above } = await workers.run(runTimelineImageJob, { runConfig, against });
   const below = await workers.run(simulationSummaryJob, { runConfig: against });

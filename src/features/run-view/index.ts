@@ -13,8 +13,8 @@
  */
 
 export { simulateActions } from './actions.ts';
-export { showRunChecks } from './checks.ts';
-export { showFullComparison, showRunComparison } from './comparison.ts';
+export { buildRunChecksReply } from './checks.ts';
+export { buildFullComparisonReply, saveAndCompareRuns } from './comparison.ts';
 export { buildFaultPicker, getSelectedFault, SELECT_MENU_LIMITS } from './fault-picker.ts';
 export {
   chooseRunsToCompareJob,
@@ -25,16 +25,16 @@ export {
   simulationSummaryJob,
 } from './jobs.ts';
 export {
+  buildFullFigureReply,
+  buildRunDetailsReply,
   buildRunImageBlock,
   buildRunStepButtons,
   formatRunAltText,
-  showAnimatedRun,
-  showFullFigure,
-  showRunDetails,
-  showTakeaway,
-  simulateAndShowRun,
+  saveAndAnimateRun,
+  saveAndShowRun,
+  saveAndShowTakeaway,
 } from './message.ts';
 export { ALL_SIMULATIONS_BUTTON, offerSimulations } from './offers.ts';
 export { findStoryPrediction } from './prediction.ts';
-export type { RunViewStore } from './services.ts';
+export type { RunStore } from './services.ts';
 export type { RunConfigRepository } from './store/runs.ts';

@@ -52,7 +52,7 @@ import {
 } from './jobs.ts';
 import { formatMetrics } from './metrics.ts';
 import { findStoryPrediction } from './prediction.ts';
-import type { RunViewContext } from './services.ts';
+import type { RunContext } from './services.ts';
 
 const KEY_MOMENT_LABEL = 'Key moment ⏭';
 
@@ -62,24 +62,20 @@ interface RunViewOptions {
 }
 
 /** Simulates a run and shows either its overview or one step. */
-export const simulateAndShowRun = (
+export const saveAndShowRun = (
   runConfig: RunConfig,
-  context: RunViewContext,
+  context: RunContext,
   view: RunViewOptions = {},
 ): Promise<Reply> =>
   buildRunReply(runConfig, context, view)
     .then((shown) => ({ ...shown, renderNextImages: () => renderNextImages(runConfig, context, view) }))
     .catch((error) => offerShorterRun(error, runConfig, context));
 
-export const showAnimatedRun = (runConfig: RunConfig, context: RunViewContext): Promise<Reply> =>
+export const saveAndAnimateRun = (runConfig: RunConfig, context: RunContext): Promise<Reply> =>
   buildAnimationReply(runConfig, context).catch((error) => offerShorterRun(error, runConfig, context));
 
 /** If a run timed out, offers a shorter one that fits the time budget. */
-async function offerShorterRun(
-  error: unknown,
-  runConfig: RunConfig,
-  context: RunViewContext,
-): Promise<Reply> {
+async function offerShorterRun(error: unknown, runConfig: RunConfig, context: RunContext): Promise<Reply> {
   if (!(error instanceof JobTimeoutError) || error.suggestedSetting === undefined) throw error;
   const shorterConfig = {
     ...runConfig,
@@ -95,7 +91,7 @@ async function offerShorterRun(
 /** Gives every view of a run the same headline, and the story as its alt text. The workers cache the result. */
 async function loadOverview(
   runConfig: RunConfig,
-  { workers }: RunViewContext,
+  { workers }: RunContext,
   view: RunViewOptions = {},
 ): Promise<RunOverview> {
   const overview = await workers.run(runOverviewJob, { runConfig, ...view });
@@ -108,7 +104,7 @@ async function loadOverview(
 }
 
 /** Renders the next key moment and the contrast. Only a preset has them prepared, because everyone shares its images. */
-async function* renderNextImages(runConfig: RunConfig, context: RunViewContext, view: RunViewOptions) {
+async function* renderNextImages(runConfig: RunConfig, context: RunContext, view: RunViewOptions) {
   const scenario = context.scenarios.get(runConfig.scenario);
   if (!isPresetRun(scenario, runConfig)) return;
   const { keyMoments } = await loadOverview(runConfig, context, view);
@@ -129,7 +125,7 @@ async function* renderNextImages(runConfig: RunConfig, context: RunViewContext, 
 
 async function buildRunReply(
   runConfig: RunConfig,
-  context: RunViewContext,
+  context: RunContext,
   view: RunViewOptions,
 ): Promise<Reply> {
   const overview = await loadOverview(runConfig, context, view);
@@ -177,7 +173,7 @@ async function buildRunReply(
 }
 
 /** Privately ends a story that has a prediction, whether the learner answered or skipped it. */
-export async function showTakeaway(storyRef: SimulationRef, context: RunViewContext): Promise<Reply> {
+export async function saveAndShowTakeaway(storyRef: SimulationRef, context: RunContext): Promise<Reply> {
   const scenario = context.scenarios.get(storyRef.scenarioId);
   const runConfig = createRunConfig(scenario, storyRef.preset);
   const { story } = await loadOverview(runConfig, context);
@@ -285,7 +281,7 @@ function buildStepBlocks(
 }
 
 /** Privately shows every panel of a run's diagram. */
-export async function showFullFigure(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
+export async function buildFullFigureReply(runConfig: RunConfig, context: RunContext): Promise<Reply> {
   const overview = await loadOverview(runConfig, context);
   const { picture, summary } = await context.workers.run(runTimelineImageJob, { runConfig });
   return privateReply(
@@ -295,10 +291,10 @@ export async function showFullFigure(runConfig: RunConfig, context: RunViewConte
 }
 
 /** Privately shows a run's checks, metrics and rarer actions. It has no image, so Slack can show it in the channel. */
-export async function showRunDetails(
+export async function buildRunDetailsReply(
   runId: string,
   runConfig: RunConfig,
-  context: RunViewContext,
+  context: RunContext,
 ): Promise<Reply> {
   const { summary } = await loadOverview(runConfig, context);
   return privateReply(
@@ -317,7 +313,7 @@ function buildDetailBlocks(
   id: string,
   summary: RunSummary,
   runConfig: RunConfig,
-  context: RunViewContext,
+  context: RunContext,
 ): MessageBlock[] {
   const scenario = context.scenarios.get(runConfig.scenario);
   const featuredFirst = Object.keys({ ...scenario.stories, ...scenario.presets });
@@ -340,7 +336,7 @@ function buildDetailBlocks(
 export function formatReproduceCommand(
   summary: RunSummary,
   runConfig: RunConfig,
-  { scenarios }: RunViewContext,
+  { scenarios }: RunContext,
   against?: RunConfig,
   extraArgs = '',
 ): string {
@@ -350,7 +346,7 @@ export function formatReproduceCommand(
     : `\`/simulate ${args}${extraArgs}\` · ${summary.countsLine}`;
 }
 
-async function buildAnimationReply(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
+async function buildAnimationReply(runConfig: RunConfig, context: RunContext): Promise<Reply> {
   const { summary } = await loadOverview(runConfig, context);
   const { picture } = await context.workers.run(timelineAnimationJob, { runConfig });
   const id = await context.store.runs.save(runConfig, context.now());
@@ -371,7 +367,7 @@ async function buildAnimationReply(runConfig: RunConfig, context: RunViewContext
   };
 }
 
-const buildRecordingButtons = (runConfig: RunConfig, { scenarios }: RunViewContext): Button[] =>
+const buildRecordingButtons = (runConfig: RunConfig, { scenarios }: RunContext): Button[] =>
   findMatchingRecordings(listRecordingSummaries(scenarios), runConfig).map((recording) => ({
     action: simulateActions.recording.id({ recordingId: recording.id }),
     label: formatRecordingButtonLabel(recording),

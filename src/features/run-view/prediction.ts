@@ -2,12 +2,12 @@ import type { Question } from '../../content/questions/index.ts';
 import type { SimulationRef } from '../../content/syllabus.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { loadExposure } from '../season/index.ts';
-import type { RunViewContext } from './services.ts';
+import type { RunContext } from './services.ts';
 
 /** Returns the prediction that a story asks of the requester. It asks none that their season reserves or they have hidden. */
 export async function findStoryPrediction(
   story: SimulationRef,
-  context: RunViewContext,
+  context: RunContext,
 ): Promise<Question | undefined> {
   const { learning, store, learner, channelRef, now } = context;
   const question = learning.bank.getPrediction(story);

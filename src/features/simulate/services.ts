@@ -4,11 +4,11 @@ import type { Messenger } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { LearningService } from '../practice/index.ts';
-import type { RunViewStore } from '../run-view/index.ts';
+import type { RunStore } from '../run-view/index.ts';
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface SimulateCommandServices {
-  readonly store: RunViewStore;
+  readonly store: RunStore;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly learning: LearningService;

@@ -14,9 +14,9 @@ import type { AppServices } from '../../../src/app/services.ts';
 import { parseArgumentLine, validateCommandOptions } from '../../../src/bot/argument-parser.ts';
 import type { RequestContext } from '../../../src/bot/command.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
-import { showRunComparison } from '../../../src/features/run-view/comparison.ts';
+import { saveAndCompareRuns } from '../../../src/features/run-view/comparison.ts';
 import { comparisonOverviewJob, runOverviewJob } from '../../../src/features/run-view/jobs.ts';
-import { showRunDetails } from '../../../src/features/run-view/message.ts';
+import { buildRunDetailsReply } from '../../../src/features/run-view/message.ts';
 import simulateCommand from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toCanonicalJson } from '../../../src/infra/db/content-id.ts';
@@ -98,8 +98,8 @@ describe('a printed command', () => {
     const { drawn: renderedConfigs, context } = createRecordingContext();
     const { blocks } =
       against === undefined
-        ? await showRunDetails('9f3k2x7q', config, context)
-        : await showRunComparison(
+        ? await buildRunDetailsReply('9f3k2x7q', config, context)
+        : await saveAndCompareRuns(
             chooseRunsToCompare(scenarios.get(config.scenario), config, against),
             context,
           );

@@ -53,7 +53,7 @@ async function seedAnswers(learner: Awaited<ReturnType<typeof findLearner>>, day
       const grade = (day + sessionItem.position) % 4 === 3 ? 1 : 3;
       const response = (grade === 3 && right) || { kind: 'recalled' as const };
       await learning.submitAnswer(item, response, { learner, scope: 'page:page', eventKey, now, grade });
-      item = await learning.presentItem(sessionItem.session.id, sessionItem.position + 1, now);
+      item = await learning.markShown(sessionItem.session.id, sessionItem.position + 1, now);
     }
   }
 }
@@ -420,7 +420,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
         filter: {},
         at: Date.now(),
       });
-      await store.practiceSessions.presentItem(id, 0, Date.now());
+      await store.practiceSessions.markShown(id, 0, Date.now());
       await page.goto(`/quiz?session=${id}&question=1`);
     };
     await openSession(

@@ -36,12 +36,12 @@ import {
   buildOrderingQuestionBlocks,
   buildQuestionBlocks,
   formatFollowUp,
-  getQuestionRunActionId,
   offerFix,
   offerReviewsOrContinue,
   parseAnswerForm,
   parseOrderingProgress,
   renderFullQuestionRun,
+  saveQuestionRun,
   splitMarkdownIntoBlocks,
 } from '../../practice/index.ts';
 import { buildPuzzleMessage, enterDailyPost, openPuzzle } from '../../puzzles/index.ts';
@@ -285,7 +285,7 @@ export async function showSolution(post: DailyPost, context: DailyContext): Prom
   if (!question || (await findOwnResult(post, question, context)))
     return showPostOrVerdict(post, context, { isDetailed: true });
   await assertNotOpenAgain(post, context);
-  const runActionId = await getQuestionRunActionId(question, context);
+  const runActionId = await saveQuestionRun(question, context);
   return [
     ...buildSolutionBlocks(question, getShuffledOptionOrder(question, getPostShuffleSeed(post.id))),
     ...(await renderFullQuestionRun(question, context)),
@@ -320,7 +320,7 @@ export async function showPostOrVerdict(
   if (!item.review)
     return item.sessionItem.draft === undefined
       ? buildQuestionBlocks(item, ANSWER_OPTIONS_CHANGED_MESSAGE)
-      : buildDraftAnswerBlocks(item, context);
+      : buildDraftAnswerBlocks(item, context.model?.name);
   const answered = { ...learning.toAnsweredItem({ ...item, review: item.review }), pointsNotice };
   const split = await buildSplitBlocks(post, answered, store);
   const sectionButton = answered.outcome === 'right' ? undefined : findSectionLink(question, context)?.button;
@@ -356,7 +356,7 @@ export async function showPostOrVerdict(
       sectionButton,
       followUpButton,
       fixButton: offerFix(answered, learning.bank),
-      runActionId: await getQuestionRunActionId(question, context),
+      runActionId: await saveQuestionRun(question, context),
     }),
   ];
 }

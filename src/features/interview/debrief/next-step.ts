@@ -10,7 +10,7 @@ import { findTopic, type LearningResourceRef, type Problem } from '../../../cont
 import { getCurriculum } from '../../course/index.ts';
 import { breakLinks, type DesignSubmission } from '../../design/index.ts';
 import { formatDeepDiveCardId } from '../../practice/index.ts';
-import { simulateAndShowRun } from '../../run-view/index.ts';
+import { saveAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import { type MockInterviewActionArgs, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
 import type { DebriefLink, DebriefRow, NextStep, Opinion } from '../debrief-api.ts';
@@ -213,4 +213,4 @@ export const runRecommendedScenario = (
   { args }: ActionInteraction<MockInterviewActionArgs<'run'>>,
   context: InterviewContext,
 ): Promise<Reply> =>
-  simulateAndShowRun(createRunConfig(context.scenarios.get(args.scenarioId), args.preset), context);
+  saveAndShowRun(createRunConfig(context.scenarios.get(args.scenarioId), args.preset), context);

@@ -27,7 +27,7 @@ export interface LearnerMemoryModels {
   /** Returns the model that was last loaded for the learner, or the default model. */
   getCached(learner: number): FsrsMemoryModel;
   /** Returns a function that replays a merged review history in the learner's calendar. */
-  createReplayer(learner: Learner): (log: readonly Review[]) => ReplayedCardHistory;
+  getReplayer(learner: Learner): (log: readonly Review[]) => ReplayedCardHistory;
 }
 
 /** Counts the days from today to a local date. The result is negative for a past date. */
@@ -75,7 +75,7 @@ export function createLearnerMemoryModels(
       return model;
     },
     getCached: (learner) => modelsByLearner.get(learner) ?? defaultModel,
-    createReplayer: ({ timezone, preferences }) =>
+    getReplayer: ({ timezone, preferences }) =>
       createReviewReplayer(getModel({ timezone, dayEndMinute: preferences?.dayEndMinute })),
   };
 }

@@ -166,11 +166,7 @@ export function createPracticeSessionRepository(database: Database) {
      * Marks the question at a position as shown. Repeated calls return the same item, and a position past the
      * end returns `undefined`.
      */
-    async presentItem(
-      session: number,
-      position: number,
-      at: number,
-    ): Promise<PracticeSessionItem | undefined> {
+    async markShown(session: number, position: number, at: number): Promise<PracticeSessionItem | undefined> {
       if (!Number.isInteger(position) || position < 0) return undefined;
       const [, item] = await database.write((db) =>
         pipelineQueries([insertItem(db, { session, position, at }), getItem(db, session, position)]),

@@ -4,7 +4,7 @@ import { createRunConfig, getDefaultPreset, type Scenario } from '@quorum/sim';
 import { truncateAtWord } from '@quorum/util';
 import type { Reply } from '../../../chat/index.ts';
 import { getCurriculum } from '../../course/index.ts';
-import { simulateActions, simulateAndShowRun } from '../../run-view/index.ts';
+import { saveAndShowRun, simulateActions } from '../../run-view/index.ts';
 import type { SimulateCommandContext } from '../services.ts';
 
 /** Shows a run that needs no introduction, and offers every scenario in the order of the course. */
@@ -14,10 +14,7 @@ export async function showSampleRun(context: SimulateCommandContext, seed?: numb
   const options = getCurriculum(context)
     .topics.flatMap(({ id }) => allScenarios.filter(({ topic }) => topic === id))
     .map(({ id, title, summary }) => ({ value: id, label: title, description: truncateAtWord(summary, 75) }));
-  const run = await simulateAndShowRun(
-    createRunConfig(scenarios.get('raft'), 'leader-crash', { seed }),
-    context,
-  );
+  const run = await saveAndShowRun(createRunConfig(scenarios.get('raft'), 'leader-crash', { seed }), context);
   const action = simulateActions.list.id();
   return {
     ...run,
@@ -26,4 +23,4 @@ export async function showSampleRun(context: SimulateCommandContext, seed?: numb
 }
 
 export const showDefaultPreset = (scenario: Scenario, context: SimulateCommandContext): Promise<Reply> =>
-  simulateAndShowRun(createRunConfig(scenario, getDefaultPreset(scenario)), context);
+  saveAndShowRun(createRunConfig(scenario, getDefaultPreset(scenario)), context);

@@ -28,19 +28,19 @@ import { matchRequest } from '../../course/index.ts';
 import { findPredictionRuns, renderQuizItem, toQuizItemArgs } from '../../practice/index.ts';
 import {
   buildFaultPicker,
+  buildFullComparisonReply,
+  buildFullFigureReply,
+  buildRunChecksReply,
+  buildRunDetailsReply,
   chooseRunsToCompareJob,
   extendRunJob,
   getSelectedFault,
   offerSimulations,
-  showAnimatedRun,
-  showFullComparison,
-  showFullFigure,
-  showRunChecks,
-  showRunComparison,
-  showRunDetails,
-  showTakeaway,
+  saveAndAnimateRun,
+  saveAndCompareRuns,
+  saveAndShowRun,
+  saveAndShowTakeaway,
   simulateActions,
-  simulateAndShowRun,
   simulationSummaryJob,
 } from '../../run-view/index.ts';
 import type { SimulateApi } from '../api.ts';
@@ -100,7 +100,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       policy: allowAll,
       ackMode: 'private',
       run: ({ args }, context) =>
-        simulateAndShowRun(createRunConfig(context.scenarios.get(args.scenarioId), args.preset), context),
+        saveAndShowRun(createRunConfig(context.scenarios.get(args.scenarioId), args.preset), context),
     },
     /** Starts stepping, in a message that only this user sees. */
     explore: { policy: allowAll, ackMode: 'private', run: ({ args }, context) => reopenRun(args, context) },
@@ -116,8 +116,8 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       async run({ args: { runId, againstId } }, context) {
         const runConfig = await loadRunConfig(runId, context);
         return againstId
-          ? showFullComparison(runConfig, await loadRunConfig(againstId, context), context)
-          : showFullFigure(runConfig, context);
+          ? buildFullComparisonReply(runConfig, await loadRunConfig(againstId, context), context)
+          : buildFullFigureReply(runConfig, context);
       },
     },
     /** Repeats the run with a change that its story offers. The button is the first, and the menu has them all. */
@@ -132,7 +132,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
           Number(index),
         );
         if (!against) throw new UserError('This button has expired. Use **Compare**, under **Details**.');
-        return showRunComparison({ runConfig, against }, context);
+        return saveAndCompareRuns({ runConfig, against }, context);
       },
     },
     /** A public reply has this button for everyone, although the story may have nothing to ask of whoever presses it. */
@@ -151,7 +151,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
     takeaway: {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ args }, context) => showTakeaway(args, context),
+      run: ({ args }, context) => saveAndShowTakeaway(args, context),
     },
     both: {
       policy: allowAll,
@@ -159,14 +159,14 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       run({ args }, context) {
         const runs = findPredictionRuns(context.learning.bank.get(args.questionId), context.scenarios);
         if (!runs) throw new UserError('That question was withdrawn. Use `/simulate` to run its story.');
-        return showRunComparison(runs, context);
+        return saveAndCompareRuns(runs, context);
       },
     },
     details: {
       policy: allowAll,
       ackMode: 'private',
       run: async ({ args }, context) =>
-        showRunDetails(args.runId, await loadRunConfig(args.runId, context), context),
+        buildRunDetailsReply(args.runId, await loadRunConfig(args.runId, context), context),
     },
     list: {
       policy: allowAll,
@@ -178,7 +178,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       policy: allowAll,
       ackMode: 'reply',
       run: ({ args, selectedValues }, context) =>
-        simulateAndShowRun(
+        saveAndShowRun(
           resolveRunRequest(context.scenarios.get(args.scenarioId), { preset: selectedValues[0] }).runConfig,
           context,
         ),
@@ -190,7 +190,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       async run(interaction, context) {
         const previous = await loadRunConfig(interaction.args.runId, context);
         // Injected faults are dropped because their timing is meaningless under a different seed.
-        return simulateAndShowRun(
+        return saveAndShowRun(
           { ...previous, seed: Math.floor(context.random() * 100_000), interventions: [] },
           context,
         );
@@ -200,13 +200,13 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       policy: allowAll,
       ackMode: 'reply',
       run: async (interaction, context) =>
-        showAnimatedRun(await loadRunConfig(interaction.args.runId, context), context),
+        saveAndAnimateRun(await loadRunConfig(interaction.args.runId, context), context),
     },
     checks: {
       policy: allowAll,
       ackMode: 'private',
       run: async (interaction, context) =>
-        showRunChecks(await loadRunConfig(interaction.args.runId, context), context),
+        buildRunChecksReply(await loadRunConfig(interaction.args.runId, context), context),
     },
     recording: {
       policy: allowAll,
@@ -301,7 +301,7 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
       async run(interaction, context) {
         const { runConfig, step } = await loadRunStep(interaction, context);
         const fork = withInjectedFault(runConfig, getSelectedFault(interaction, step.faultOptions));
-        return simulateAndShowRun(await context.workers.run(extendRunJob, fork), context);
+        return saveAndShowRun(await context.workers.run(extendRunJob, fork), context);
       },
     },
   }),
@@ -334,7 +334,7 @@ async function runRequest(input: SimulateInput, context: SimulateCommandContext)
     // In Discord, a private reply to a mention is a direct message, and the channel would see no answer.
     return context.chatEvent.kind === 'message' ? offer : { ...offer, private: true, isRejection: true };
   }
-  const showRun = animate ? showAnimatedRun : simulateAndShowRun;
+  const showRun = animate ? saveAndAnimateRun : saveAndShowRun;
   const shown = await (against === undefined
     ? showRun(runConfig, context)
     : compareRuns(runConfig, against, context));
@@ -367,7 +367,7 @@ const compareRuns = async (
   against: string,
   context: SimulateCommandContext,
 ): Promise<Reply> =>
-  showRunComparison(await context.workers.run(chooseRunsToCompareJob, { runConfig, against }), context);
+  saveAndCompareRuns(await context.workers.run(chooseRunsToCompareJob, { runConfig, against }), context);
 
 async function loadRunConfig(runId: string, { store }: SimulateCommandServices): Promise<RunConfig> {
   const runConfig = await store.runs.get(runId);
@@ -380,5 +380,5 @@ async function reopenRun(
   context: SimulateCommandContext,
 ): Promise<Reply> {
   const isEventIndex = typeof step === 'number' && Number.isSafeInteger(step) && step >= 0;
-  return simulateAndShowRun(await loadRunConfig(runId, context), context, isEventIndex ? { step } : {});
+  return saveAndShowRun(await loadRunConfig(runId, context), context, isEventIndex ? { step } : {});
 }

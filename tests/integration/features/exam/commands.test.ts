@@ -36,7 +36,7 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
     filter: {},
     at: group.now,
   });
-  for (const i of seenIds.keys()) await store.practiceSessions.presentItem(session.id, i, group.now);
+  for (const i of seenIds.keys()) await store.practiceSessions.markShown(session.id, i, group.now);
 
   const first = await takeExam(ana, 2);
   expect(ana.replyText).toMatch(

@@ -81,9 +81,7 @@ it('keeps one card, at the latest level, until it is recalled', async () => {
 
 it('schedules neither a recalled deep dive nor a withdrawn one', async () => {
   await assess({ isRecalled: true });
-  expect(
-    group.services.learning.createReplayer(await ana.loadLearner())(await listLog()).card,
-  ).toBeUndefined();
+  expect(group.services.learning.getReplayer(await ana.loadLearner())(await listLog()).card).toBeUndefined();
   await assess({ isRecalled: true, deepDiveId: 'takedown', assessor: 'peer' });
   await assess({ deepDiveId: 'withdrawn' });
   await group.advance({ days: 100 });

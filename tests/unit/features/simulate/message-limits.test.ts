@@ -12,14 +12,14 @@ import type { AppServices } from '../../../../src/app/services.ts';
 import type { RequestContext } from '../../../../src/bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../src/chat/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
-import { showRunChecks } from '../../../../src/features/run-view/checks.ts';
-import { showRunComparison } from '../../../../src/features/run-view/comparison.ts';
+import { buildRunChecksReply } from '../../../../src/features/run-view/checks.ts';
+import { saveAndCompareRuns } from '../../../../src/features/run-view/comparison.ts';
 import {
   comparisonOverviewJob,
   runOverviewJob,
   simulationSummaryJob,
 } from '../../../../src/features/run-view/jobs.ts';
-import { showRunDetails, simulateAndShowRun } from '../../../../src/features/run-view/message.ts';
+import { buildRunDetailsReply, saveAndShowRun } from '../../../../src/features/run-view/message.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { createComparisonOutput, createOverviewOutput, FakeWorkers } from '../../../support/app/workers.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
@@ -84,24 +84,24 @@ describe('a run fits in one message on every platform', async () => {
     const { context } = recorded;
     const config = createRunConfig(scenarios.get(id), preset);
     const replies = [
-      await simulateAndShowRun(config, context),
-      await showRunDetails('9f3k2x7q', config, context),
+      await saveAndShowRun(config, context),
+      await buildRunDetailsReply('9f3k2x7q', config, context),
     ];
     for (const reply of replies) expectSingleMessage(reply.blocks);
     const blocks = replies.flatMap((reply) => reply.blocks);
     expect(toPlainText(blocks)).not.toMatch(/NaN|undefined|Infinity|\[object/);
     // Shares must be shown as percentages, and units must not be repeated.
     expect(toPlainText(blocks)).not.toMatch(/\d share\b|\b(\w{3,}): [\d.,]+ \1 · /i);
-    const checks = toPlainText((await showRunChecks(config, context)).blocks);
+    const checks = toPlainText((await buildRunChecksReply(config, context)).blocks);
     for (const { property } of recorded.summary!.verdicts)
       expect(checks.toLowerCase()).toContain(property.toLowerCase());
     const { stepIndexes } = recorded.summary!;
     // Also check a step in the middle of the run and a comparison of the run with itself.
     if (stepIndexes.length > 0)
       expectSingleMessage(
-        (await simulateAndShowRun(config, context, { step: stepIndexes[stepIndexes.length >> 1]! })).blocks,
+        (await saveAndShowRun(config, context, { step: stepIndexes[stepIndexes.length >> 1]! })).blocks,
       );
-    expectSingleMessage((await showRunComparison({ runConfig: config, against: config }, context)).blocks);
+    expectSingleMessage((await saveAndCompareRuns({ runConfig: config, against: config }, context)).blocks);
   });
 
   it.each(sampleSweep(scenarios.ids, 5))('for %s compared with a mutant', async (id) => {
@@ -112,7 +112,7 @@ describe('a run fits in one message on every platform', async () => {
         JSON.stringify([b.description, b.settings]).length -
         JSON.stringify([a.description, a.settings]).length,
     )[0]!;
-    const { blocks } = await showRunComparison(
+    const { blocks } = await saveAndCompareRuns(
       chooseRunsToCompare(scenario, createRunConfig(scenario), mutant),
       createRecordingContext().context,
     );

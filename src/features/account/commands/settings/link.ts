@@ -114,7 +114,7 @@ export async function mergeAccounts(code: string, context: AccountContext) {
     learner.id,
     code,
     now(),
-    learning.createReplayer(learner),
+    learning.getReplayer(learner),
     getLocalDate,
   );
   if (typeof result === 'string') throw new UserError(REJECTION_MESSAGES[result]);

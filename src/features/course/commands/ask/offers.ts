@@ -19,7 +19,7 @@ import type { Problem } from '../../../../content/problems/index.ts';
 import { resolveScenario, suggestStories } from '../../../../content/scenario-resolver.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { buildPuzzleReply } from '../../../puzzles/index.ts';
-import { ALL_SIMULATIONS_BUTTON, offerSimulations, simulateAndShowRun } from '../../../run-view/index.ts';
+import { ALL_SIMULATIONS_BUTTON, offerSimulations, saveAndShowRun } from '../../../run-view/index.ts';
 import { findSeasonSpan } from '../../../season/index.ts';
 import { learnActions } from '../../actions.ts';
 import { findNamedProblem, type LearnerRequest } from '../../requests.ts';
@@ -185,7 +185,7 @@ async function offerSimulation(subject: string, context: CourseContext): Promise
   const certain = resolveScenario(subject, context.scenarios);
   if (!certain) return offerSimulations(suggestStories(subject, context.scenarios));
   const { runConfig, presetNotice } = resolveRunRequest(certain.scenario, certain);
-  return presetNotice ? offerSimulations([certain]) : simulateAndShowRun(runConfig, context);
+  return presetNotice ? offerSimulations([certain]) : saveAndShowRun(runConfig, context);
 }
 
 async function offerFeature(

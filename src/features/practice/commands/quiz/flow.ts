@@ -18,7 +18,7 @@ import {
 import { offerSayIt } from '../../say-it.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { buildSessionSummary, type SessionSummary } from '../../session-summary.ts';
-import { getQuestionRunActionId, renderFullQuestionRun, renderQuizItem } from '../../show.ts';
+import { renderFullQuestionRun, renderQuizItem, saveQuestionRun } from '../../show.ts';
 import type { FsrsGrade } from '../../store/cards.ts';
 import type { PracticeSession, PracticeSessionItem } from '../../store/sessions.ts';
 import { buildWeeklyRatingPrompt } from './rating.ts';
@@ -107,7 +107,8 @@ export async function showQuizItem(
   placed?: readonly number[],
 ): Promise<Reply> {
   if (item.review) return showAnswerResult(item, context);
-  if (item.sessionItem.draft !== undefined) return reply(...buildDraftAnswerBlocks(item, context));
+  if (item.sessionItem.draft !== undefined)
+    return reply(...buildDraftAnswerBlocks(item, context.model?.name));
   return reply(...(await renderQuizItem(item, context, notice, placed)));
 }
 
@@ -164,7 +165,7 @@ export async function showAnswerResult(
   const { session } = answered.sessionItem;
   const isNewDailyAnswer = session.filter.post !== undefined && answered.review.eventKey === context.eventKey;
   const [runActionId, runBlocks, sessionSummary] = await Promise.all([
-    getQuestionRunActionId(answered.question, context),
+    saveQuestionRun(answered.question, context),
     renderFullQuestionRun(answered.question, context),
     answered.isLastInSession ? closeSession(session, context) : undefined,
   ]);
@@ -221,7 +222,7 @@ export async function presentNextItem(
   { store, learning, learner, now }: PracticeContext,
 ): Promise<QuizItem | undefined> {
   for (let nextPosition = position + 1; nextPosition < session.questions.length; nextPosition++) {
-    const sessionItem = await store.practiceSessions.presentItem(session.id, nextPosition, now());
+    const sessionItem = await store.practiceSessions.markShown(session.id, nextPosition, now());
     const [following, suspendedIds] = await Promise.all([
       sessionItem && learning.loadItem(sessionItem, now()),
       store.questionReports.listSetAside(learner.id),

@@ -62,7 +62,7 @@ export const writtenAnswerHandlers = {
     return reply(
       ...buildDraftAnswerBlocks(
         item,
-        context,
+        model.name,
         await requestLlmFeedback(model, item.question.prompt, [draft], context.learner.id),
       ),
     );
@@ -72,7 +72,7 @@ export const writtenAnswerHandlers = {
     const response = parseAnswerGradingForm(item, { covered: selectedValues, ...fields });
     return response
       ? submitAnswerAndShowResult(item, response, context)
-      : reply(footnote(ANSWER_OPTIONS_CHANGED_MESSAGE), ...buildDraftAnswerBlocks(item, context));
+      : reply(footnote(ANSWER_OPTIONS_CHANGED_MESSAGE), ...buildDraftAnswerBlocks(item, context.model?.name));
   }),
 } satisfies Partial<ActionHandlers<typeof quizActions, PracticeServices>>;
 
