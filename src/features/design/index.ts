@@ -36,7 +36,7 @@ export {
 export { breakLinks } from './own-problems/escape.ts';
 export { findOwnProblemStatement } from './own-problems/library.ts';
 export { saveDesign } from './saved-designs.ts';
-export type { DesignServices } from './services.ts';
+export type { DesignServices, DesignViewServices } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';
 export { requestTranslation } from './translation/model.ts';

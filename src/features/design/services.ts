@@ -1,4 +1,5 @@
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type {
   DeliveryRepository,
@@ -57,3 +58,7 @@ export type JudgeContext = Pick<
 > & {
   readonly store: Omit<DesignStore, 'deliveries' | 'designs' | 'exams'>;
 };
+
+export type DesignViewServices = ReadOnly<DesignServices>;
+export type DesignViewContext = ReadOnly<DesignContext>;
+export type JudgeViewContext = ReadOnly<JudgeContext>;

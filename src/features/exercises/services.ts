@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -46,3 +47,6 @@ export interface ExerciseServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type ExerciseContext = RequestContext & ExerciseServices;
+
+export type ExerciseViewServices = ReadOnly<ExerciseServices>;
+export type ExerciseViewContext = ReadOnly<ExerciseContext>;

@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { ChannelRef } from '../../chat/index.ts';
 import type { TransactionalStore, WorkspaceIdentity } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
@@ -50,3 +51,5 @@ export interface PuzzleServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type PuzzleContext = RequestContext & PuzzleServices;
+
+export type PuzzleViewContext = ReadOnly<PuzzleContext>;

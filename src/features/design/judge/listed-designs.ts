@@ -10,9 +10,9 @@ import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { readTextFile } from '../../../lib/text-file.ts';
 import { judgeActions } from '../actions.ts';
 import { judgeJob } from '../jobs.ts';
-import type { JudgeContext } from '../services.ts';
+import type { JudgeContext, JudgeViewContext } from '../services.ts';
 import { assertNotInterviewedOn } from './submissions.ts';
-import { requireTarget } from './targets.ts';
+import { requireBuiltInTarget } from './targets.ts';
 import { buildCounterexampleBlocks, judgeInWorker } from './verdicts.ts';
 
 /** @throws UserError if the problem has no such design. */
@@ -28,11 +28,11 @@ export function requireListedDesign(problem: string, path: string): { title: str
  *
  * @throws UserError if there is no such design, or InvalidInputError if the queue is full.
  */
-export const judgeListedDesign = async (problem: string, path: string, context: JudgeContext) =>
+export const judgeListedDesign = async (problem: string, path: string, services: Pick<JudgeViewContext, 'workers'>) =>
   judgeInWorker(
-    await requireTarget({ problem, followUp: 0 }, context),
+    await requireBuiltInTarget({ problem, followUp: 0 }),
     requireListedDesign(problem, path).text,
-    context,
+    services,
   );
 
 /**
@@ -43,7 +43,7 @@ export const judgeListedDesign = async (problem: string, path: string, context: 
 export async function revealListedDesign(problem: string, path: string, context: JudgeContext) {
   const design = requireListedDesign(problem, path);
   await assertNotInterviewedOn(problem, context);
-  const target = await requireTarget({ problem, followUp: 0 }, context);
+  const target = await requireBuiltInTarget({ problem, followUp: 0 });
   await context.store.designSubmissions.recordAnswerView(context.learner.id, target, context.now());
   return { ...design, verdict: await judgeInWorker(target, design.text, context) };
 }
@@ -84,7 +84,7 @@ const FIX_FINDINGS = {
 export async function describeFixVerdict(
   problem: string,
   path: string,
-  { workers }: Pick<JudgeContext, 'workers'>,
+  { workers }: Pick<JudgeViewContext, 'workers'>,
 ): Promise<string> {
   const designText = readTextFile(getDesignFile(problem, path));
   try {

@@ -15,7 +15,7 @@ import type {
   ProblemStatus,
 } from '../api.ts';
 import { isOwnProblemId } from '../own-problems/rules.ts';
-import type { JudgeContext } from '../services.ts';
+import type { JudgeContext, JudgeViewContext } from '../services.ts';
 import type { ProblemProgress } from '../store/submissions.ts';
 import { getRecheckState, isSameTarget, isSolved, normalizeDesignText } from './rules.ts';
 import { creditSolution } from './scoring.ts';
@@ -71,7 +71,7 @@ export async function requireUnlockedTarget(
 /** @throws UserError if the learner is being interviewed on the problem, whose brief and answers would spoil it. */
 export async function assertNotInterviewedOn(
   problemId: string,
-  { store, learner }: Pick<JudgeContext, 'store' | 'learner'>,
+  { store, learner }: Pick<JudgeViewContext, 'store' | 'learner'>,
 ): Promise<void> {
   if ((await store.interviews.findActive(learner.id))?.state.problem === problemId)
     throw new UserError(

@@ -26,12 +26,15 @@ export interface ResolvedTarget
   readonly own?: StoredProblem;
 }
 
+/** @throws InvalidInputError if the problem is unknown or has no such follow-up. */
+export async function requireBuiltInTarget({ problem, followUp }: TargetRequest): Promise<ResolvedTarget> {
+  const { specification, ...content } = await requireJudgedTarget(problem, followUp);
+  return { ...content, summary: summarizeSpecification(specification) };
+}
+
 /** @throws InvalidInputError or UserError if the problem is unknown, is someone else's, has errors or has no such follow-up. */
 export async function requireTarget(request: TargetRequest, context: JudgeContext): Promise<ResolvedTarget> {
-  if (!isOwnProblemId(request.problem)) {
-    const { specification, ...content } = await requireJudgedTarget(request.problem, request.followUp);
-    return { ...content, summary: summarizeSpecification(specification) };
-  }
+  if (!isOwnProblemId(request.problem)) return requireBuiltInTarget(request);
   const own = await requireOwnProblem(request.problem, context);
   const { id, title, reading } = own;
   if (!reading.problem)

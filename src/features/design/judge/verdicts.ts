@@ -12,10 +12,10 @@ import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JobProgressListener } from '../../../infra/workers/job.ts';
 import { fitSizesJob, judgeJob, sequenceRenderJob } from '../jobs.ts';
 import { breakLinks } from '../own-problems/escape.ts';
-import type { DesignServices } from '../services.ts';
+import type { DesignViewServices } from '../services.ts';
 import { type ResolvedTarget, toJobInput } from './targets.ts';
 
-type WorkerServices = Pick<DesignServices, 'workers'>;
+type WorkerViewServices = Pick<DesignViewServices, 'workers'>;
 
 /**
  * Judges a design in the worker pool, without keeping it. A design that exhausts the pool's time or memory is not judged.
@@ -26,7 +26,7 @@ type WorkerServices = Pick<DesignServices, 'workers'>;
 export async function judgeInWorker(
   target: ResolvedTarget,
   designText: string,
-  { workers }: WorkerServices,
+  { workers }: WorkerViewServices,
   onProgress?: JobProgressListener,
 ): Promise<Verdict> {
   try {
@@ -47,7 +47,7 @@ export async function judgeInWorker(
 export async function fitRejectedDesign(
   target: ResolvedTarget,
   original: { readonly text: string; readonly verdict: Verdict },
-  services: WorkerServices,
+  services: WorkerViewServices,
 ): Promise<typeof original> {
   const { verdict: outcome, test, monthlyCost, notJudged } = original.verdict;
   if (outcome !== 'rejected' || test === 'Races' || monthlyCost === null) return original;
@@ -69,7 +69,7 @@ export async function fitRejectedDesign(
 /** Draws the counterexample in the theme of the current request. Only a race has a diagram. */
 async function renderCounterexample(
   verdict: Verdict,
-  { workers }: WorkerServices,
+  { workers }: WorkerViewServices,
   { isAbridged = false } = {},
 ): Promise<ImageWithAltText | undefined> {
   const view = buildSequenceView(verdict, { isAbridged });
@@ -78,7 +78,7 @@ async function renderCounterexample(
 
 export async function buildCounterexampleBlocks(
   verdict: Verdict,
-  services: WorkerServices,
+  services: WorkerViewServices,
   { isAbridged = false } = {},
 ): Promise<MessageBlock[]> {
   const diagram = await renderCounterexample(verdict, services, { isAbridged });
@@ -88,7 +88,7 @@ export async function buildCounterexampleBlocks(
 }
 
 /** Returns the same diagram for the browser, as a data URL with its size in pixels. */
-export async function encodeCounterexample(verdict: Verdict, context: WorkerServices) {
+export async function encodeCounterexample(verdict: Verdict, context: WorkerViewServices) {
   const image = await renderCounterexample(verdict, context);
   return image && { ...encodeImage(image.picture), alt: image.alt };
 }
@@ -111,7 +111,7 @@ export function buildBriefSummaryBlocks(brief: Brief, introduction?: string): Me
 /** Presents a verdict in chat, with its sequence diagram if it has one. The caller adds the buttons. */
 export async function buildVerdictBlocks(
   verdict: Verdict,
-  services: WorkerServices,
+  services: WorkerViewServices,
   options: VerdictTextOptions = {},
 ): Promise<MessageBlock[]> {
   const { title, paragraphs, note } = describeVerdict(verdict, { decisiveSteps: 'first', ...options });

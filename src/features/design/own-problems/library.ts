@@ -8,7 +8,7 @@ import { loadJudgedProblem } from '../../../content/problems/judged.ts';
 import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';
 import type { OwnProblem, OwnProblemSummary, ProblemTemplate } from '../api.ts';
 import { auditJob, type ProblemReading, readProblemJob } from '../jobs.ts';
-import type { DesignContext, JudgeContext } from '../services.ts';
+import type { DesignContext, JudgeContext, JudgeViewContext } from '../services.ts';
 import type { StoredProblem } from '../store/own-problems.ts';
 import { breakLinks } from './escape.ts';
 import { removeSpoilers, UNTITLED_PROBLEM } from './rules.ts';
@@ -55,7 +55,7 @@ export async function requireOwnProblem(id: string, context: JudgeContext): Prom
 /** Words one of the learner's problems as an interview question, given its ID or title. The title is the first line. */
 export async function findOwnProblemStatement(
   name: string,
-  { store, learner }: JudgeContext,
+  { store, learner }: Pick<JudgeViewContext, 'store' | 'learner'>,
 ): Promise<string | undefined> {
   const match = (await store.ownProblems.list(learner.id)).find(({ id, title }) =>
     [id, title.toLowerCase()].includes(name.toLowerCase()),
