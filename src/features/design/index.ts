@@ -17,13 +17,13 @@
 export type { DesignSubmission, TranslationReview } from './api.ts';
 export { APPLY_SIZES_LABEL, CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
 export { reviewTranslationJob } from './jobs.ts';
-export { buildImportReply } from './judge/drafts.ts';
-export { describeFixVerdict, judgeListedDesign, presentListedDesign } from './judge/listed-designs.ts';
+export { importDrawingIntoDraft } from './judge/drafts.ts';
+export { describeFixVerdict, judgeListedDesign, revealListedDesignInChat } from './judge/listed-designs.ts';
 export { askAboutReservedAnswer, isAnswerReserved } from './judge/reserved-answers.ts';
 export {
   assertNotInterviewedOn,
-  prepareSubmission,
-  requireUnlockedTarget,
+  judgeSubmission,
+  refreshUnlockedTarget,
 } from './judge/submissions.ts';
 export {
   buildBriefBlocks,

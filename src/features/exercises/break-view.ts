@@ -30,7 +30,7 @@ import {
   MAX_BREAK_IT_MOVES,
   startBreakItGame,
 } from './break-game.ts';
-import type { ExerciseContext, ExerciseServices } from './services.ts';
+import type { ExerciseContext, ExerciseViewContext, ExerciseViewServices } from './services.ts';
 import type { BugHuntSolutionScore } from './store/bug-hunt-solutions.ts';
 
 /** The number of rows on a leaderboard, and the longest alt text that every platform accepts. */
@@ -61,19 +61,19 @@ const getPuzzleLevel = ({ level }: BreakItTask): PuzzleLevel =>
 /** The variant follows from who is playing and is never part of an action id, so it can't be chosen. */
 export const getOwnVariant = (
   taskId: string,
-  { scenarios, learner }: Pick<ExerciseContext, 'scenarios' | 'learner'>,
+  { scenarios, learner }: Pick<ExerciseViewContext, 'scenarios' | 'learner'>,
 ) => getLearnerBreakItVariant(getBreakItTask(scenarios, taskId), learner.id);
 
 /** @throws InvalidInputError if there is no such puzzle. */
-export const openProtocolPuzzle = (
+export const renderProtocolPuzzle = (
   id: string,
-  context: Pick<ExerciseContext, 'scenarios' | 'learner' | 'workers'>,
+  context: Pick<ExerciseViewContext, 'scenarios' | 'learner' | 'workers'>,
 ): Promise<MessageBlock[]> => renderBreakItGame(startBreakItGame(getOwnVariant(id, context)), 0, context);
 
 /** Describes the protocol puzzles as design puzzles are described, easiest first. */
 export const listProtocolPuzzles = ({
   scenarios,
-}: Pick<ExerciseServices, 'scenarios'>): Pick<Puzzle, 'id' | 'title' | 'level' | 'story'>[] =>
+}: Pick<ExerciseViewServices, 'scenarios'>): Pick<Puzzle, 'id' | 'title' | 'level' | 'story'>[] =>
   listBreakItTasks(scenarios).map((task) => ({
     id: task.id,
     title: task.title,
@@ -111,7 +111,7 @@ export async function renderBreakItTaskList({
 export async function renderBreakItGame(
   game: BreakItGame,
   atUs: number,
-  context: Pick<ExerciseContext, 'workers'>,
+  context: Pick<ExerciseViewContext, 'workers'>,
 ): Promise<MessageBlock[]> {
   const { task, moves, moments, run, encodedMoves } = game;
   const current = moments.find((moment) => moment.atUs >= atUs) ?? getElementOrThrow(moments, -1);
@@ -274,7 +274,7 @@ export async function renderBreakItLeaderboard(
 
 async function renderTimeline(
   { task, run, moves }: BreakItGame,
-  { workers }: Pick<ExerciseContext, 'workers'>,
+  { workers }: Pick<ExerciseViewContext, 'workers'>,
   step?: number,
 ): Promise<MessageBlock> {
   const caption = `${task.scenario.title} with a hidden bug · ${formatCountWithNoun(moves.length, 'move')} made · par ${task.par.moves}`;

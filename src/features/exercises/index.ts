@@ -10,7 +10,7 @@
  * 5. `store/` holds attempts and the best `break` solutions.
  */
 
-export { listProtocolPuzzles, openProtocolPuzzle } from './break-view.ts';
+export { listProtocolPuzzles, renderProtocolPuzzle } from './break-view.ts';
 export type { ExerciseServices } from './services.ts';
 export type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';
 export type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';

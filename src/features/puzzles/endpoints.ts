@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { allowAll, defineEndpoints } from '../../bot/command.ts';
 import type { PuzzlesApi } from './api.ts';
 import { chooseNextPuzzle } from './next-puzzle.ts';
-import { actOnPuzzle, listPuzzleSummaries, openPuzzle } from './plays.ts';
+import { actOnPuzzle, listPuzzleSummaries, resumePuzzle } from './plays.ts';
 import type { PuzzleServices } from './services.ts';
 
 const idSchema = z.object({ id: z.string().max(200) });
@@ -18,7 +18,7 @@ export const puzzleEndpoints = defineEndpoints<PuzzlesApi, PuzzleServices>({
       nextId: (await chooseNextPuzzle(context))?.id,
     }),
   },
-  'design/puzzle': { input: idSchema, policy: allowAll, run: ({ id }, context) => openPuzzle(id, context) },
+  'design/puzzle': { input: idSchema, policy: allowAll, run: ({ id }, context) => resumePuzzle(id, context) },
   'design/puzzle-act': {
     input: idSchema.extend({
       revision: z.int().min(0),

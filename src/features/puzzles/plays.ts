@@ -113,7 +113,7 @@ const toState = (
  *
  * @throws UserError if there is no such puzzle.
  */
-export async function openPuzzle(id: string, context: PuzzleContext): Promise<PuzzleState> {
+export async function resumePuzzle(id: string, context: PuzzleContext): Promise<PuzzleState> {
   const puzzle = requirePuzzle(id);
   const { row, notice } = await loadPlay(puzzle, context);
   const { view } = await context.workers.run(playPuzzleJob, { puzzle, play: row.play });
@@ -136,10 +136,13 @@ export async function actOnPuzzle(
   const { store, workers, eventKey, now } = context;
   const puzzle = requirePuzzle(id);
   const { row, notice } = await loadPlay(puzzle, context);
-  const refuse = async () => ({ ...(await openPuzzle(id, context)), notice: notice ?? OLD_REVISION_NOTICE });
+  const refuse = async () => ({
+    ...(await resumePuzzle(id, context)),
+    notice: notice ?? OLD_REVISION_NOTICE,
+  });
   if (row.eventKey === eventKey) {
     // This request was saved, and then interrupted before it could reply.
-    return openPuzzle(id, context);
+    return resumePuzzle(id, context);
   }
   if (row.revision !== revision) return refuse();
   if (action.kind === 'replay' && !row.score)

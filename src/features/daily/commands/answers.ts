@@ -44,7 +44,7 @@ import {
   renderFullQuestionRun,
   splitMarkdownIntoBlocks,
 } from '../../practice/index.ts';
-import { buildPuzzleMessage, enterDailyPost, openPuzzle } from '../../puzzles/index.ts';
+import { buildPuzzleMessage, enterDailyPost, resumePuzzle } from '../../puzzles/index.ts';
 import type { DailyPostArgs } from '../actions.ts';
 import { dailyActions } from '../actions.ts';
 import { loadAccess, loadDiscussion } from '../discussion/discussion.ts';
@@ -180,7 +180,7 @@ async function playPostedPuzzle(post: DailyPost, context: DailyContext): Promise
   if (!getPostedPuzzle(post)) return buildWithdrawnPostBlocks(post);
   const { store, learner, now } = context;
   const isEntered = await enterDailyPost(post.id, now(), context);
-  const state = await openPuzzle(post.puzzle, context);
+  const state = await resumePuzzle(post.puzzle, context);
   const finishedAt = (await store.puzzlePlays.get(learner.id, post.puzzle))?.finishedAt;
   let { notice } = state;
   if (!isEntered && !finishedAt) notice ??= 'This puzzle of the day has closed, so it counts as practice.';

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { allowAll, type Endpoint } from '../../../bot/command.ts';
 import { code, heading, type Reply, text } from '../../../chat/index.ts';
 import { parseTargetName } from '../../../content/problems/judged-targets.ts';
-import { requireUnlockedTarget } from '../judge/submissions.ts';
+import { refreshUnlockedTarget } from '../judge/submissions.ts';
 import type { DesignServices } from '../services.ts';
 import { TRANSLATION_RULES } from '../translation/rules.ts';
 import { buildBriefReply, buildProblemListReply } from './judge-replies.ts';
@@ -43,7 +43,7 @@ export const assistantBriefEndpoint: Endpoint<DesignServices> = {
     if (!problem && (await context.store.interviews.findActive(context.learner.id)))
       return { blocks: buildTranslatorGuide() };
     if (!problem) return { blocks: listReadableBlocks(await buildProblemListReply(context)) };
-    const target = await requireUnlockedTarget(parseTargetName(problem), context);
+    const target = await refreshUnlockedTarget(parseTargetName(problem), context);
     return {
       blocks: [
         ...listReadableBlocks(await buildBriefReply(target, context)),

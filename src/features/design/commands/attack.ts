@@ -21,7 +21,7 @@ import type { AttackApi } from '../api.ts';
 import { attackSubmission } from '../judge/attack.ts';
 import { createDraftButton } from '../judge/drafts.ts';
 import { requireSubmission } from '../judge/submissions.ts';
-import { requireTarget } from '../judge/targets.ts';
+import { refreshTarget } from '../judge/targets.ts';
 import { breakLinks } from '../own-problems/escape.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 import { buildSubmissionReply, createStepsButton } from './judge-replies.ts';
@@ -69,7 +69,7 @@ async function buildAttackReply(
     ...turn.picker,
     buttons(
       ...(verdict
-        ? [await createDraftButton(await requireTarget(submission, context), submission, context)]
+        ? [await createDraftButton(await refreshTarget(submission, context), submission, context)]
         : []),
       ...createRewindButtons(moves.length, (tag) =>
         toAction(tag === 'undo' ? moves.slice(0, -1) : [], { tag }),

@@ -17,9 +17,9 @@ import {
   disputeSubmission,
   listJudgedProblems,
   loadProblemStatus,
+  refreshUnlockedTarget,
   requireHint,
   requireSubmission,
-  requireUnlockedTarget,
   revealAnswer,
   revealSharedDesign,
   submitDesign,
@@ -41,7 +41,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     input: targetSchema,
     policy: allowAll,
     async run(request, context) {
-      const target = await requireUnlockedTarget(request, context);
+      const target = await refreshUnlockedTarget(request, context);
       const details = await describeJudgedProblem(target, context);
       return { ...details, flawedDesign: await findOfferedDesign(target, context) };
     },
@@ -50,7 +50,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     input: targetSchema.extend({ text: z.string().max(MAX_DESIGN_LENGTH) }),
     policy: allowAll,
     async run(request, context) {
-      const target = await requireUnlockedTarget(request, context);
+      const target = await refreshUnlockedTarget(request, context);
       const { submission, reward } = await submitDesign(target, request.text, context, {
         onProgress: (passedTests) => context.reportProgress({ passedTests }),
       });
@@ -61,7 +61,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     input: z.object({ target: targetSchema.optional() }),
     policy: allowAll,
     async run({ target }, context) {
-      await recheckSolutions(context, target && (await requireUnlockedTarget(target, context)));
+      await recheckSolutions(context, target && (await refreshUnlockedTarget(target, context)));
       return {};
     },
   },
@@ -81,7 +81,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     input: targetSchema.extend({ beforeId: z.int().min(0) }),
     policy: allowAll,
     async run({ beforeId, ...request }, context) {
-      const target = await requireUnlockedTarget(request, context);
+      const target = await refreshUnlockedTarget(request, context);
       return context.store.designSubmissions.listPage(context.learner.id, target, { beforeId });
     },
   },
@@ -94,7 +94,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     input: targetSchema.extend({ index: z.int().min(0), test: z.enum(TEST_NAMES).optional() }),
     policy: allowAll,
     run: async (request, context) => ({
-      hint: requireHint(await requireUnlockedTarget(request, context), request.index, request.test),
+      hint: requireHint(await refreshUnlockedTarget(request, context), request.index, request.test),
     }),
   },
   'design/reserved': {
@@ -106,7 +106,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     input: targetSchema,
     policy: allowAll,
     run: async (request, context) => ({
-      designs: await revealAnswer(await requireUnlockedTarget(request, context), context),
+      designs: await revealAnswer(await refreshUnlockedTarget(request, context), context),
     }),
   },
   'design/listed': {
@@ -123,7 +123,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     }),
     policy: allowAll,
     async run(request, context) {
-      const target = await requireUnlockedTarget(request, context);
+      const target = await refreshUnlockedTarget(request, context);
       const verdict = await revealSharedDesign(target, request.text, context);
       return { verdict, diagram: await encodeCounterexample(verdict, context) };
     },

@@ -77,7 +77,7 @@ import {
   loadProblemStatus,
   revealAnswer,
 } from '../judge/submissions.ts';
-import { type ResolvedTarget, requireTarget } from '../judge/targets.ts';
+import { type ResolvedTarget, refreshTarget } from '../judge/targets.ts';
 import {
   buildBriefBlocks,
   buildBriefSummaryBlocks,
@@ -458,7 +458,7 @@ export async function buildSubmissionReply(
 ): Promise<Reply> {
   const { id } = submission;
   const verdict = getShownVerdict(submission);
-  const target = await requireTarget(submission, context);
+  const target = await refreshTarget(submission, context);
   const { own } = target;
   const isOutdated = submission.problemVersion !== own?.version;
   const status = await loadProblemStatus(target, context);

@@ -7,7 +7,7 @@ import { buttons, footnote, heading, privateReply } from '../../../chat/index.ts
 import type { readbackActions } from '../actions.ts';
 import { readbackJob } from '../jobs.ts';
 import { requireSubmission } from '../judge/submissions.ts';
-import { requireTarget, toJobInput } from '../judge/targets.ts';
+import { refreshTarget, toJobInput } from '../judge/targets.ts';
 import { buildReadbackBlocks } from '../judge/verdicts.ts';
 import type { DesignServices } from '../services.ts';
 import { createBriefButton } from './judge-replies.ts';
@@ -18,7 +18,7 @@ export const readbackActionHandlers: ActionHandlers<typeof readbackActions, Desi
     ackMode: 'private',
     async run({ args }, context) {
       const submission = await requireSubmission(args.submissionId, context);
-      const target = await requireTarget(submission, context);
+      const target = await refreshTarget(submission, context);
       const sections = await context.workers.run(readbackJob, toJobInput(target, submission.text));
       if (!sections)
         throw new UserError('That design has mistakes in its text. Submit it again to see them.');

@@ -39,17 +39,17 @@ import type { JudgeTarget } from '../api.ts';
 import { formatFollowUp, getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { attackSubmission } from '../judge/attack.ts';
 import {
-  buildImportReply,
   createDraftButton,
   createWriteButton,
   findOfferedDesign,
   getInitialFormText,
+  importDrawingIntoDraft,
 } from '../judge/drafts.ts';
-import { presentListedDesign, requireListedDesign } from '../judge/listed-designs.ts';
+import { requireListedDesign, revealListedDesignInChat } from '../judge/listed-designs.ts';
 import {
   disputeSubmission,
+  refreshUnlockedTarget,
   requireSubmission,
-  requireUnlockedTarget,
   submitDesign,
 } from '../judge/submissions.ts';
 import type { TargetRequest } from '../judge/targets.ts';
@@ -110,7 +110,7 @@ export const submitSubcommand = defineSubcommand<DesignServices, typeof submitIn
     if (typedText === '' && !context.files.file?.length)
       return request.problem === ''
         ? buildProblemListReply(context)
-        : buildOpeningReply(await requireUnlockedTarget(request, context), context);
+        : buildOpeningReply(await refreshUnlockedTarget(request, context), context);
     try {
       if (request.problem === '')
         throw new UserError('Name the problem that this design is for, as in `/design submit payments`.');
@@ -164,8 +164,8 @@ async function judgeAndReply(
   context: DesignContext,
   openedHash?: string,
 ): Promise<Reply> {
-  const target = await requireUnlockedTarget(request, context);
-  if (looksLikeDrawing(source)) return buildImportReply(target, source, context);
+  const target = await refreshUnlockedTarget(request, context);
+  if (looksLikeDrawing(source)) return importDrawingIntoDraft(target, source, context);
   const { designText, warning } = await saveAsDraft(target, source, context, openedHash);
   return appendBlocks(
     await replyWithVerdict(await submitDesign(target, designText, context), context),
@@ -201,7 +201,7 @@ export const toTarget = ({ problemId = '', part }: ActionArgs<typeof judgeAction
 });
 
 const resolveTarget = (args: ActionArgs<typeof judgeActions.brief>, context: DesignContext) =>
-  requireUnlockedTarget(toTarget(args), context);
+  refreshUnlockedTarget(toTarget(args), context);
 
 type WriteArgs = ActionArgs<typeof judgeActions.write>;
 
@@ -243,7 +243,7 @@ async function handleDesignForm(
       buttons(
         args.listedPath === undefined
           ? await (args.source === 'draft' ? createDraftButton : createWriteButton)(target, previous, context)
-          : (await presentListedDesign(target.problem, args.listedPath, context)).button,
+          : (await revealListedDesignInChat(target.problem, args.listedPath, context)).button,
       ),
     );
   const typedText = getFormFieldValue(interaction, 'design');
@@ -342,7 +342,7 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     ackMode: 'private',
     async run({ args }, context) {
       const submission = await requireSubmission(args.submissionId, context);
-      const target = await requireUnlockedTarget(submission, context);
+      const target = await refreshUnlockedTarget(submission, context);
       // The draft is left alone, because the learner may have edited it since.
       return replyWithVerdict(await submitDesign(target, submission.text, context), context);
     },
@@ -352,7 +352,7 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     ackMode: 'private',
     async run({ args }, context) {
       const submission = await requireSubmission(args.submissionId, context);
-      const target = await requireUnlockedTarget(submission, context);
+      const target = await refreshUnlockedTarget(submission, context);
       const { resizedDesign } = getShownVerdict(submission);
       if (!resizedDesign) throw new UserError('This verdict advises no sizes. Submit the design again.');
       // A translation stays one, and doesn't replace the learner's draft.

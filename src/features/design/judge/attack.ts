@@ -5,7 +5,7 @@ import type { DesignSubmission } from '../api.ts';
 import { attackJob } from '../jobs.ts';
 import type { DesignContext } from '../services.ts';
 import { getShownVerdict } from './rules.ts';
-import { requireTarget, toJobInput } from './targets.ts';
+import { refreshTarget, toJobInput } from './targets.ts';
 
 /**
  * Plays moves against a submission that the Races test rejected.
@@ -23,7 +23,7 @@ export async function attackSubmission(
   if (verdict !== 'rejected' || test !== 'Races' || scenario === undefined) return undefined;
   if ((await store.interviews.findActive(learner.id)) || (await store.exams.isTakingExam(learner.id, now())))
     return undefined;
-  const target = await requireTarget(submission, context);
+  const target = await refreshTarget(submission, context);
   if (submission.problemVersion !== target.own?.version) return undefined;
   try {
     return await workers.run(attackJob, { ...toJobInput(target, submission.text), scenario, moves });

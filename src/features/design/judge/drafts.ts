@@ -87,7 +87,7 @@ export async function findLatestSubmission(target: ResolvedTarget, { store, lear
 }
 
 /** Adds a drawing's components to the learner's draft. Nothing is judged, because a drawing has no tables or flows. */
-export async function buildImportReply(
+export async function importDrawingIntoDraft(
   target: ResolvedTarget,
   drawing: string | Drawing,
   context: JudgeContext & ReservationContext,

@@ -28,7 +28,11 @@ export function requireListedDesign(problem: string, path: string): { title: str
  *
  * @throws UserError if there is no such design, or InvalidInputError if the queue is full.
  */
-export const judgeListedDesign = async (problem: string, path: string, services: Pick<JudgeViewContext, 'workers'>) =>
+export const judgeListedDesign = async (
+  problem: string,
+  path: string,
+  services: Pick<JudgeViewContext, 'workers'>,
+) =>
   judgeInWorker(
     await requireBuiltInTarget({ problem, followUp: 0 }),
     requireListedDesign(problem, path).text,
@@ -49,7 +53,7 @@ export async function revealListedDesign(problem: string, path: string, context:
 }
 
 /** Presents a listed design in chat, with a button that opens it in the form for submitting a design. */
-export async function presentListedDesign(
+export async function revealListedDesignInChat(
   problemId: string,
   path: string,
   context: JudgeContext & Parameters<typeof cacheFormText>[2],

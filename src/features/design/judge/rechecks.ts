@@ -7,7 +7,7 @@ import { InvalidInputError } from '@quorum/util';
 import type { JudgeTarget } from '../api.ts';
 import type { JudgeContext } from '../services.ts';
 import { getRecheckState, isSameTarget } from './rules.ts';
-import { requireTarget } from './targets.ts';
+import { refreshTarget } from './targets.ts';
 import { judgeInWorker } from './verdicts.ts';
 
 /** A request starts no further solution after this long, and leaves the rest to the next one. */
@@ -26,7 +26,7 @@ export async function recheckSolutions(context: JudgeContext, target?: JudgeTarg
   );
   for (const solution of pending) {
     try {
-      const verdict = await judgeInWorker(await requireTarget(solution, context), solution.text, context);
+      const verdict = await judgeInWorker(await refreshTarget(solution, context), solution.text, context);
       await store.designSubmissions.saveRecheck(learner.id, solution.id, verdict);
     } catch (error) {
       // A full queue or a problem that has been removed must not keep the learner from the page that they asked for.

@@ -5,7 +5,8 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { type ExposureServices, loadExposure } from '../../season/index.ts';
 import { OPEN_RESERVED_ANSWER_LABEL, RESERVED_ANSWER_QUESTION } from '../browser.ts';
 
-export type ReservationContext = RequestContext & ExposureServices & { now(): number };
+export type ReservationContext = Pick<RequestContext, 'learner' | 'channelRef'> &
+  ExposureServices & { now(): number };
 
 /** Whether to ask before opening a problem's answer. Someone who has already seen the problem is never asked. */
 export async function isAnswerReserved(problemId: string, context: ReservationContext): Promise<boolean> {

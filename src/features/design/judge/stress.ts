@@ -2,14 +2,14 @@
 
 import { UserError } from '../../../bot/command.ts';
 import type { DesignContext } from '../services.ts';
-import { requireUnlockedTarget } from './submissions.ts';
+import { refreshUnlockedTarget } from './submissions.ts';
 import type { ResolvedTarget, TargetRequest } from './targets.ts';
 
 /**
  * Resolves a problem for a stress test. It is refused for every problem while the learner is being scored, because a
  * design can be adapted to another problem to learn the same answers.
  *
- * @throws UserError during an exam, and whatever `requireUnlockedTarget` throws.
+ * @throws UserError during an exam, and whatever `refreshUnlockedTarget` throws.
  */
 export async function requireStressTarget(
   request: TargetRequest,
@@ -20,5 +20,5 @@ export async function requireStressTarget(
     throw new UserError(
       'The stress test is unavailable during an exam. It comes back once you finish, or a day after you started.',
     );
-  return requireUnlockedTarget(request, context);
+  return refreshUnlockedTarget(request, context);
 }

@@ -19,7 +19,7 @@ import type { JudgeContext, JudgeViewContext } from '../services.ts';
 import type { ProblemProgress } from '../store/submissions.ts';
 import { getRecheckState, isSameTarget, isSolved, normalizeDesignText } from './rules.ts';
 import { creditSolution } from './scoring.ts';
-import { type ResolvedTarget, requireTarget, type TargetRequest } from './targets.ts';
+import { type ResolvedTarget, refreshTarget, type TargetRequest } from './targets.ts';
 import { fitRejectedDesign, judgeInWorker } from './verdicts.ts';
 
 /** Returns the status of a problem or follow-up, given the result of `listProgress`. */
@@ -51,11 +51,11 @@ export async function listJudgedProblems({ store, learner }: JudgeContext): Prom
  * @throws InvalidInputError if it can't be judged, or UserError for a follow-up that the learner hasn't unlocked or a
  *   problem that they are being interviewed on.
  */
-export async function requireUnlockedTarget(
+export async function refreshUnlockedTarget(
   request: TargetRequest,
   context: JudgeContext,
 ): Promise<ResolvedTarget> {
-  const target = await requireTarget(request, context);
+  const target = await refreshTarget(request, context);
   if (target.own) return target;
   await assertNotInterviewedOn(target.problem, context);
   if (
@@ -130,7 +130,7 @@ export async function submitDesign(
   context: JudgeContext,
   options?: SubmissionOptions,
 ): Promise<{ submission: DesignSubmission; reward?: string }> {
-  const prepared = await prepareSubmission(request, text, context, options);
+  const prepared = await judgeSubmission(request, text, context, options);
   return prepared.save();
 }
 
@@ -140,14 +140,14 @@ export async function submitDesign(
  * @returns The `unsaved` submission, and `save`, which keeps it with all of its effects and can join a transaction.
  * @throws InvalidInputError if the problem has no specification or the queue is full.
  */
-export async function prepareSubmission(
+export async function judgeSubmission(
   request: JudgeTarget,
   text: string,
   context: JudgeContext,
   { isTranslated = false, isInInterview = false, onProgress }: SubmissionOptions = {},
 ) {
   const { store, learner, eventKey, now } = context;
-  const target = await requireTarget(request, context);
+  const target = await refreshTarget(request, context);
   const written = { text, verdict: await judgeInWorker(target, text, context, onProgress) };
   const judged = isTranslated || isInInterview ? await fitRejectedDesign(target, written, context) : written;
   // An interview has its own agenda, which the question would give away, and the listed designs are its answers.

@@ -33,7 +33,7 @@ export async function requireBuiltInTarget({ problem, followUp }: TargetRequest)
 }
 
 /** @throws InvalidInputError or UserError if the problem is unknown, is someone else's, has errors or has no such follow-up. */
-export async function requireTarget(request: TargetRequest, context: JudgeContext): Promise<ResolvedTarget> {
+export async function refreshTarget(request: TargetRequest, context: JudgeContext): Promise<ResolvedTarget> {
   if (!isOwnProblemId(request.problem)) return requireBuiltInTarget(request);
   const own = await requireOwnProblem(request.problem, context);
   const { id, title, reading } = own;

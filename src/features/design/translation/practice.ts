@@ -5,7 +5,7 @@ import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import type { JudgeTarget, PendingTranslation, TranslationReview } from '../api.ts';
 import { reviewTranslationJob } from '../jobs.ts';
 import { isSameTarget } from '../judge/rules.ts';
-import { requireUnlockedTarget, submitDesign } from '../judge/submissions.ts';
+import { refreshUnlockedTarget, submitDesign } from '../judge/submissions.ts';
 import type { TargetRequest } from '../judge/targets.ts';
 import type { DesignContext, JudgeContext } from '../services.ts';
 import type { TranslationContent } from '../store/translations.ts';
@@ -64,7 +64,7 @@ export async function receiveTranslation(
   translation: Translation,
   context: JudgeContext,
 ) {
-  const target = await requireUnlockedTarget(request, context);
+  const target = await refreshUnlockedTarget(request, context);
   const receivedAt = context.now();
   const earlier = toConversation((await findLatest(target, context))?.content ?? {});
   const isRecent =
@@ -97,7 +97,7 @@ export async function describeDesign(
   if (message.trim() === '') throw new UserError('The description was empty. Write a few sentences.');
   if (await store.exams.isTakingExam(learner.id, now()))
     throw new UserError('Describing a design in words is unavailable during an exam.');
-  const target = await requireUnlockedTarget(request, context);
+  const target = await refreshUnlockedTarget(request, context);
   const earlier = (continues && (await loadConversation(target, context))) || {
     previousDesign: await findStartingDesign(target, context),
   };
@@ -155,7 +155,7 @@ export async function loadTranslationReview(id: number, context: JudgeContext): 
  */
 export async function confirmTranslation(id: number, context: JudgeContext) {
   const stored = await requireReadback(id, context);
-  const target = await requireUnlockedTarget(stored, context);
+  const target = await refreshUnlockedTarget(stored, context);
   return submitDesign(
     target,
     stored.design,

@@ -5,7 +5,7 @@ import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { privateReply, type Reply, text } from '../../../chat/index.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import type { Drawing } from '../../../lib/drawing.ts';
-import { buildImportReply, requireUnlockedTarget } from '../../design/index.ts';
+import { importDrawingIntoDraft, refreshUnlockedTarget } from '../../design/index.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { findListeningLimit, NO_THREAD_LIMIT } from '../card/thread.ts';
 import { requireProblem } from '../flows/start-design.ts';
@@ -101,8 +101,8 @@ export async function testSketchDrawing(
 }
 
 async function startDesign(problem: string, drawing: Drawing, context: InterviewContext): Promise<Reply> {
-  const target = await requireUnlockedTarget({ problem, followUp: 0 }, context);
+  const target = await refreshUnlockedTarget({ problem, followUp: 0 }, context);
   if (drawing.boxes.length === 0)
     return privateReply(text('Your drawing has no boxes to start a design from.'));
-  return buildImportReply(target, drawing, context);
+  return importDrawingIntoDraft(target, drawing, context);
 }

@@ -24,7 +24,7 @@ import {
   type Problem,
 } from '../../../content/problems/index.ts';
 import { buildFigureBlock } from '../../course/index.ts';
-import { askAboutReservedAnswer, isAnswerReserved, presentListedDesign } from '../../design/index.ts';
+import { askAboutReservedAnswer, isAnswerReserved, revealListedDesignInChat } from '../../design/index.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import { LEVEL_NAMES } from '../rules/agenda.ts';
@@ -160,7 +160,7 @@ export async function showModelAnswer(
   const design =
     page.designPath === undefined
       ? undefined
-      : await presentListedDesign(problemId, page.designPath, context);
+      : await revealListedDesignInChat(problemId, page.designPath, context);
   const nextFigure = pages[position + 1]?.figure;
   const reply = privateReply(
     heading(page.title ?? `${title}: ${page.section}`),

@@ -21,7 +21,7 @@ import { crossFeatureActions } from '../../../bot/links.ts';
 import type { Button } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
-import { breakLinks, type DesignSubmission, prepareSubmission } from '../../design/index.ts';
+import { breakLinks, type DesignSubmission, judgeSubmission } from '../../design/index.ts';
 import { findMistakesJob } from '../jobs.ts';
 import { type InterviewState, isInterviewOver } from '../rules/design.ts';
 import { assertCanEnterDesign, type EnterDesignMove } from '../rules/design-machine.ts';
@@ -117,7 +117,7 @@ export async function prepareDesign(
     return async () => toMove({ kind: 'mistakes', text: formatNotationErrors(mistakes, text) });
   if (!shouldSubmit) return async () => toMove({ kind: 'saved' });
   const isTranslated = readbackId !== undefined || interview.design.latest?.isTranslated;
-  const { unsaved, save } = await prepareSubmission({ problem: problem.id, followUp: 0 }, text, context, {
+  const { unsaved, save } = await judgeSubmission({ problem: problem.id, followUp: 0 }, text, context, {
     isTranslated,
     isInInterview: true,
   });

@@ -13,10 +13,10 @@ import {
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
 import { listPuzzles } from '../../../content/puzzles.ts';
-import { listProtocolPuzzles, openProtocolPuzzle } from '../../exercises/index.ts';
+import { listProtocolPuzzles, renderProtocolPuzzle } from '../../exercises/index.ts';
 import { puzzleActions, type Wording } from '../actions.ts';
 import { chooseNextPuzzle } from '../next-puzzle.ts';
-import { actOnPuzzle, listPuzzleSummaries, openPuzzle, requirePuzzle } from '../plays.ts';
+import { actOnPuzzle, listPuzzleSummaries, requirePuzzle, resumePuzzle } from '../plays.ts';
 import type { PuzzleContext, PuzzleServices } from '../services.ts';
 import { buildPuzzleList } from './list.ts';
 import { buildPuzzleMessage, formatSharedResult } from './message.ts';
@@ -24,15 +24,15 @@ import { buildPuzzleMessage, formatSharedResult } from './message.ts';
 const listLevel = async (level: PuzzleLevel | undefined, context: PuzzleContext) =>
   buildPuzzleList(await listPuzzleSummaries(context), level ?? 'easy');
 
-export async function buildPuzzleReply(
+export async function resumePuzzleInChat(
   { puzzleId, level, wording }: { puzzleId?: string; level?: PuzzleLevel; wording?: Wording },
   context: PuzzleContext,
 ): Promise<Reply> {
   const id = puzzleId ?? (await chooseNextPuzzle(context, level))?.id;
   if (id === undefined) return privateReply(...(await listLevel(level, context)));
   if (listProtocolPuzzles(context).some((one) => one.id === id.toLowerCase()))
-    return privateReply(...(await openProtocolPuzzle(id, context)));
-  return privateReply(...buildPuzzleMessage(await openPuzzle(id, context), { wording }, context));
+    return privateReply(...(await renderProtocolPuzzle(id, context)));
+  return privateReply(...buildPuzzleMessage(await resumePuzzle(id, context), { wording }, context));
 }
 
 const reviewInput = z.object({
@@ -60,7 +60,7 @@ export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewIn
     if (puzzle?.toLowerCase() === 'list') return privateReply(...(await listLevel(level, context)));
     // In `/puzzle hard`, the level is in the puzzle's position.
     const typedLevel = PUZZLE_LEVELS.find((one) => one === puzzle?.toLowerCase());
-    return buildPuzzleReply(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
+    return resumePuzzleInChat(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
   },
 });
 
@@ -87,7 +87,7 @@ export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleSe
   review: {
     policy: allowAll,
     ackMode: 'private',
-    run: ({ args }, context) => buildPuzzleReply(args, context),
+    run: ({ args }, context) => resumePuzzleInChat(args, context),
   },
   puzzles: {
     policy: allowAll,
@@ -97,7 +97,7 @@ export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleSe
   puzzle: {
     policy: allowAll,
     ackMode: 'private',
-    run: ({ selectedValues: [puzzleId] }, context) => buildPuzzleReply({ puzzleId }, context),
+    run: ({ selectedValues: [puzzleId] }, context) => resumePuzzleInChat({ puzzleId }, context),
   },
   play: {
     policy: playerOnly,
@@ -114,7 +114,7 @@ export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleSe
     policy: playerOnly,
     ackMode: 'update',
     run: async ({ args }, context) =>
-      reply(...buildPuzzleMessage(await openPuzzle(args.puzzleId, context), args, context)),
+      reply(...buildPuzzleMessage(await resumePuzzle(args.puzzleId, context), args, context)),
   },
   result: {
     policy: playerOnly,

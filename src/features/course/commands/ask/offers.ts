@@ -18,7 +18,7 @@ import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import type { Problem } from '../../../../content/problems/index.ts';
 import { resolveScenario, suggestStories } from '../../../../content/scenario-resolver.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { buildPuzzleReply } from '../../../puzzles/index.ts';
+import { resumePuzzleInChat } from '../../../puzzles/index.ts';
 import { ALL_SIMULATIONS_BUTTON, offerSimulations, simulateAndShowRun } from '../../../run-view/index.ts';
 import { findSeasonSpan } from '../../../season/index.ts';
 import { learnActions } from '../../actions.ts';
@@ -57,7 +57,7 @@ export async function offerAction(request: LearnerRequest, context: CourseContex
       return offerMockInterview(request.subject, context);
     // Opening a puzzle is private and commits the learner to nothing, so it needs no button.
     case 'puzzle':
-      return buildPuzzleReply(
+      return resumePuzzleInChat(
         { level: PUZZLE_LEVELS.find((level) => request.subject.includes(level)) },
         context,
       );

@@ -32,10 +32,10 @@ import { exerciseActions } from '../../actions.ts';
 import { applyBreakItMove, listAvailableFaultMoves, restoreBreakItGame } from '../../break-game.ts';
 import {
   getOwnVariant,
-  openProtocolPuzzle,
   renderBreakItGame,
   renderBreakItLeaderboard,
   renderBreakItTaskList,
+  renderProtocolPuzzle,
   renderSolvedBreakItGame,
 } from '../../break-view.ts';
 import type { ExerciseContext, ExerciseServices } from '../../services.ts';
@@ -104,7 +104,7 @@ export const breakItActionHandlers = {
 } satisfies Partial<ActionHandlers<typeof exerciseActions, ExerciseServices>>;
 
 const openTask = (id: string | undefined, context: ExerciseContext): Promise<MessageBlock[]> =>
-  id === undefined ? renderBreakItTaskList(context) : openProtocolPuzzle(id, context);
+  id === undefined ? renderBreakItTaskList(context) : renderProtocolPuzzle(id, context);
 
 async function handleMove(
   interaction: ActionInteraction<ActionArgs<typeof exerciseActions.move>>,

@@ -7,7 +7,7 @@ import { buttons, type MessageBlock, privateReply, type Reply, text } from '../.
 import { getUnitRound, listUnits } from '../../../../content/syllabus.ts';
 import { movePersonalScheduleToZone } from '../../../daily/index.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
-import { buildPuzzleReply } from '../../../puzzles/index.ts';
+import { resumePuzzleInChat } from '../../../puzzles/index.ts';
 import { planActions } from '../../actions.ts';
 import { buildCardBlocks, buildNextTaskBlocks } from '../../card.ts';
 import { chooseNextTask } from '../../next-task.ts';
@@ -189,7 +189,7 @@ async function showNextTask(
   if (task?.kind !== 'puzzle' || state.plan)
     return privateReply(...buildNextTaskBlocks(task, context, createUnitButton(task?.unitId)));
   // A review's puzzle opens at once, as **Break one yourself** promises. Without a plan, chat has no other way to skip it.
-  const { blocks } = await buildPuzzleReply({ puzzleId: task.id }, context);
+  const { blocks } = await resumePuzzleInChat({ puzzleId: task.id }, context);
   const skip = { action: planActions.pass.id({ key: getTaskKey(task), unitId }), label: 'Skip this puzzle' };
   return privateReply(...blocks, buttons(skip));
 }
