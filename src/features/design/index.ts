@@ -17,13 +17,13 @@
 export type { DesignSubmission, TranslationReview } from './api.ts';
 export { APPLY_SIZES_LABEL, CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
 export { reviewTranslationJob } from './jobs.ts';
-export { buildImportReply } from './judge/drafts.ts';
-export { describeFixVerdict, judgeListedDesign, presentListedDesign } from './judge/listed-designs.ts';
+export { importDrawingIntoDraft } from './judge/drafts.ts';
+export { describeFixVerdict, judgeListedDesign, revealListedDesignInChat } from './judge/listed-designs.ts';
 export { askAboutReservedAnswer, isAnswerReserved } from './judge/reserved-answers.ts';
 export {
   assertNotInterviewedOn,
-  prepareSubmission,
-  requireUnlockedTarget,
+  judgeSubmission,
+  refreshUnlockedTarget,
 } from './judge/submissions.ts';
 export {
   buildBriefBlocks,
@@ -36,7 +36,7 @@ export {
 export { breakLinks } from './own-problems/escape.ts';
 export { findOwnProblemStatement } from './own-problems/library.ts';
 export { saveDesign } from './saved-designs.ts';
-export type { DesignServices } from './services.ts';
+export type { DesignServices, DesignViewServices } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';
 export { requestTranslation } from './translation/model.ts';

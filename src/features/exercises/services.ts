@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -14,12 +15,12 @@ import type {
 } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository, CardRepository } from '../practice/index.ts';
-import type { RunViewStore } from '../run-view/index.ts';
+import type { RunStore } from '../run-view/index.ts';
 import type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';
 import type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';
 
 /** The repositories that this feature uses. */
-export interface ExerciseStore extends TransactionalStore, RunViewStore {
+export interface ExerciseStore extends TransactionalStore, RunStore {
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly drafts: DraftRepository;
   readonly bugHuntSolutions: BugHuntSolutionRepository;
@@ -46,3 +47,6 @@ export interface ExerciseServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type ExerciseContext = RequestContext & ExerciseServices;
+
+export type ExerciseViewServices = ReadOnly<ExerciseServices>;
+export type ExerciseViewContext = ReadOnly<ExerciseContext>;
