@@ -6,9 +6,7 @@ services:
   bot:
     build: .
     restart: unless-stopped
-    # In version 2.0, this file ran Postgres and required POSTGRES_PASSWORD. Such an installation must not come up empty.
-    # Compose has no "fail if set", so the variable makes this value invalid, and Compose prints it and changes nothing.
-    init: "${POSTGRES_PASSWORD:+this installation uses Postgres, and its Compose file has moved. Run `docker compose -f deploy/compose.yaml --env-file .env down`, and then the same with `up -d --build`. POSTGRES_PASSWORD is set: }true"
+    init: true
     environment:
       # Messages name commands with this prefix, because `exec` can't enter a container that keeps restarting.
       QUORUM_COMMAND: docker compose run --rm bot quorum

@@ -3,6 +3,7 @@ import { utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
+import { expectAtMost, SAME_RATIO } from './footprint.ts';
 import { measureNpm } from './processes.ts';
 
 /** This leaves a quarter of a 1 GB host for its operating system. */
@@ -11,17 +12,13 @@ const MAX_SMALL_HOST_PEAK_MB = 750;
 const SMALL_HOST = { NODE_OPTIONS: '--import=data:text/javascript,process.constrainedMemory=()=>2**30' };
 
 const BUILD = ['run', '-s', 'build'];
-const EDITED_FILE = 'src/features/daily/turnout.ts';
+/** Both checkouts must have this file. */
+const EDITED_FILE = 'src/features/daily/index.ts';
 
-/** The targets are relative to version 5.0.0. */
-const WAITS = [
-  {
-    name: 'one small test file after an edit',
-    args: ['test', '--', 'tests/integration/features/daily/turnout.test.ts'],
-    maxRatio: 0.3,
-  },
-  { name: 'a full build', args: BUILD, maxRatio: 0.6 },
-];
+const WAITS = {
+  'one small test file after an edit': ['test', '--', 'tests/integration/features/daily/turnout.test.ts'],
+  'a full build': BUILD,
+};
 
 /**
  * Runs each command in another checkout and then in this one. A build reuses nothing, so each is like the first.
@@ -30,30 +27,18 @@ const WAITS = [
  */
 export async function compareBuilds(otherRoot: string): Promise<BenchmarkResult[]> {
   const rows: BenchmarkResult[] = [];
-  for (const { name, args, maxRatio } of WAITS) {
+  for (const [name, args] of Object.entries(WAITS)) {
     const [other, own] = [
       await measureAfterEdit(otherRoot, args),
       await measureAfterEdit(PROJECT_ROOT, args),
     ];
-    const ratio = own.cpuSeconds / other.cpuSeconds;
-    rows.push({
-      name: `${name}: ${own.cpuSeconds.toFixed(1)} CPU s against ${other.cpuSeconds.toFixed(1)}`,
-      value: ratio,
-      unit: 'x',
-      target: `<= ${maxRatio}`,
-      ok: ratio <= maxRatio,
-    });
+    const label = `${name}: ${own.cpuSeconds.toFixed(1)} CPU s against ${other.cpuSeconds.toFixed(1)}`;
+    rows.push(expectAtMost(label, own.cpuSeconds / other.cpuSeconds, 'x', SAME_RATIO));
   }
   const { peakMb } = await measureAfterEdit(PROJECT_ROOT, BUILD, SMALL_HOST);
   return [
     ...rows,
-    {
-      name: 'peak private memory of a build on a small host',
-      value: peakMb,
-      unit: 'MB',
-      target: `<= ${MAX_SMALL_HOST_PEAK_MB}`,
-      ok: peakMb <= MAX_SMALL_HOST_PEAK_MB,
-    },
+    expectAtMost('peak private memory of a build on a small host', peakMb, 'MB', MAX_SMALL_HOST_PEAK_MB),
   ];
 }
 

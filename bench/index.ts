@@ -53,9 +53,6 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
 /** These take 20 minutes or more, so they run only when they are named. */
 const SLOW_BENCHMARKS = /^(?:memory|load)/;
 
-/** This is version 5.0. Earlier checkouts lack some of what the comparisons use. */
-const BASELINE_COMMIT = 'c71354574';
-
 const program = new Command('npm run bench --')
   .description('Runs benchmarks and prints a table and JSON. The exit status is 1 if a target is missed.')
   .argument('[parts...]', `any of ${Object.keys(benchmarks).join(', ')}`)
@@ -80,7 +77,7 @@ const program = new Command('npm run bench --')
 program
   .command('compare')
   .description("Compares the simulator's output and speed with an earlier commit.")
-  .argument('[baseline]', 'a commit, or the folder of a built checkout', BASELINE_COMMIT)
+  .argument('<baseline>', 'a commit, or the folder of a built checkout')
   .option('--presets', 'compare only the output of presets and mutants')
   .action(async (baseline, { presets }) => {
     const { compareWithBaseline } = await import('./compare.ts');
@@ -95,7 +92,7 @@ program
   .description(
     'Compares the waits for replies on Discord and Slack with an earlier commit, at 200 ms per call.',
   )
-  .argument('[baseline]', 'a commit, or the folder of a built checkout', BASELINE_COMMIT)
+  .argument('<baseline>', 'a commit, or the folder of a built checkout')
   .option('--members <count>', 'how many answer the daily question', '12')
   .addOption(new Option('--only <part>', 'runs one part').choices(['Discord', 'Slack', 'Slack lesson']))
   .action(async (baseline, { members, only }) => {

@@ -1,4 +1,4 @@
-/** Compares how long members wait for everyday replies with version 5.0. */
+/** Compares how long members wait for everyday replies with another checkout. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getElementOrThrow, MINUTE_MS, requireDefined } from '@quorum/util';
 import { range, sortBy, sumBy } from 'es-toolkit';
@@ -17,7 +17,6 @@ import {
 
 interface TargetedWait extends Wait {
   readonly maxMs?: number;
-  readonly maxRatio?: number;
   readonly maxTrips?: number;
   readonly maxSignMs?: number;
 }
@@ -89,7 +88,7 @@ async function measureSlackLesson(group: SlowGroup, slack: FakeSlackServer): Pro
     presses[`Next to page ${page}`] = { ...wait, maxMs: 1000 };
   }
   const sum = (field: 'ms' | 'trips') => sumBy(Object.values(presses), (press) => press[field]);
-  return { ...presses, 'all four presses': { ...wait, ms: sum('ms'), trips: sum('trips'), maxRatio: 0.3 } };
+  return { ...presses, 'all four presses': { ...wait, ms: sum('ms'), trips: sum('trips') } };
 }
 
 function compareWait(name: string, own: TargetedWait, baseline: Wait): BenchmarkResult[] {
@@ -98,12 +97,7 @@ function compareWait(name: string, own: TargetedWait, baseline: Wait): Benchmark
       ? expectAtMost(`${name}: ${detail}`, value, unit, limit)
       : { name: `${name}: ${detail}`, value, unit };
   return [
-    report(
-      `${Math.round(own.ms)} ms against ${Math.round(baseline.ms)}`,
-      own.ms / baseline.ms,
-      'x',
-      own.maxRatio,
-    ),
+    report(`${Math.round(own.ms)} ms against ${Math.round(baseline.ms)}`, own.ms / baseline.ms, 'x'),
     own.maxSignMs
       ? report(`first sign, against ${Math.round(baseline.signMs)} ms`, own.signMs, 'ms', own.maxSignMs)
       : report(`trips, against ${baseline.trips}`, own.trips, 'trips', own.maxTrips),

@@ -194,8 +194,7 @@ describe('Compose', () => {
   const compose = ['docker compose', 'docker-compose'].find((name) =>
     canRun(`${name} ls --help | grep -i "compose ls"`),
   );
-  const readProject = (options = '') =>
-    JSON.parse(runShell(`${compose} ${options} config --format json`).stdout);
+  const readProject = () => JSON.parse(runShell(`${compose} config --format json`).stdout);
   beforeEach(({ skip }) => skip(!compose, 'This test needs Docker Compose 2 or later, but no engine.'));
 
   it('needs no settings, and keeps the home folder on its one volume', () => {
@@ -203,31 +202,5 @@ describe('Compose', () => {
     const { services } = readProject();
     expect(Object.keys(services)).toEqual(['bot']);
     expect(services.bot).toMatchObject({ init: true, restart: 'unless-stopped', volumes: [{ target }] });
-  });
-
-  it('refuses a 2.0 installation, and names a command that keeps its volumes and settings', () => {
-    fs.writeFileSync(
-      join(clone, '.env'),
-      'POSTGRES_PASSWORD=p\nSECRET_KEY=s\nWEB_TOKEN=w\nDISCORD_TOKEN=d\n',
-    );
-    const { status, stderr } = runShell(`${compose} config`);
-    expect(status).not.toBe(0);
-    expect(readProject(/docker compose (.+) down/.exec(stderr)![1])).toMatchObject({
-      volumes: {
-        postgres: { name: 'quorum_postgres' },
-        data: { name: 'quorum_data' },
-        backups: { name: 'quorum_backups' },
-      },
-      services: {
-        'bot-1': {
-          build: { context: fs.realpathSync(clone) },
-          environment: { DATABASE_URL: 'postgres://quorum:p@postgres/quorum', DISCORD_TOKEN: 'd' },
-          volumes: [
-            { source: 'data', target: '/quorum/data' },
-            { source: 'backups', target: '/quorum/backups' },
-          ],
-        },
-      },
-    });
   });
 });

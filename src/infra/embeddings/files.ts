@@ -1,6 +1,4 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { getRuntimeState, type ModelFile, type ModelSource } from './installation.ts';
+import type { ModelFile, ModelSource } from './installation.ts';
 
 export const EMBEDDING_MODEL_NAME = 'all-MiniLM-L6-v2';
 
@@ -28,12 +26,3 @@ export const EMBEDDING_SOURCE: ModelSource = {
   revision: '751bff37182d3f1213fa05d7196b954e230abad9',
   files: Object.values(EMBEDDING_FILES),
 };
-
-/**
- * Tells whether the operator has installed this model, even if it has been damaged since. A runtime that came with
- * version 5.0's speech model doesn't count, because this model would then be downloaded and kept in memory unasked.
- */
-export const isEmbeddingModelInstalled = (modelFolder: string): boolean =>
-  getRuntimeState(modelFolder) !== 'missing' &&
-  (!existsSync(join(modelFolder, 'speech')) ||
-    EMBEDDING_SOURCE.files.some(({ path }) => existsSync(join(modelFolder, path))));

@@ -1,8 +1,8 @@
 import type { AppLogger } from '../../chat/adapter.ts';
 import { createCorpusStore } from './corpus-store.ts';
 import { downloadModelFiles } from './download.ts';
-import { EMBEDDING_MODEL_NAME, EMBEDDING_SOURCE, isEmbeddingModelInstalled } from './files.ts';
-import { verifyInstallation } from './installation.ts';
+import { EMBEDDING_MODEL_NAME, EMBEDDING_SOURCE } from './files.ts';
+import { getRuntimeState, verifyInstallation } from './installation.ts';
 import { createEmbeddingModel, type EmbeddingModel } from './model.ts';
 import { startEmbeddingThread } from './thread.ts';
 
@@ -28,7 +28,7 @@ export async function openEmbeddingModel(
   modelFolder: string,
   { timeoutMs = 5000, onFailure = () => {} }: OpenModelOptions = {},
 ): Promise<LocalEmbeddingModel | undefined> {
-  if (!isEmbeddingModelInstalled(modelFolder)) return undefined;
+  if (getRuntimeState(modelFolder) === 'missing') return undefined;
   await verifyInstallation(modelFolder, EMBEDDING_SOURCE);
   const { embedText, close } = await startEmbeddingThread(modelFolder, onFailure);
   return {
@@ -54,7 +54,7 @@ export function startEmbeddingModel(
   hubUrl: string,
   log: AppLogger,
 ): (EmbeddingModel & { readonly ready: Promise<boolean> }) | undefined {
-  if (!isEmbeddingModelInstalled(modelFolder)) return undefined;
+  if (getRuntimeState(modelFolder) === 'missing') return undefined;
   let model: EmbeddingModel | undefined;
   let loggedPercent = -1;
   const onProgress = (receivedBytes: number, totalBytes: number) => {

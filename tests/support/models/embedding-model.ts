@@ -1,13 +1,11 @@
 /** The real local model, for tests. Call `skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE)`, then `getRealModel()`. */
 import { openConfiguredEmbeddingModel, readModelSettings } from '../../../src/cli/configured-model.ts';
-import { isEmbeddingModelInstalled } from '../../../src/infra/embeddings/files.ts';
 import type { EmbeddingModel } from '../../../src/infra/embeddings/index.ts';
 import { getRuntimeState } from '../../../src/infra/embeddings/installation.ts';
 
 export const MODEL_REQUIRED_MESSAGE = 'needs the local model: `npm run quorum -- model install`';
 const { folder } = readModelSettings();
-export const isModelUnavailable =
-  !isEmbeddingModelInstalled(folder) || getRuntimeState(folder) !== 'installed';
+export const isModelUnavailable = getRuntimeState(folder) !== 'installed';
 
 let opening: Promise<EmbeddingModel | undefined> | undefined;
 

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -92,12 +92,6 @@ describe('starting the model', () => {
     expect(await openEmbeddingModel(folder)).toBeUndefined();
     expect((await diagnoseEmbeddingModel(folder).next()).value).toMatchObject({ level: 'ok' });
     expect(requestCount).toBe(0);
-  });
-
-  it('does nothing if version 5.0 installed the runtime only for its speech model', () => {
-    copyRuntimeManifest();
-    mkdirSync(join(folder, 'speech'));
-    expect(startEmbeddingModel(folder, hubUrl, silentLog)).toBeUndefined();
   });
 
   it('logs one warning and embeds nothing if the weights cannot be downloaded', async () => {
