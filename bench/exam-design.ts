@@ -1,5 +1,5 @@
-import { judgeExamDesign } from '../src/features/exam/design/grading.ts';
-import { DESIGN_VARIANTS } from '../src/features/exam/design/variants.ts';
+import { judgeExamDesign } from '../src/features/exam/rules/design/grading.ts';
+import { DESIGN_VARIANTS } from '../src/features/exam/rules/design/variants.ts';
 import {
   computeCostFloor,
   createTask,

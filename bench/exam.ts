@@ -1,10 +1,10 @@
 import { getElementOrThrow } from '@quorum/util';
 import { mean } from 'es-toolkit/math';
 import { isGeneratedQuestionId } from '../src/content/questions/generated.ts';
-import { computeFisherInformation } from '../src/features/exam/ability.ts';
-import { calibrateExamItemDifficulties } from '../src/features/exam/calibration.ts';
-import { EXAM_RULES } from '../src/features/exam/item-selection.ts';
-import type { ExamItem } from '../src/features/exam/items.ts';
+import { computeFisherInformation } from '../src/features/exam/rules/ability.ts';
+import { calibrateExamItemDifficulties } from '../src/features/exam/rules/calibration.ts';
+import { EXAM_RULES } from '../src/features/exam/rules/item-selection.ts';
+import type { ExamItem } from '../src/features/exam/rules/items.ts';
 import {
   computeRootMeanSquare,
   EXAMINEES,

@@ -9,7 +9,7 @@ import { createQuestionGeneratorRegistry } from '../src/content/questions/genera
 import { getOptionKeys } from '../src/content/questions/option-keys.ts';
 import type { DesignApi } from '../src/features/design/api.ts';
 import type { ExamApi, RunningExam } from '../src/features/exam/api.ts';
-import { EXAM_RULES } from '../src/features/exam/item-selection.ts';
+import { EXAM_RULES } from '../src/features/exam/rules/item-selection.ts';
 import type { ExerciseApi } from '../src/features/exercises/api.ts';
 import type { PlanApi } from '../src/features/plan/api.ts';
 import type { QuizApi, QuizResponse } from '../src/features/practice/api.ts';

@@ -1,6 +1,6 @@
 /**
  * `node tools/survey.ts [--all]` runs the question generators that are not yet listed in
- * `src/features/exam/generators.json`. It records how many choices each one offers and whether its answer
+ * `src/features/exam/rules/generators.json`. It records how many choices each one offers and whether its answer
  * depends on the run. The exam prefers generators whose answers vary.
  */
 import { writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import {
   type RunBasedQuestion,
 } from '../src/content/questions/generated.ts';
 import { getQuestionKindHandler } from '../src/content/questions/question.ts';
-import surveyed from '../src/features/exam/generators.json' with { type: 'json' };
+import surveyed from '../src/features/exam/rules/generators.json' with { type: 'json' };
 import { loadScenarios, projectRoot } from '../src/infra/content-loader.ts';
 
 const SAMPLE_SIZE = 6;
@@ -61,4 +61,4 @@ for (const { id } of generators.all) {
   const { choices, variesByRun } = previousResults[id] ?? (await surveyGenerator(id));
   lines.push(`  "${id}": { "choices": ${choices}, "variesByRun": ${variesByRun} }`);
 }
-writeFileSync(join(projectRoot, 'src/features/exam/generators.json'), `{\n${lines.join(',\n')}\n}\n`);
+writeFileSync(join(projectRoot, 'src/features/exam/rules/generators.json'), `{\n${lines.join(',\n')}\n}\n`);

@@ -20,7 +20,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { PuzzleGame } from '@quorum/judge/puzzle';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { readPuzzle } from '../src/content/puzzles.ts';
-import { DESIGN_VARIANTS } from '../src/features/exam/design/variants.ts';
+import { DESIGN_VARIANTS } from '../src/features/exam/rules/design/variants.ts';
 import upgraded from '../tests/fixtures/upgrade/from-2.0.json' with { type: 'json' };
 import { loadUsedDatabase } from '../tests/support/database/used-database.ts';
 import { solveVariant } from '../tests/support/exam/design-exam.ts';

@@ -1,11 +1,11 @@
 /** What the command line uses to verify certificates and check the signing keys. */
 
-export { parseCertificateCode } from './certificate/credential.ts';
-export { type CertificateKeyStore, openCertificateKeyStore } from './certificate/keys.ts';
-export { formatIsoTimestampToSecond } from './certificate/proof.ts';
+export { parseCertificateCode } from './rules/certificate/credential.ts';
+export { formatIsoTimestampToSecond } from './rules/certificate/proof.ts';
 export {
   buildIssuerKeysAndRevocations,
   type IssuerKeysAndRevocations,
   issuerKeysAndRevocationsSchema,
-} from './certificate/publication.ts';
-export { MAX_CERTIFICATE_BYTES, verifyCertificateFile } from './certificate/verify.ts';
+} from './rules/certificate/publication.ts';
+export { MAX_CERTIFICATE_BYTES, verifyCertificateFile } from './rules/certificate/verify.ts';
+export { type CertificateKeyStore, openCertificateKeyStore } from './store/key-store.ts';

@@ -15,7 +15,7 @@
  * 7. `commands/` has the chat interface and the endpoints of `api.ts`, and `store/` holds exams and certificates.
  */
 
-export { createCertificateHttpHandler } from './certificate/http.ts';
-export { type CertificateKeyStore, openCertificateKeyStore } from './certificate/keys.ts';
-export { hasPassedKnowledgeExam } from './result.ts';
+export { createCertificateHttpHandler } from './commands/http.ts';
+export { hasPassedKnowledgeExam } from './rules/result.ts';
 export type { ExamServices } from './services.ts';
+export { type CertificateKeyStore, openCertificateKeyStore } from './store/key-store.ts';

@@ -2,8 +2,8 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import { defineRenderJob } from '../../infra/render/jobs.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
-import type { CertificateView } from './certificate/image.ts';
-import type { DesignTask, DesignVariant } from './design/variants.ts';
+import type { DesignTask, DesignVariant } from './rules/design/variants.ts';
+import type { CertificateView } from './views/certificate/image.ts';
 
 /** Renders a certificate. */
 export const examImageJob = defineRenderJob<CertificateView>('exam-image');

@@ -16,9 +16,9 @@ import type { BugHuntSolutionRepository, ExerciseAttemptRepository } from '../ex
 import type { AnswerRepository, LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 import type { ExposureStore } from '../season/index.ts';
-import type { CertificateKeyStore } from './certificate/keys.ts';
 import type { CertificateRepository } from './store/certificates.ts';
 import type { ExamRepository } from './store/exams.ts';
+import type { CertificateKeyStore } from './store/key-store.ts';
 
 /** The repositories that this feature uses. */
 export interface ExamStore extends OutboxStore, ExposureStore {

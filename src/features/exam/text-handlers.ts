@@ -1,9 +1,9 @@
 /** Implements the jobs of the design exam. The main thread never parses a text that a candidate wrote. */
 import { BudgetExhaustedError } from '../../infra/workers/errors.ts';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
-import { computeBudget } from './design/budget.ts';
-import { findTextErrors, judgeExamDesign } from './design/grading.ts';
 import { examBudgetJob, examJudgeJob } from './jobs.ts';
+import { computeBudget } from './rules/design/budget.ts';
+import { findTextErrors, judgeExamDesign } from './rules/design/grading.ts';
 
 export const examTextJobHandlers: readonly JobHandler[] = [
   defineJobHandler(examBudgetJob, computeBudget),

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { openCertificateKeyStore } from '../../../src/features/exam/certificate/keys.ts';
+import { openCertificateKeyStore } from '../../../src/features/exam/store/key-store.ts';
 import { isTransactionPooler } from '../../../src/infra/db/postgres/pooler.ts';
 import { SqliteProcessLock } from '../../../src/infra/db/sqlite/process-lock.ts';
 import type { HealthReport } from '../../../src/infra/ops/health.ts';

@@ -17,7 +17,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import Database from 'better-sqlite3';
 import { afterAll, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { openCertificateKeyStore } from '../../../src/features/exam/certificate/keys.ts';
+import { openCertificateKeyStore } from '../../../src/features/exam/store/key-store.ts';
 import { createBackup, createDeploymentStorage, restoreBackup } from '../../../src/infra/backup/index.ts';
 import { redactDatabaseUrl } from '../../../src/infra/db/index.ts';
 import {

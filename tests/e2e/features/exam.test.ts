@@ -11,7 +11,7 @@ import { openStore } from '../../../src/app/store/index.ts';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { getOptionKeys } from '../../../src/content/questions/option-keys.ts';
-import { EXAM_RULES } from '../../../src/features/exam/item-selection.ts';
+import { EXAM_RULES } from '../../../src/features/exam/rules/item-selection.ts';
 import { createUpload, type TestChatUser, type VisibleMessage } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { qualifyForCertificate } from '../../support/exam/exam.ts';

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { DESIGN_VARIANTS } from '../../../src/features/exam/design/variants.ts';
+import { DESIGN_VARIANTS } from '../../../src/features/exam/rules/design/variants.ts';
 import { solveVariant } from '../../support/exam/design-exam.ts';
 import { qualifyForCertificate } from '../../support/exam/exam.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';

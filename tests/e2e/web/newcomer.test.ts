@@ -4,7 +4,7 @@
 /** One person, alone on a new installation, goes from making a plan to the exam without typing a command. */
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { EXAM_RULES } from '../../../src/features/exam/item-selection.ts';
+import { EXAM_RULES } from '../../../src/features/exam/rules/item-selection.ts';
 import { getComposer } from '../../support/web/web-driver.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 

@@ -1,13 +1,17 @@
 import { VCPUS } from '@quorum/judge/catalog';
 import { memoize } from 'es-toolkit';
-import { computeBudget, REFERENCE_SOLUTIONS, sizeDesign } from '../../../src/features/exam/design/budget.ts';
-import { judgeExamDesign } from '../../../src/features/exam/design/grading.ts';
-import { VERIFY_CPU_MS } from '../../../src/features/exam/design/specification.ts';
+import {
+  computeBudget,
+  REFERENCE_SOLUTIONS,
+  sizeDesign,
+} from '../../../src/features/exam/rules/design/budget.ts';
+import { judgeExamDesign } from '../../../src/features/exam/rules/design/grading.ts';
+import { VERIFY_CPU_MS } from '../../../src/features/exam/rules/design/specification.ts';
 import {
   DESIGN_VARIANTS,
   type DesignTask,
   type DesignVariant,
-} from '../../../src/features/exam/design/variants.ts';
+} from '../../../src/features/exam/rules/design/variants.ts';
 
 export const createTask = memoize(
   (variant: DesignVariant): DesignTask => ({ ...variant, monthlyBudget: computeBudget(variant) }),

@@ -14,7 +14,7 @@ import {
   POPULATION_ABILITY_PRIOR,
   type ScoredIrtResponse,
   toScaledScore,
-} from '../../../src/features/exam/ability.ts';
+} from '../../../src/features/exam/rules/ability.ts';
 import {
   EXAM_RULES,
   filterEligibleExamItems,
@@ -22,8 +22,8 @@ import {
   KIND_SHARES,
   selectNextExamItem,
   shouldEndExam,
-} from '../../../src/features/exam/item-selection.ts';
-import { buildExamItemPool, type ExamItem } from '../../../src/features/exam/items.ts';
+} from '../../../src/features/exam/rules/item-selection.ts';
+import { buildExamItemPool, type ExamItem } from '../../../src/features/exam/rules/items.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 
 export const EXAMINEES = 1000;

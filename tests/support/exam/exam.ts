@@ -1,6 +1,6 @@
 import type { Store } from '../../../src/app/store/index.ts';
-import { DESIGN_VARIANTS, type DesignTask } from '../../../src/features/exam/design/variants.ts';
-import { EXAM_RULES } from '../../../src/features/exam/item-selection.ts';
+import { DESIGN_VARIANTS, type DesignTask } from '../../../src/features/exam/rules/design/variants.ts';
+import { EXAM_RULES } from '../../../src/features/exam/rules/item-selection.ts';
 
 export const ANY_DESIGN_TASK: DesignTask = { ...DESIGN_VARIANTS[0]!, monthlyBudget: 1000 };
 

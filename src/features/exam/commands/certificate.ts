@@ -15,7 +15,8 @@ import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { buttons, footnote, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
 import type { IssuedCertificate } from '../api.ts';
-import { embedCredentialInPng } from '../certificate/baking.ts';
+import { examImageJob } from '../jobs.ts';
+import { embedCredentialInPng } from '../rules/certificate/baking.ts';
 import {
   buildSignedCredentialJson,
   credentialSchema,
@@ -26,15 +27,14 @@ import {
   MAX_HOLDER_NAME_LENGTH,
   parseHolderName,
   UNPROCTORED_NOTICE,
-} from '../certificate/credential.ts';
-import { refreshSavedStatusLists } from '../certificate/publication.ts';
-import { findQualifyingAttempt, getLastRevocationTime } from '../eligibility.ts';
-import { examImageJob } from '../jobs.ts';
-import { canManageCertificate } from '../oversight.ts';
-import type { CertificateRecord, ExamAttempt } from '../records.ts';
-import { evaluateCertificateRequirements, formatCertificateRequirement } from '../requirements.ts';
+} from '../rules/certificate/credential.ts';
+import { refreshSavedStatusLists } from '../rules/certificate/publication.ts';
+import { findQualifyingAttempt, getLastRevocationTime } from '../rules/eligibility.ts';
+import type { CertificateRecord, ExamAttempt } from '../rules/records.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import { loadCertificateByCode, requireCertificateKeyStore } from './verify.ts';
+import { loadCertificateByCode, requireCertificateKeyStore } from '../views/certificate/verify.ts';
+import { canManageCertificate } from '../views/oversight.ts';
+import { evaluateCertificateRequirements, formatCertificateRequirement } from '../views/requirements.ts';
 
 /** The limit leaves room to correct a misspelled name. */
 const MAX_CERTIFICATES_PER_EXAM = 3;

@@ -25,9 +25,9 @@ import { DESIGN_EXAM_DRAFT_NAME } from '../../../lib/drafts.ts';
 import { buildBriefBlocks, buildVerdictBlocks } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import type { DesignExam } from '../api.ts';
-import { beginDesignExam, loadDesignExam, submitExamDesign } from '../design/attempt.ts';
+import { beginDesignExam, loadDesignExam, submitExamDesign } from '../flows/design.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import { examStatusButton } from './result.ts';
+import { examStatusButton } from '../views/result.ts';
 
 export const showExamDesignTask = async (context: ExamContext): Promise<Reply> =>
   buildDesignExamReply(await loadDesignExam(context), context);

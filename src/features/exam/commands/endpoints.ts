@@ -18,18 +18,20 @@ import {
 import { describeQuestionInput, quizResponseSchema } from '../../practice/index.ts';
 import type { ExamAttemptArgs } from '../actions.ts';
 import type { CertificateProgress, ExamApi, KnowledgeExam } from '../api.ts';
+import { beginDesignExam, loadDesignExam, submitExamDesign } from '../flows/design.ts';
 import {
   type ExamAttemptWithOpenQuestion,
   getOrAdvanceExamProgress,
   syncAndFindLatestAttempt,
   syncExamClock,
-} from '../attempt.ts';
-import { describeVerifiers } from '../certificate/credential.ts';
-import { beginDesignExam, loadDesignExam, submitExamDesign } from '../design/attempt.ts';
-import { evaluateCertificateRequirements } from '../requirements.ts';
-import { getExamDeadline } from '../result.ts';
+} from '../flows/knowledge.ts';
+import { describeVerifiers } from '../rules/certificate/credential.ts';
+import { getExamDeadline } from '../rules/result.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import { describeUnstudied } from '../unstudied.ts';
+import { loadCertificateByCode } from '../views/certificate/verify.ts';
+import { evaluateCertificateRequirements } from '../views/requirements.ts';
+import { buildExamReport, findRetakeTime } from '../views/result.ts';
+import { describeUnstudied } from '../views/unstudied.ts';
 import { findCertificateInForce, issueCertificate } from './certificate.ts';
 import {
   answerExamQuestion,
@@ -43,8 +45,6 @@ import {
   renderQuestionImage,
   startExamAttempt,
 } from './knowledge.ts';
-import { buildExamReport, findRetakeTime } from './result.ts';
-import { loadCertificateByCode } from './verify.ts';
 
 const attemptSchema = z.object({ attemptId: z.int32().min(0) });
 const questionSchema = attemptSchema.extend({ questionNumber: z.int32().min(1) });

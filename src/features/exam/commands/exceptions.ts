@@ -8,12 +8,12 @@ import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/displa
 import { buttons, formatTimeTag, type Reply, reply, text } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { type ExamAttemptArgs, examActions } from '../actions.ts';
-import { grantExtraTime } from '../clock.ts';
-import { getWaitingPeriodEnd } from '../eligibility.ts';
-import { canManageAttempt } from '../oversight.ts';
-import { getExamDeadline } from '../result.ts';
+import { grantExtraTime } from '../rules/clock.ts';
+import { getWaitingPeriodEnd } from '../rules/eligibility.ts';
+import { getExamDeadline } from '../rules/result.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import { formatMinutes } from './result.ts';
+import { canManageAttempt } from '../views/oversight.ts';
+import { formatMinutes } from '../views/result.ts';
 
 /** Double time is the largest accommodation that is commonly granted. */
 export const MAX_EXTRA_MINUTES = 60;

@@ -10,9 +10,16 @@ import {
 } from '../../../bot/command.ts';
 import type { Reply } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
-import { refreshDifficultiesIfStale } from '../difficulty-cache.ts';
+import { runExamTick } from '../flows/tick.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import { showSatisfactionReport, showSuspectedCheating } from './administration.ts';
+import {
+  ACCEPTED_CERTIFICATE_FILES,
+  handleVerifyCertificate,
+  verifyCertificateHandler,
+} from '../views/certificate/verify.ts';
+import { refreshDifficultiesIfStale } from '../views/difficulty-cache.ts';
+import { showCertificationProgress } from '../views/progress.ts';
+import { showSatisfactionReport, showSuspectedCheating } from '../views/reports.ts';
 import {
   askToConfirmRevocation,
   certificateHandlers,
@@ -23,9 +30,6 @@ import { designTaskHandlers, showExamDesignTask } from './design.ts';
 import { examEndpoints } from './endpoints.ts';
 import { askToConfirmReset, MAX_EXTRA_MINUTES, resetAttemptHandler, setExtraTime } from './exceptions.ts';
 import { knowledgeExamHandlers, showExamIntroOrProgress } from './knowledge.ts';
-import { showCertificationProgress } from './status.ts';
-import { runExamTick } from './tick.ts';
-import { ACCEPTED_CERTIFICATE_FILES, handleVerifyCertificate, verifyCertificateHandler } from './verify.ts';
 
 const defineSimpleSubcommand = (
   policy: AuthorizationPolicy<ExamServices, unknown>,

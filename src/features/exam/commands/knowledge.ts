@@ -45,7 +45,6 @@ import {
   renderRunUpToQuestionMoment,
   splitMarkdownIntoBlocks,
 } from '../../practice/index.ts';
-import { toScaledScore } from '../ability.ts';
 import type { ExamAttemptArgs, ExamItemArgs } from '../actions.ts';
 import { examActions } from '../actions.ts';
 import {
@@ -55,22 +54,23 @@ import {
   syncAndFindLatestAttempt,
   syncExamClock,
   toExamAccount,
-} from '../attempt.ts';
-import { describeVerifiers } from '../certificate/credential.ts';
-import { EXAM_CLOCK_RULES } from '../clock.ts';
-import { EXAM_RULES } from '../item-selection.ts';
-import { isUnmanagedPlace } from '../oversight.ts';
-import type { ExamAttempt } from '../records.ts';
-import { getExamDeadline } from '../result.ts';
+} from '../flows/knowledge.ts';
+import { toScaledScore } from '../rules/ability.ts';
+import { describeVerifiers } from '../rules/certificate/credential.ts';
+import { EXAM_CLOCK_RULES } from '../rules/clock.ts';
+import { EXAM_RULES } from '../rules/item-selection.ts';
+import type { ExamAttempt } from '../rules/records.ts';
+import { getExamDeadline } from '../rules/result.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import { describeUnstudied } from '../unstudied.ts';
+import { isUnmanagedPlace } from '../views/oversight.ts';
 import {
   buildResultBlocks,
   examStatusButton,
   findRetakeTime,
   formatAddedTime,
   formatTimeLeft,
-} from './result.ts';
+} from '../views/result.ts';
+import { describeUnstudied } from '../views/unstudied.ts';
 
 const ALREADY_RUNNING_NOTICE =
   'Your exam is already in progress and the timer is running. Here is your current question.';

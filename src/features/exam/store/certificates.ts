@@ -11,8 +11,8 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { findQualifyingAttempt, getLastRevocationTime } from '../eligibility.ts';
-import type { CertificateRecord, HeldCertificate } from '../records.ts';
+import { findQualifyingAttempt, getLastRevocationTime } from '../rules/eligibility.ts';
+import type { CertificateRecord, HeldCertificate } from '../rules/records.ts';
 import { examTables } from './exams.ts';
 import { queueExamNotice } from './notices.ts';
 

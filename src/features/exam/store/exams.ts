@@ -46,9 +46,9 @@ import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { sessionTables } from '../../practice/store/sessions.ts';
 import { dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
-import type { DesignTask } from '../design/variants.ts';
-import { findCurrentDesignAttempt, getWaitingPeriodEnd } from '../eligibility.ts';
-import type { DesignAttempt, ExamAccount, ExamAttempt, PresentedExamItem } from '../records.ts';
+import type { DesignTask } from '../rules/design/variants.ts';
+import { findCurrentDesignAttempt, getWaitingPeriodEnd } from '../rules/eligibility.ts';
+import type { DesignAttempt, ExamAccount, ExamAttempt, PresentedExamItem } from '../rules/records.ts';
 import { type AttemptNoticeKind, queueExamNotice } from './notices.ts';
 
 export type ExamAttemptChange = Partial<

@@ -3,7 +3,7 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { enqueueMessage } from '../../../infra/db/repositories/outbox.ts';
 import type { Transaction } from '../../../infra/db/sql/index.ts';
-import type { ExamAccount } from '../records.ts';
+import type { ExamAccount } from '../rules/records.ts';
 
 export type AttemptNoticeKind = 'warning' | 'result' | 'paused' | 'extended' | 'reset';
 

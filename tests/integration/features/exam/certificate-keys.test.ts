@@ -2,7 +2,7 @@ import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { openCertificateKeyStore } from '../../../../src/features/exam/certificate/keys.ts';
+import { openCertificateKeyStore } from '../../../../src/features/exam/store/key-store.ts';
 import { openStore } from '../../../support/database/engine.ts';
 import {
   createTestDatabase,

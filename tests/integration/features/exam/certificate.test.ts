@@ -4,16 +4,19 @@ import { join } from 'node:path';
 import jsQR from 'jsqr';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
+import { createCertificateHttpHandler } from '../../../../src/features/exam/commands/http.ts';
+import { examImageJob } from '../../../../src/features/exam/jobs.ts';
 import {
   buildSignedCredentialJson,
   getCredentialDetails,
-} from '../../../../src/features/exam/certificate/credential.ts';
-import { createCertificateHttpHandler } from '../../../../src/features/exam/certificate/http.ts';
-import { type CertificateView, layoutCertificate } from '../../../../src/features/exam/certificate/image.ts';
-import { openCertificateKeyStore } from '../../../../src/features/exam/certificate/keys.ts';
-import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/certificate/publication.ts';
-import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
-import { examImageJob } from '../../../../src/features/exam/jobs.ts';
+} from '../../../../src/features/exam/rules/certificate/credential.ts';
+import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/rules/certificate/publication.ts';
+import { verifyCertificateFile } from '../../../../src/features/exam/rules/certificate/verify.ts';
+import { openCertificateKeyStore } from '../../../../src/features/exam/store/key-store.ts';
+import {
+  type CertificateView,
+  layoutCertificate,
+} from '../../../../src/features/exam/views/certificate/image.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/render.ts';
 import { PIXEL_PNG } from '../../../contracts/echo.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';

@@ -1,7 +1,7 @@
 import { DAY_MS } from '@quorum/util';
 import { beforeEach, expect, it } from 'vitest';
 import { isGeneratedQuestionId } from '../../../../src/content/questions/generated.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
+import { EXAM_RULES } from '../../../../src/features/exam/rules/item-selection.ts';
 import { expectRejection } from '../../../support/app/replies.ts';
 import { passExercise, qualifyForCertificate } from '../../../support/exam/exam.ts';
 import {

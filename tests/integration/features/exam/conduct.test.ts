@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '@quorum/util';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type Platform, toPlainText } from '../../../../src/chat/index.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
+import { EXAM_RULES } from '../../../../src/features/exam/rules/item-selection.ts';
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import { qualifyForCertificate } from '../../../support/exam/exam.ts';
 import {

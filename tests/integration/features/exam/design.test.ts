@@ -1,8 +1,8 @@
 import { DAY_MS } from '@quorum/util';
 import { sql } from 'drizzle-orm';
 import { beforeEach, expect, it } from 'vitest';
-import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
 import { examBudgetJob, examJudgeJob } from '../../../../src/features/exam/jobs.ts';
+import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../../src/features/exam/rules/design/variants.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { DESIGN_EXAM_DRAFT_NAME } from '../../../../src/lib/drafts.ts';

@@ -6,8 +6,8 @@ import type {
   KnowledgeExam,
   RunningExam,
 } from '../../../../src/features/exam/api.ts';
-import { DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
+import { DESIGN_VARIANTS } from '../../../../src/features/exam/rules/design/variants.ts';
+import { EXAM_RULES } from '../../../../src/features/exam/rules/item-selection.ts';
 import { solveVariant } from '../../../support/exam/design-exam.ts';
 import { qualifyForCertificate } from '../../../support/exam/exam.ts';
 import {

@@ -1,4 +1,4 @@
-import { loadJsonLdContext as loadBundledContext } from '../../../../src/features/exam/certificate/proof.ts';
+import { loadJsonLdContext as loadBundledContext } from '../../../../src/features/exam/rules/certificate/proof.ts';
 
 /**
  * Verifies a credential with Digital Bazaar's verifier, whose packages ship no types. `get` replaces network

@@ -1,10 +1,10 @@
 import { mean } from 'es-toolkit/math';
 import { expect, it } from 'vitest';
 import { isGeneratedQuestionId } from '../../../../src/content/questions/generated.ts';
-import { ABILITY_GRID, computeAbilityPosterior } from '../../../../src/features/exam/ability.ts';
-import { calibrateExamItemDifficulties } from '../../../../src/features/exam/calibration.ts';
-import { EXAM_RULES, shouldEndExam } from '../../../../src/features/exam/item-selection.ts';
-import { computeWilsonInterval } from '../../../../src/features/exam/satisfaction.ts';
+import { ABILITY_GRID, computeAbilityPosterior } from '../../../../src/features/exam/rules/ability.ts';
+import { calibrateExamItemDifficulties } from '../../../../src/features/exam/rules/calibration.ts';
+import { EXAM_RULES, shouldEndExam } from '../../../../src/features/exam/rules/item-selection.ts';
+import { computeWilsonInterval } from '../../../../src/features/exam/rules/satisfaction.ts';
 import {
   computeRootMeanSquare,
   EXAMINEES,

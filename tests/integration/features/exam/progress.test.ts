@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listExamAnswers, listMissedLessons } from '../../../../src/features/exam/answers.ts';
+import { listExamAnswers, listMissedLessons } from '../../../../src/features/exam/views/answers.ts';
 import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
 import type { PlanContext } from '../../../../src/features/plan/services.ts';
 import { setTaskSkipped, tradeBasics } from '../../../../src/features/plan/skip.ts';

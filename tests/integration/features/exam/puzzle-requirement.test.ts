@@ -2,7 +2,7 @@ import { NEW_PLAY } from '@quorum/judge/puzzle-play';
 import { HOUR_MS } from '@quorum/util';
 import { expect, it } from 'vitest';
 import { listPuzzles } from '../../../../src/content/puzzles.ts';
-import { evaluateCertificateRequirements } from '../../../../src/features/exam/requirements.ts';
+import { evaluateCertificateRequirements } from '../../../../src/features/exam/views/requirements.ts';
 import { recordPractice } from '../../../../src/features/practice/index.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
 

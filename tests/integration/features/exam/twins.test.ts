@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
 import type { Question } from '../../../../src/content/questions/index.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
+import { EXAM_RULES } from '../../../../src/features/exam/rules/item-selection.ts';
 import { sampleBank } from '../../../support/app/test-app.ts';
 import { generateStubQuestion } from '../../../support/exam/examinees.ts';
 import { allScenarios, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

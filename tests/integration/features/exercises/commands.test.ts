@@ -5,7 +5,7 @@ import {
   encodeSlackBlocks as slack,
 } from '../../../../adapters/slack/encode.ts';
 import { type MessageBlock, toPlainText } from '../../../../src/chat/index.ts';
-import { evaluateCertificateRequirements } from '../../../../src/features/exam/requirements.ts';
+import { evaluateCertificateRequirements } from '../../../../src/features/exam/views/requirements.ts';
 import type {
   ExerciseDetails,
   FailingRun,

@@ -7,7 +7,7 @@ import {
   type NumericResponse,
   numericQuestionHandler,
 } from '../../../../src/content/questions/kinds/number.ts';
-import surveyed from '../../../../src/features/exam/generators.json' with { type: 'json' };
+import surveyed from '../../../../src/features/exam/rules/generators.json' with { type: 'json' };
 import { allScenarios, openSampleGroup } from '../../../support/group/index.ts';
 
 const generators = createQuestionGeneratorRegistry(allScenarios, async (scenario, id, seed) =>

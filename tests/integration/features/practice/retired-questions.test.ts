@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
-import { buildExamItemPool } from '../../../../src/features/exam/items.ts';
+import { buildExamItemPool } from '../../../../src/features/exam/rules/items.ts';
 import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
 import { trackLesson } from '../../../../src/features/plan/lesson-tasks.ts';
 import {

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
 import { getOptionKeys } from '../../../../src/content/questions/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
-import { buildExamItemPool } from '../../../../src/features/exam/items.ts';
+import { buildExamItemPool } from '../../../../src/features/exam/rules/items.ts';
 import { generateStubQuestion } from '../../../support/exam/examinees.ts';
 import {
   allScenarios,

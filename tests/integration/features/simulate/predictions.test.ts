@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
-import { buildExamItemPool } from '../../../../src/features/exam/items.ts';
+import { buildExamItemPool } from '../../../../src/features/exam/rules/items.ts';
 import type { PlanApi, UnitCard, WholePlan } from '../../../../src/features/plan/api.ts';
 import { allScenarios, fullBank, type Member, TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion, play } from '../../../support/group/steps.ts';

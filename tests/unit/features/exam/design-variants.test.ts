@@ -8,9 +8,9 @@ import {
   type DesignTemplate,
   REFERENCE_SOLUTIONS,
   sizeDesign,
-} from '../../../../src/features/exam/design/budget.ts';
-import { judgeExamDesign } from '../../../../src/features/exam/design/grading.ts';
-import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
+} from '../../../../src/features/exam/rules/design/budget.ts';
+import { judgeExamDesign } from '../../../../src/features/exam/rules/design/grading.ts';
+import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../../src/features/exam/rules/design/variants.ts';
 import {
   computeCostFloor,
   countFewestInstances,

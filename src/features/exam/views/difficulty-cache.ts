@@ -4,11 +4,11 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { getElementOrThrow, HOUR_MS } from '@quorum/util';
-import { calibrateExamItemDifficulties } from './calibration.ts';
-import { EXAM_RULES } from './item-selection.ts';
-import type { ItemDifficulties } from './items.ts';
-import { getScoredResponses } from './result.ts';
-import type { ExamStore } from './services.ts';
+import { calibrateExamItemDifficulties } from '../rules/calibration.ts';
+import { EXAM_RULES } from '../rules/item-selection.ts';
+import type { ItemDifficulties } from '../rules/items.ts';
+import { getScoredResponses } from '../rules/result.ts';
+import type { ExamStore } from '../services.ts';
 
 const RECALIBRATION_INTERVAL_MS = 6 * HOUR_MS;
 const MAX_PAGES = 20;

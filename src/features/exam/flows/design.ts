@@ -8,13 +8,13 @@ import { formatTimeTag } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { recordPractice } from '../../practice/index.ts';
 import type { DesignExam } from '../api.ts';
-import { DESIGN_WAITING_PERIOD_MS, findCurrentDesignAttempt } from '../eligibility.ts';
 import { examBudgetJob, examJudgeJob } from '../jobs.ts';
-import type { DesignAttempt } from '../records.ts';
+import { createExamSpecification, DESIGN_EXAM_STATEMENT } from '../rules/design/specification.ts';
+import { chooseVariantIndex, DESIGN_VARIANTS, type DesignTask } from '../rules/design/variants.ts';
+import { DESIGN_WAITING_PERIOD_MS, findCurrentDesignAttempt } from '../rules/eligibility.ts';
+import type { DesignAttempt } from '../rules/records.ts';
 import type { ExamContext } from '../services.ts';
-import { listCatalogFigures } from './figures.ts';
-import { createExamSpecification, DESIGN_EXAM_STATEMENT } from './specification.ts';
-import { chooseVariantIndex, DESIGN_VARIANTS, type DesignTask } from './variants.ts';
+import { listCatalogFigures } from '../views/design.ts';
 
 /**
  * A design can be written so that wrong sizes leave the judge undecided instead of rejecting it. Without a limit, that

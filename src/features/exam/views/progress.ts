@@ -3,12 +3,12 @@
 import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { buttons, footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
-import { syncAndFindLatestAttempt } from '../attempt.ts';
-import { describeVerifiers } from '../certificate/credential.ts';
-import type { HeldCertificate } from '../records.ts';
-import { evaluateCertificateRequirements, formatCertificateRequirement } from '../requirements.ts';
-import { getExamDeadline } from '../result.ts';
+import { syncAndFindLatestAttempt } from '../flows/knowledge.ts';
+import { describeVerifiers } from '../rules/certificate/credential.ts';
+import type { HeldCertificate } from '../rules/records.ts';
+import { getExamDeadline } from '../rules/result.ts';
 import type { ExamContext } from '../services.ts';
+import { evaluateCertificateRequirements, formatCertificateRequirement } from './requirements.ts';
 import { describeExamResult, describeRetake, formatAddedTime } from './result.ts';
 
 const MAX_LISTED_CERTIFICATES = 3;

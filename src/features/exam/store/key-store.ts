@@ -10,7 +10,7 @@ import { requireDefined } from '@quorum/util';
 import { base58 } from '@scure/base';
 import { createKeyring, LOST_KEY, type SecretKeys } from '../../../chat/keys.ts';
 import { ConfigError } from '../../../lib/config-error.ts';
-import type { CertificateKeyRepository, SavedStatusLists, StoredKey } from '../store/certificate-keys.ts';
+import type { CertificateKeyRepository, SavedStatusLists, StoredKey } from './certificate-keys.ts';
 
 export interface SigningKey {
   /** An identifier such as `did:key:z6Mk…`, which encodes the public key. */

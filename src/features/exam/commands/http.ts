@@ -1,7 +1,7 @@
+import { createPublishedDocumentFinder } from '../rules/certificate/publication.ts';
 import type { CertificateRepository } from '../store/certificates.ts';
-import type { CertificateKeyStore } from './keys.ts';
-import { createVerificationPageHandler } from './page.ts';
-import { createPublishedDocumentFinder } from './publication.ts';
+import type { CertificateKeyStore } from '../store/key-store.ts';
+import { createVerificationPageHandler } from '../views/certificate/page.ts';
 
 /**
  * Creates the handler for unauthenticated GET and HEAD requests under `/certificates/`. The handler returns

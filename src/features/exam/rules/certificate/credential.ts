@@ -4,9 +4,9 @@
  */
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
-import { UserError } from '../../../chat/user-error.ts';
+import { UserError } from '../../../../chat/user-error.ts';
+import type { CertificateKeyStore } from '../../store/key-store.ts';
 import type { CertificateRecord } from '../records.ts';
-import type { CertificateKeyStore } from './keys.ts';
 import {
   CREDENTIALS_CONTEXT_URL,
   formatIsoTimestampToSecond,

@@ -4,10 +4,10 @@ import {
   type DiagramLayout,
   formatLinePath,
   roundPx,
-} from '../../../infra/render/diagram-layout.ts';
-import type { FontWeight } from '../../../infra/render/fonts.ts';
-import { measureTextWidth, sanitizeLabel } from '../../../infra/render/text-metrics.ts';
-import { DIAGRAM_WIDTH_PX } from '../../../infra/render/timeline/frame.ts';
+} from '../../../../infra/render/diagram-layout.ts';
+import type { FontWeight } from '../../../../infra/render/fonts.ts';
+import { measureTextWidth, sanitizeLabel } from '../../../../infra/render/text-metrics.ts';
+import { DIAGRAM_WIDTH_PX } from '../../../../infra/render/timeline/frame.ts';
 
 export interface CertificateView {
   readonly title: string;

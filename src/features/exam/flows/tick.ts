@@ -2,10 +2,10 @@
 import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
 import { buttons, formatTimeTag, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
-import { refreshSavedStatusLists } from '../certificate/publication.ts';
-import { advanceExamClockOnTick } from '../clock.ts';
-import type { ExamAttempt } from '../records.ts';
-import { getExamDeadline } from '../result.ts';
+import { refreshSavedStatusLists } from '../rules/certificate/publication.ts';
+import { advanceExamClockOnTick } from '../rules/clock.ts';
+import type { ExamAttempt } from '../rules/records.ts';
+import { getExamDeadline } from '../rules/result.ts';
 import type { ExamServices } from '../services.ts';
 import { EXAM_NOTICE, type ExamNotice } from '../store/notices.ts';
 import {
@@ -14,7 +14,7 @@ import {
   examStatusButton,
   formatMinutes,
   formatTimeLeft,
-} from './result.ts';
+} from '../views/result.ts';
 
 /** @throws Error if an attempt or a notice failed. The others are still handled, and a later tick retries it. */
 export async function runExamTick(services: ExamServices): Promise<void> {

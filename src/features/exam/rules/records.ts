@@ -3,7 +3,7 @@
  * `scope` identifies a server or workspace.
  */
 import type { Verdict } from '@quorum/judge/verdict';
-import type { ChatUser } from '../../chat/index.ts';
+import type { ChatUser } from '../../../chat/index.ts';
 import type { DesignTask } from './design/variants.ts';
 
 /** A platform account that can be sent a direct message. */

@@ -6,8 +6,8 @@ import { gzipSync } from 'node:zlib';
 import { requireDefined } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import * as z from 'zod';
-import type { CertificateRepository } from '../store/certificates.ts';
-import { type CertificateKeyStore, getDidFingerprint, type SigningKey } from './keys.ts';
+import type { CertificateRepository } from '../../store/certificates.ts';
+import { type CertificateKeyStore, getDidFingerprint, type SigningKey } from '../../store/key-store.ts';
 import { CREDENTIALS_CONTEXT_URL, formatIsoTimestampToSecond, signJsonLdDocument } from './proof.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** The pool of exam questions, with the parameters assumed before calibration. */
 
-import { getQuestionKindHandler, type Question } from '../../content/questions/index.ts';
-import type { LearningService } from '../practice/index.ts';
+import { getQuestionKindHandler, type Question } from '../../../content/questions/index.ts';
+import type { LearningService } from '../../practice/index.ts';
 import generatorSurvey from './generators.json' with { type: 'json' };
 import type { ExamItemKind, IrtQuestionParameters } from './records.ts';
 

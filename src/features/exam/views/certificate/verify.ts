@@ -1,15 +1,19 @@
-import type { ActionHandler } from '../../../bot/command.ts';
-import { allowAll, getFormFieldValue, UserError } from '../../../bot/command.ts';
-import { type FileConstraints, readBinaryAttachment } from '../../../chat/attachments.ts';
-import { buttons, type Reply, reply, text } from '../../../chat/index.ts';
-import { examActions } from '../actions.ts';
-import { parseCertificateCode } from '../certificate/credential.ts';
-import type { CertificateKeyStore } from '../certificate/keys.ts';
-import { formatIsoTimestampToSecond } from '../certificate/proof.ts';
-import { buildIssuerKeysAndRevocations } from '../certificate/publication.ts';
-import { createRevokedResult, MAX_CERTIFICATE_BYTES, verifyCertificateFile } from '../certificate/verify.ts';
-import type { CertificateRecord } from '../records.ts';
-import type { ExamContext, ExamServices } from '../services.ts';
+import type { ActionHandler } from '../../../../bot/command.ts';
+import { allowAll, getFormFieldValue, UserError } from '../../../../bot/command.ts';
+import { type FileConstraints, readBinaryAttachment } from '../../../../chat/attachments.ts';
+import { buttons, type Reply, reply, text } from '../../../../chat/index.ts';
+import { examActions } from '../../actions.ts';
+import { parseCertificateCode } from '../../rules/certificate/credential.ts';
+import { formatIsoTimestampToSecond } from '../../rules/certificate/proof.ts';
+import { buildIssuerKeysAndRevocations } from '../../rules/certificate/publication.ts';
+import {
+  createRevokedResult,
+  MAX_CERTIFICATE_BYTES,
+  verifyCertificateFile,
+} from '../../rules/certificate/verify.ts';
+import type { CertificateRecord } from '../../rules/records.ts';
+import type { ExamContext, ExamServices } from '../../services.ts';
+import type { CertificateKeyStore } from '../../store/key-store.ts';
 
 export const ACCEPTED_CERTIFICATE_FILES: FileConstraints = {
   endings: ['.json', '.png'],

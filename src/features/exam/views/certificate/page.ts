@@ -3,15 +3,15 @@ import { createHash } from 'node:crypto';
 import { tryParseJson } from '@quorum/util';
 import { html, raw } from 'hono/html';
 import { LRUCache } from 'lru-cache';
-import type { CertificateRepository } from '../store/certificates.ts';
 import {
   credentialSchema,
   getCredentialDetails,
   parseCertificateCode,
   UNPROCTORED_NOTICE,
-} from './credential.ts';
-import type { CertificateKeyStore } from './keys.ts';
-import { formatIsoTimestampToSecond, isDocumentSignedBy } from './proof.ts';
+} from '../../rules/certificate/credential.ts';
+import { formatIsoTimestampToSecond, isDocumentSignedBy } from '../../rules/certificate/proof.ts';
+import type { CertificateRepository } from '../../store/certificates.ts';
+import type { CertificateKeyStore } from '../../store/key-store.ts';
 
 const STYLE = `
 :root { color-scheme: light dark; font: 1.05rem/1.5 system-ui, sans-serif; }

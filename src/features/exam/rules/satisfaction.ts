@@ -1,4 +1,4 @@
-import type { FeedbackRating } from '../../infra/db/index.ts';
+import type { FeedbackRating } from '../../../infra/db/index.ts';
 
 export const TARGET_SATISFACTION_RATE = 0.85;
 const Z_95 = 1.96;

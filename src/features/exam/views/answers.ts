@@ -3,10 +3,10 @@
  * answer log, where they would become reviews that show the exam's solutions, and would affect the rules for points.
  */
 import type { ScenarioRegistry } from '@quorum/sim';
-import { scoreFrequency } from '../../content/frequency.ts';
-import { createLessonFinder, type Lesson } from '../course/index.ts';
-import type { LearningService } from '../practice/index.ts';
-import type { ExamAttempt } from './records.ts';
+import { scoreFrequency } from '../../../content/frequency.ts';
+import { createLessonFinder, type Lesson } from '../../course/index.ts';
+import type { LearningService } from '../../practice/index.ts';
+import type { ExamAttempt } from '../rules/records.ts';
 
 export interface ExamAnswer {
   /** The id of the question or of its generator. */

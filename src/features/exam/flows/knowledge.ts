@@ -12,25 +12,25 @@ import {
   scoreResponse,
   toReviewCardId,
   toStoredResponse,
-} from '../../content/questions/index.ts';
-import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import type { LearningService } from '../practice/index.ts';
-import { recordPractice } from '../practice/index.ts';
-import { loadExposure } from '../season/index.ts';
-import { computeFisherInformation, estimateAbility } from './ability.ts';
-import { advanceExamClock } from './clock.ts';
-import { getCachedItemDifficulties } from './difficulty-cache.ts';
+} from '../../../content/questions/index.ts';
+import { JobTimeoutError } from '../../../infra/workers/errors.ts';
+import type { LearningService } from '../../practice/index.ts';
+import { recordPractice } from '../../practice/index.ts';
+import { loadExposure } from '../../season/index.ts';
+import { computeFisherInformation, estimateAbility } from '../rules/ability.ts';
+import { advanceExamClock } from '../rules/clock.ts';
 import {
   EXAM_RULES,
   filterEligibleExamItems,
   findOverexposedItemIds,
   selectNextExamItem,
   shouldEndExam,
-} from './item-selection.ts';
-import { buildExamItemPool, getGuessProbability, isQuestionUsableInExam } from './items.ts';
-import type { ExamAccount, ExamAttempt, PresentedExamItem } from './records.ts';
-import { getExamDeadline, getScoredResponses } from './result.ts';
-import type { ExamContext, ExamStore } from './services.ts';
+} from '../rules/item-selection.ts';
+import { buildExamItemPool, getGuessProbability, isQuestionUsableInExam } from '../rules/items.ts';
+import type { ExamAccount, ExamAttempt, PresentedExamItem } from '../rules/records.ts';
+import { getExamDeadline, getScoredResponses } from '../rules/result.ts';
+import type { ExamContext, ExamStore } from '../services.ts';
+import { getCachedItemDifficulties } from '../views/difficulty-cache.ts';
 
 interface ClockServices {
   readonly store: ExamStore;

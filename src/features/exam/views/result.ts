@@ -4,15 +4,15 @@ import { formatCountWithNoun, MINUTE_MS } from '@quorum/util';
 import { createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { buttons, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { toScaledScore, toScoreInterval } from '../ability.ts';
 import { examActions } from '../actions.ts';
-import { type ExamContent, listExamAnswers, listMissedLessons } from '../answers.ts';
 import type { KnowledgeExam } from '../api.ts';
-import { getWaitingPeriodEnd, isEarlyRetake } from '../eligibility.ts';
-import { EXAM_RULES } from '../item-selection.ts';
-import type { ExamAttempt } from '../records.ts';
-import { computeExamResult, getExamDeadline } from '../result.ts';
+import { toScaledScore, toScoreInterval } from '../rules/ability.ts';
+import { getWaitingPeriodEnd, isEarlyRetake } from '../rules/eligibility.ts';
+import { EXAM_RULES } from '../rules/item-selection.ts';
+import type { ExamAttempt } from '../rules/records.ts';
+import { computeExamResult, getExamDeadline } from '../rules/result.ts';
 import type { ExamServices, ExamStore } from '../services.ts';
+import { type ExamContent, listExamAnswers, listMissedLessons } from './answers.ts';
 
 export const examStatusButton = { action: examActions.status.id(), label: 'View progress' };
 

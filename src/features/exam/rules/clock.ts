@@ -7,9 +7,9 @@
  */
 
 import { MINUTE_MS } from '@quorum/util';
+import type { ExamAttemptChange } from '../store/exams.ts';
 import type { ExamAttempt } from './records.ts';
 import { computeExamResult, getExamDeadline } from './result.ts';
-import type { ExamAttemptChange } from './store/exams.ts';
 
 export const EXAM_CLOCK_RULES = {
   warningMs: 5 * MINUTE_MS,

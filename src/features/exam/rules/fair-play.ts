@@ -3,10 +3,10 @@
  * never stored, and never affect a result.
  */
 import { setImmediate } from 'node:timers/promises';
+import type { ExamStore } from '../services.ts';
 import { isEarlyRetake } from './eligibility.ts';
 import { EXAM_RULES } from './item-selection.ts';
 import type { ExamAttempt } from './records.ts';
-import type { ExamStore } from './services.ts';
 
 /**
  * This is three times the adult silent reading speed of 238 words per minute (Brysbaert 2019, "How many words

@@ -4,7 +4,7 @@
  */
 
 import { tryParseJson } from '@quorum/util';
-import { decodeText } from '../../../lib/decode-text.ts';
+import { decodeText } from '../../../../lib/decode-text.ts';
 import { extractCredentialFromPng, isPng } from './baking.ts';
 import { credentialSchema, getCredentialDetails, UNPROCTORED_NOTICE } from './credential.ts';
 import { isDocumentSignedBy } from './proof.ts';

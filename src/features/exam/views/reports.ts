@@ -4,8 +4,8 @@ import { formatCountWithNoun, formatPercent } from '@quorum/util';
 import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/display-names.ts';
 import { footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { type FeedbackRating, getWorkspaceScope } from '../../../infra/db/index.ts';
-import { CHEATING_SCAN_LIMITS, findSuspectedCheating } from '../fair-play.ts';
-import { computeWilsonInterval, isSatisfiedRating, TARGET_SATISFACTION_RATE } from '../satisfaction.ts';
+import { CHEATING_SCAN_LIMITS, findSuspectedCheating } from '../rules/fair-play.ts';
+import { computeWilsonInterval, isSatisfiedRating, TARGET_SATISFACTION_RATE } from '../rules/satisfaction.ts';
 import type { ExamContext } from '../services.ts';
 
 const MAX_RATINGS = 5000;

@@ -1,9 +1,9 @@
 /** The requirements for a certificate, which can be met in any order, and a learner's progress on them. */
 
-import { findPuzzle } from '../../content/puzzles.ts';
-import { listExerciseIds, loadExercise } from '../../grader/index.ts';
-import { findPassedDesignAttempt, findQualifyingAttempt } from './eligibility.ts';
-import type { ExamStore } from './services.ts';
+import { findPuzzle } from '../../../content/puzzles.ts';
+import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
+import { findPassedDesignAttempt, findQualifyingAttempt } from '../rules/eligibility.ts';
+import type { ExamStore } from '../services.ts';
 
 export interface CertificateRequirementStatus {
   readonly title: string;

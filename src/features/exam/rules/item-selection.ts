@@ -6,7 +6,7 @@
 
 import { pickRandom } from '@quorum/sim';
 import { DAY_MS, HOUR_MS } from '@quorum/util';
-import { isGeneratedQuestionId } from '../../content/questions/index.ts';
+import { isGeneratedQuestionId } from '../../../content/questions/index.ts';
 import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
 import type { ExamItemKind, PresentedExamItem } from './records.ts';

@@ -4,12 +4,12 @@
  * to every workspace of which the learner is a member. One workspace can never overrule another.
  */
 
-import { isWorkspaceAdmin } from '../../bot/access.ts';
-import type { ChannelRef } from '../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
-import { getWorkspaceScope } from '../../infra/db/index.ts';
-import type { CertificateRecord, ExamAttempt } from './records.ts';
-import type { ExamContext } from './services.ts';
+import { isWorkspaceAdmin } from '../../../bot/access.ts';
+import type { ChannelRef } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import type { CertificateRecord, ExamAttempt } from '../rules/records.ts';
+import type { ExamContext } from '../services.ts';
 
 /**
  * Direct messages in Slack and the web app belong to a workspace, whereas Discord's belong to no server. Neither does

@@ -2,10 +2,10 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { compact, partition, uniqBy } from 'es-toolkit';
-import { listUnits } from '../../content/syllabus.ts';
-import { getCurriculum, getLessonQuestions, getUnreadPages, listReadPages } from '../course/index.ts';
-import type { KnowledgeExam } from './api.ts';
-import type { ExamContext } from './services.ts';
+import { listUnits } from '../../../content/syllabus.ts';
+import { getCurriculum, getLessonQuestions, getUnreadPages, listReadPages } from '../../course/index.ts';
+import type { KnowledgeExam } from '../api.ts';
+import type { ExamContext } from '../services.ts';
 
 /** A topic counts as studied after this many of its questions, after all that the units ask, or after one whole lesson. */
 const MIN_ANSWERED_QUESTIONS = 3;
