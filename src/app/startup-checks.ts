@@ -39,7 +39,7 @@ export async function tryPrepareSigningKey(
   try {
     if (await keyCheck.hasProblem()) log.error({}, formatInstallationProblem(keyCheck));
     const previous = (await issuer.listKeys()).at(-1);
-    const { did } = await issuer.getCurrentKey();
+    const { did } = await issuer.ensureSigningKey();
     if (!previous) log.info({ did }, 'created a certificate signing key');
     else if (!previous.privateKey)
       log.warn(

@@ -48,7 +48,6 @@ type Effect =
   | 'grading'
   | 'guestSessions'
   | 'interviewerModel'
-  | 'issuer'
   | 'model'
   | 'translatorModel';
 
@@ -59,7 +58,7 @@ type Effect =
 export type ReadOnly<Services> = {
   readonly [Name in keyof Services as Exclude<Name, Effect>]: Name extends 'store'
     ? ReadOnlyStore<Services[Name]>
-    : Name extends 'learning' | 'planAdvisor'
+    : Name extends 'issuer' | 'learning' | 'planAdvisor'
       ? Reads<Services[Name]>
       : Name extends 'messenger'
         ? (platform: Platform) => Reads<Messenger> | undefined

@@ -22,7 +22,7 @@ import { createAppCore } from '../../src/app/create-core.ts';
 import { openStore } from '../../src/app/store/index.ts';
 import { type ChatEvent, type Reply, toPlainText } from '../../src/chat/index.ts';
 import { getCredentialDetails } from '../../src/features/exam/rules/certificate/credential.ts';
-import { buildIssuerKeysAndRevocations } from '../../src/features/exam/rules/certificate/publication.ts';
+import { buildIssuerKeysAndRevocations } from '../../src/features/exam/views/certificate/verify.ts';
 import { getWorkspaceScope } from '../../src/infra/db/index.ts';
 import { createRecordingLog } from '../support/app/daily.ts';
 import { BOOKING_DRAWING } from '../support/app/drawings.ts';

@@ -10,7 +10,7 @@ import { designSubmissionTables } from '../../features/design/store/submissions.
 import { designTranslationTables } from '../../features/design/store/translations.ts';
 import { certificateKeyTables } from '../../features/exam/store/certificate-keys.ts';
 import { certificateTables } from '../../features/exam/store/certificates.ts';
-import { examTables } from '../../features/exam/store/exams.ts';
+import { examTables } from '../../features/exam/store/exam-tables.ts';
 import { bugHuntSolutionTables } from '../../features/exercises/store/bug-hunt-solutions.ts';
 import { exerciseAttemptTables } from '../../features/exercises/store/exercise-attempts.ts';
 import { attendanceTables } from '../../features/interview/store/attendance.ts';

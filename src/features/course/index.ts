@@ -18,6 +18,7 @@
 export type { Lesson } from '../../content/lessons/curriculum.ts';
 export { estimateReadingMinutes } from './article.ts';
 export {
+  type CourseContent,
   getCurriculum,
   getGlossary,
   getLessonQuestions,

@@ -8,7 +8,7 @@ export type ExamAttemptArgs = z.output<typeof attemptArgs>;
 const itemArgs = attemptArgs.extend({ questionNumber: integerArg });
 export type ExamItemArgs = z.output<typeof itemArgs>;
 
-/** `questionRef` comes from `toQuestionRef` in `commands/knowledge.ts`. */
+/** `questionRef` comes from `toQuestionRef` in `views/knowledge.ts`. */
 const formArgs = itemArgs.extend({ questionRef: z.string() });
 
 export const examActions = defineActions('assess', {

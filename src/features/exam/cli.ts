@@ -3,9 +3,9 @@
 export { parseCertificateCode } from './rules/certificate/credential.ts';
 export { formatIsoTimestampToSecond } from './rules/certificate/proof.ts';
 export {
-  buildIssuerKeysAndRevocations,
   type IssuerKeysAndRevocations,
   issuerKeysAndRevocationsSchema,
 } from './rules/certificate/publication.ts';
 export { MAX_CERTIFICATE_BYTES, verifyCertificateFile } from './rules/certificate/verify.ts';
 export { type CertificateKeyStore, openCertificateKeyStore } from './store/key-store.ts';
+export { buildIssuerKeysAndRevocations } from './views/certificate/verify.ts';

@@ -2,17 +2,15 @@
  * The adaptive exam and its certificates (`/assess`). `docs/reference/exam-scoring.md` has the rules.
  *
  * Reading order:
- * 1. `ability.ts` is the item response model, and `item-selection.ts` chooses the next item from `items.ts`.
- * 2. `attempt.ts` runs one candidate's exam, `clock.ts` times it, and `result.ts` scores it.
- *    `eligibility.ts` has the waiting period and decides which passes count.
- * 3. `calibration.ts` estimates item difficulties from answers, and `difficulty-cache.ts` caches them.
- * 4. `requirements.ts` lists the practical part. `design/` is the design exam: read `specification.ts`, `variants.ts`,
- *    `budget.ts`, `grading.ts` and then `attempt.ts`.
- * 5. `answers.ts` finds the lessons behind the answers, and `unstudied.ts` those to study first.
- *    `satisfaction.ts`, `fair-play.ts` and
- *    `oversight.ts` serve administrators.
- * 6. `certificate/` signs, draws and verifies certificates.
- * 7. `commands/` has the chat interface and the endpoints of `api.ts`, and `store/` holds exams and certificates.
+ * 1. `rules/`: `ability.ts` is the item response model, `item-selection.ts` chooses from `items.ts`, `clock.ts` times an
+ *    attempt, `result.ts` scores it, and `eligibility.ts` decides which passes count. Start `design/`, the design exam,
+ *    at `specification.ts`, and `certificate/`, the Open Badges 3.0 format, at `credential.ts`.
+ * 2. `store/`: `exams.ts` holds the attempts, `certificates.ts` what was issued, and `key-store.ts` the signing keys.
+ * 3. `views/`: `next-item.ts` draws a question, which `knowledge.ts` shows. `requirements.ts` lists the practical part,
+ *    `oversight.ts` says which administrators may act, and `notices.ts` words the direct messages.
+ * 4. `flows/`: `knowledge.ts` and `design.ts` run the two exams, and `certificate.ts` issues what they earn. `tick.ts`
+ *    keeps the clocks and sends the direct messages.
+ * 5. `commands/`: `index.ts` is `/assess`, `endpoints.ts` implements `api.ts`, and `http.ts` serves `/certificates/`.
  */
 
 export { createCertificateHttpHandler } from './commands/http.ts';

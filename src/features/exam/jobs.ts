@@ -3,7 +3,6 @@ import { recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import { defineRenderJob } from '../../infra/render/jobs.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
 import type { DesignTask, DesignVariant } from './rules/design/variants.ts';
-import type { CertificateView } from './views/certificate/image.ts';
 
 /** Renders a certificate. */
 export const examImageJob = defineRenderJob<CertificateView>('exam-image');
@@ -21,3 +20,16 @@ export const examJudgeJob: WorkerJobDescriptor<
   metrics: [recordSimulationJobMetric],
   getWorkloadKey: (request) => JSON.stringify(request),
 };
+
+export interface CertificateView {
+  readonly title: string;
+  readonly name: string;
+  /** Four short lines of text. */
+  readonly criteria: readonly string[];
+  readonly date: string;
+  readonly code: string;
+  /** One line that says what the certificate does not prove. */
+  readonly notice: string;
+  /** The address of the verification page. Without one, the seal takes the place of the QR code. */
+  readonly pageUrl?: string;
+}

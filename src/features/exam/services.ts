@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
+import type { ReadOnly, ReadOnlyStore, Reads } from '../../bot/read-only.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
@@ -55,3 +56,8 @@ export interface ExamServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type ExamContext = RequestContext & ExamServices;
+
+export type ExamViewServices = ReadOnly<ExamServices>;
+export type ExamViewContext = ReadOnly<ExamContext>;
+export type ExamViewStore = ReadOnlyStore<ExamStore>;
+export type CertificateKeyViewStore = Reads<CertificateKeyStore>;

@@ -29,7 +29,7 @@ async function storeCertificateAndLoseKey(folder: string): Promise<void> {
     { platform: 'page', workspaceId: 'page', id: 'ana', name: 'Ana' },
     1,
   );
-  const { did } = await openCertificateKeyStore(store.certificateKeys).getCurrentKey();
+  const { did } = await openCertificateKeyStore(store.certificateKeys).ensureSigningKey();
   await store.certificates.reserve(id, { code: 'c', scope: 'page:page', at: 1 });
   await store.certificates.saveCredential('c', JSON.stringify({ issuer: { id: did } }));
   expect(await store.certificates.hasAnySignedByOtherKey([did])).toBe(false);

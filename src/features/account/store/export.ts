@@ -12,7 +12,8 @@ import {
   type TableGroup,
 } from '../../../infra/db/sql/index.ts';
 import { certificateTables } from '../../exam/store/certificates.ts';
-import { examTables, selectExamHolds } from '../../exam/store/exams.ts';
+import { examTables } from '../../exam/store/exam-tables.ts';
+import { selectExamHolds } from '../../exam/store/holds.ts';
 import { behavioralTables } from '../../interview/store/behavioral-rounds.ts';
 import { exportInterviews } from '../../interview/store/export.ts';
 import { interviewTables } from '../../interview/store/interviews.ts';

@@ -17,7 +17,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
-import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
+import { holdExamWaitingPeriod } from '../../exam/store/holds.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
 import { listWebUserIds } from '../web-users.ts';
 import { recordErasure } from './erasures.ts';

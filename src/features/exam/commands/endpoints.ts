@@ -12,39 +12,28 @@ import {
 import {
   createAnswerFromOptionHashes,
   getQuestionKindHandler,
-  getShuffledOptionOrder,
   type Question,
 } from '../../../content/questions/index.ts';
-import { describeQuestionInput, quizResponseSchema } from '../../practice/index.ts';
+import { quizResponseSchema } from '../../practice/index.ts';
 import type { ExamAttemptArgs } from '../actions.ts';
-import type { CertificateProgress, ExamApi, KnowledgeExam } from '../api.ts';
-import { beginDesignExam, loadDesignExam, submitExamDesign } from '../flows/design.ts';
+import type { ExamApi } from '../api.ts';
+import { issueCertificate } from '../flows/certificate.ts';
+import { beginDesignExam, submitExamDesign } from '../flows/design.ts';
 import {
-  type ExamAttemptWithOpenQuestion,
-  getOrAdvanceExamProgress,
-  syncAndFindLatestAttempt,
-  syncExamClock,
-} from '../flows/knowledge.ts';
-import { describeVerifiers } from '../rules/certificate/credential.ts';
-import { getExamDeadline } from '../rules/result.ts';
-import type { ExamContext, ExamServices } from '../services.ts';
-import { loadCertificateByCode } from '../views/certificate/verify.ts';
-import { evaluateCertificateRequirements } from '../views/requirements.ts';
-import { buildExamReport, findRetakeTime } from '../views/result.ts';
-import { describeUnstudied } from '../views/unstudied.ts';
-import { findCertificateInForce, issueCertificate } from './certificate.ts';
-import {
+  advanceExam,
   answerExamQuestion,
-  describeWaitAfterErasure,
-  EXAM_FLAGS_NOTICE,
-  EXAM_RULES_TEXT,
-  getShuffleKey,
-  loadOwnAttempt,
   type ParsedExamResponse,
   rateExam,
-  renderQuestionImage,
   startExamAttempt,
-} from './knowledge.ts';
+  syncAndDescribeExam,
+  syncExamClock,
+} from '../flows/knowledge.ts';
+import type { ExamServices } from '../services.ts';
+import { findCertificateInForce } from '../views/certificate/holder.ts';
+import { loadCertificateByCode } from '../views/certificate/verify.ts';
+import { loadDesignExam } from '../views/design.ts';
+import { describeExam, loadOwnAttempt, renderQuestionImage } from '../views/knowledge.ts';
+import { loadCertificateProgress } from '../views/progress.ts';
 
 const attemptSchema = z.object({ attemptId: z.int32().min(0) });
 const questionSchema = attemptSchema.extend({ questionNumber: z.int32().min(1) });
@@ -65,14 +54,18 @@ const holderPolicy: AuthorizationPolicy<ExamServices, { readonly code: string }>
 };
 
 export const examEndpoints = defineEndpoints<ExamApi, ExamServices>({
-  'assess/exam': { input: z.object({}), policy: allowAll, run: (_input, context) => loadExam(context) },
+  'assess/exam': {
+    input: z.object({}),
+    policy: allowAll,
+    run: (_input, context) => syncAndDescribeExam(context),
+  },
   'assess/begin': {
     input: z.object({}),
     policy: allowAll,
     async run(_input, context) {
-      const exam = await loadExam(context);
+      const exam = await syncAndDescribeExam(context);
       if (!exam.canStart) return exam;
-      return describeExam(await getOrAdvanceExamProgress(await startExamAttempt(context), context), context);
+      return describeExam(await advanceExam(await startExamAttempt(context), context), context);
     },
   },
   'assess/answer': {
@@ -93,7 +86,7 @@ export const examEndpoints = defineEndpoints<ExamApi, ExamServices>({
     policy: candidatePolicy,
     async run({ theme, ...ref }, context) {
       const synced = await syncExamClock(await loadOwnAttempt(ref, context), context);
-      const { attempt, question } = await getOrAdvanceExamProgress(synced, context);
+      const { attempt, question } = await advanceExam(synced, context);
       if (!question || attempt.items.length !== ref.questionNumber) return {};
       const [block] = await renderQuestionImage(question, { ...context, theme });
       return block?.kind === 'image'
@@ -150,49 +143,6 @@ export const examEndpoints = defineEndpoints<ExamApi, ExamServices>({
   },
 });
 
-async function loadExam(context: ExamContext): Promise<KnowledgeExam> {
-  const attempt = await syncAndFindLatestAttempt(context.learner.id, context);
-  return describeExam(attempt ? await getOrAdvanceExamProgress(attempt, context) : {}, context);
-}
-
-async function describeExam(
-  { attempt, question }: Partial<ExamAttemptWithOpenQuestion>,
-  context: ExamContext,
-): Promise<KnowledgeExam> {
-  const { store, learner, now } = context;
-  const terms = { rules: EXAM_RULES_TEXT, flagsNotice: EXAM_FLAGS_NOTICE };
-  if (attempt && question)
-    return {
-      ...terms,
-      canStart: false,
-      running: {
-        attemptId: attempt.id,
-        questionNumber: attempt.items.length,
-        prompt: question.prompt,
-        input: describeQuestionInput(question, getShuffledOptionOrder(question, getShuffleKey(attempt.id))),
-        hasDiagram: question.moment?.until !== undefined,
-        timeLeftMs: getExamDeadline(attempt) - now(),
-      },
-    };
-  const retakeAt = await findRetakeTime(learner.id, store);
-  const canStart = retakeAt <= now();
-  const unstudied = canStart ? await describeUnstudied(context) : undefined;
-  if (!attempt)
-    return {
-      ...terms,
-      canStart,
-      unstudied,
-      notice: canStart ? undefined : describeWaitAfterErasure(retakeAt),
-    };
-  const report = await buildExamReport(attempt, context);
-  return {
-    ...terms,
-    canStart,
-    unstudied,
-    report: { ...report, attemptId: attempt.id, canRate: !attempt.voided },
-  };
-}
-
 function parseResponse(
   question: Question,
   response: ExamApi['assess/answer']['input']['response'],
@@ -207,24 +157,4 @@ function parseResponse(
   )
     return createAnswerFromOptionHashes(question, [...new Set(response.keys)]);
   return 'That answer doesn’t fit this question. Please reload the page.';
-}
-
-async function loadCertificateProgress({
-  store,
-  learner,
-  issuer,
-}: ExamContext): Promise<CertificateProgress> {
-  const [requirements, certificates] = await Promise.all([
-    evaluateCertificateRequirements(learner.id, store),
-    store.certificates.listByLearner(learner.id),
-  ]);
-  return {
-    requirements: requirements.map(({ command, path, ...status }) => ({
-      ...status,
-      next: { command, path },
-    })),
-    isEarned:
-      requirements.every(({ isMet }) => isMet) || certificates.some(({ revokedAt }) => revokedAt === null),
-    verifiers: describeVerifiers(issuer),
-  };
 }

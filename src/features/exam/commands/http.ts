@@ -1,4 +1,4 @@
-import { createPublishedDocumentFinder } from '../rules/certificate/publication.ts';
+import { createDocumentPublisher } from '../flows/certificate.ts';
 import type { CertificateRepository } from '../store/certificates.ts';
 import type { CertificateKeyStore } from '../store/key-store.ts';
 import { createVerificationPageHandler } from '../views/certificate/page.ts';
@@ -12,7 +12,7 @@ export function createCertificateHttpHandler(
   certificates: CertificateRepository,
   now: () => number,
 ) {
-  const findDocument = createPublishedDocumentFinder(issuer, certificates, now);
+  const publishDocument = createDocumentPublisher(issuer, certificates, now);
   const showPage = createVerificationPageHandler(issuer, certificates);
   return (request: Request): Promise<Response> | undefined => {
     const { pathname } = new URL(request.url);
@@ -20,7 +20,7 @@ export function createCertificateHttpHandler(
     if (!['GET', 'HEAD'].includes(request.method) || rest === undefined) return undefined;
     if (rest !== 'issuer.json' && !rest.startsWith('status/')) return showPage(rest.replace(/\/$/, ''));
     const headers = { 'access-control-allow-origin': '*', 'cache-control': 'no-cache' };
-    return findDocument(pathname).then((document) =>
+    return publishDocument(pathname).then((document) =>
       Response.json(document ?? { error: 'Status list not found.' }, {
         status: document ? 200 : 404,
         headers,

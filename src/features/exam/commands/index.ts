@@ -10,26 +10,19 @@ import {
 } from '../../../bot/command.ts';
 import type { Reply } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
+import { resumeOrIntroduceExam, syncAndFindLatestAttempt } from '../flows/knowledge.ts';
 import { runExamTick } from '../flows/tick.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
-import {
-  ACCEPTED_CERTIFICATE_FILES,
-  handleVerifyCertificate,
-  verifyCertificateHandler,
-} from '../views/certificate/verify.ts';
+import { showCertificate } from '../views/certificate/holder.ts';
+import { ACCEPTED_CERTIFICATE_FILES, showVerification } from '../views/certificate/verify.ts';
 import { refreshDifficultiesIfStale } from '../views/difficulty-cache.ts';
 import { showCertificationProgress } from '../views/progress.ts';
 import { showSatisfactionReport, showSuspectedCheating } from '../views/reports.ts';
-import {
-  askToConfirmRevocation,
-  certificateHandlers,
-  revokeCertificatePolicy,
-  showCertificate,
-} from './certificate.ts';
-import { designTaskHandlers, showExamDesignTask } from './design.ts';
+import { askToConfirmRevocation, certificateHandlers, revokeCertificatePolicy } from './certificate.ts';
+import { designTaskHandlers, openDesignExam } from './design.ts';
 import { examEndpoints } from './endpoints.ts';
 import { askToConfirmReset, MAX_EXTRA_MINUTES, resetAttemptHandler, setExtraTime } from './exceptions.ts';
-import { knowledgeExamHandlers, showExamIntroOrProgress } from './knowledge.ts';
+import { knowledgeExamHandlers } from './knowledge.ts';
 
 const defineSimpleSubcommand = (
   policy: AuthorizationPolicy<ExamServices, unknown>,
@@ -43,6 +36,9 @@ const defineSimpleSubcommand = (
     input: z.object({}),
     run: (_input, context) => run(context),
   });
+
+const syncAndShowProgress = async (context: ExamContext): Promise<Reply> =>
+  showCertificationProgress(await syncAndFindLatestAttempt(context.learner.id, context), context);
 
 const codeOption = z.string().describe('The code at the bottom of the certificate');
 const memberOption = z.string().describe('The candidate').meta({ chat: 'member' });
@@ -58,17 +54,17 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
     start: defineSimpleSubcommand(
       allowAll,
       'Start or resume the 60-minute knowledge exam',
-      showExamIntroOrProgress,
+      resumeOrIntroduceExam,
     ),
     design: defineSimpleSubcommand(
       allowAll,
       'Take the design exam, in which the judge grades a design for your own load and budget',
-      showExamDesignTask,
+      openDesignExam,
     ),
     status: defineSimpleSubcommand(
       allowAll,
       'View your progress toward the certificate',
-      showCertificationProgress,
+      syncAndShowProgress,
     ),
     certificate: defineSimpleSubcommand(
       allowAll,
@@ -87,7 +83,7 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
           .describe('The certificate’s .json or .png file')
           .meta({ chat: 'file', accepts: ACCEPTED_CERTIFICATE_FILES }),
       }),
-      run: (input, context) => handleVerifyCertificate(input.code ?? '', context),
+      run: (input, context) => showVerification(input.code ?? '', context),
     }),
     revoke: defineSubcommand({
       summary: 'Revoke your certificate (administrators can revoke any certificate issued here)',
@@ -136,12 +132,11 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
     ...knowledgeExamHandlers,
     ...designTaskHandlers,
     ...certificateHandlers,
-    verify: verifyCertificateHandler,
     reset: resetAttemptHandler,
     status: {
       policy: allowAll,
       ackMode: 'private',
-      run: (_interaction, context) => showCertificationProgress(context),
+      run: (_interaction, context) => syncAndShowProgress(context),
     },
   }),
   async onTick(services) {

@@ -1,36 +1,44 @@
 /**
- * Runs one attempt at the knowledge exam. All state is stored and `clock.ts` keeps the time, so a restart
+ * Runs one attempt at the knowledge exam. All state is stored and `rules/clock.ts` keeps the time, so a restart
  * never loses an answer, changes a question or costs the candidate time.
  */
 
+import { getElementOrThrow } from '@quorum/util';
+import { assertSenderCan } from '../../../bot/assistant-policy.ts';
+import { UserError } from '../../../bot/command.ts';
+import { recordFeedbackRating } from '../../../bot/rating.ts';
+import type { Reply } from '../../../chat/index.ts';
+import { reply, text } from '../../../chat/index.ts';
 import {
-  getQuestionKindHandler,
-  isGeneratedQuestionId,
+  ANSWER_OPTIONS_CHANGED_MESSAGE,
   type LearnerResponse,
   type Question,
-  type QuestionBank,
   scoreResponse,
-  toReviewCardId,
   toStoredResponse,
 } from '../../../content/questions/index.ts';
-import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import type { LearningService } from '../../practice/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { recordPractice } from '../../practice/index.ts';
-import { loadExposure } from '../../season/index.ts';
-import { computeFisherInformation, estimateAbility } from '../rules/ability.ts';
-import { advanceExamClock } from '../rules/clock.ts';
+import type { ExamAttemptArgs, ExamItemArgs } from '../actions.ts';
+import type { KnowledgeExam } from '../api.ts';
+import { advanceExamClock, grantExtraTime } from '../rules/clock.ts';
+import { EXAM_RULES } from '../rules/item-selection.ts';
+import type { ExamAccount, ExamAttempt, ExamAttemptWithOpenQuestion } from '../rules/records.ts';
+import type { ExamContext, ExamServices, ExamStore } from '../services.ts';
 import {
-  EXAM_RULES,
-  filterEligibleExamItems,
-  findOverexposedItemIds,
-  selectNextExamItem,
-  shouldEndExam,
-} from '../rules/item-selection.ts';
-import { buildExamItemPool, getGuessProbability, isQuestionUsableInExam } from '../rules/items.ts';
-import type { ExamAccount, ExamAttempt, PresentedExamItem } from '../rules/records.ts';
-import { getExamDeadline, getScoredResponses } from '../rules/result.ts';
-import type { ExamContext, ExamStore } from '../services.ts';
-import { getCachedItemDifficulties } from '../views/difficulty-cache.ts';
+  ALREADY_RUNNING_NOTICE,
+  DOUBLE_TAP_NOTICE,
+  describeExam,
+  describeLateAnswer,
+  describeRepeatedAnswer,
+  describeWaitAfterErasure,
+  loadOwnAttempt,
+  REPLACED_QUESTION_NOTICE,
+  showExamIntroduction,
+  showExamProgress,
+} from '../views/knowledge.ts';
+import { drawNextItem, loadQuestion } from '../views/next-item.ts';
+import { canManageAttempt, isUnmanagedPlace } from '../views/oversight.ts';
+import { buildResultBlocks, findRetakeTime } from '../views/result.ts';
 
 interface ClockServices {
   readonly store: ExamStore;
@@ -39,24 +47,13 @@ interface ClockServices {
   now(): number;
 }
 
-interface AttemptServices extends ClockServices {
-  readonly learning: LearningService;
-  random(): number;
-}
-
-export interface ExamAttemptWithOpenQuestion {
-  readonly attempt: ExamAttempt;
-  /** The question of the last item. It is absent once the attempt has ended. */
-  readonly question?: Question;
-}
-
 /**
  * Returns the attempt's open question. If there is none, it draws the next one or ends the attempt. The caller
  * must have brought the clock up to date with `syncExamClock`.
  */
-export async function getOrAdvanceExamProgress(
+export async function advanceExam(
   attempt: ExamAttempt,
-  services: AttemptServices,
+  services: ExamServices,
 ): Promise<ExamAttemptWithOpenQuestion> {
   if (attempt.endedAt !== null) return { attempt };
   const last = attempt.items.at(-1);
@@ -71,7 +68,7 @@ export async function getOrAdvanceExamProgress(
   const updated = await services.store.exams.updateAttempt(attempt.id, ({ items }) =>
     items.at(-1)?.instanceId === last?.instanceId ? change : undefined,
   );
-  return getOrAdvanceExamProgress(updated, services);
+  return advanceExam(updated, services);
 }
 
 /**
@@ -104,14 +101,14 @@ export async function syncExamClock(
   }));
 }
 
-export const toExamAccount = ({ platform, workspaceId, id }: ExamAccount): ExamAccount => ({
+const toExamAccount = ({ platform, workspaceId, id }: ExamAccount): ExamAccount => ({
   platform,
   workspaceId,
   id,
 });
 
 /** Records an answer. Only the first answer to a question counts. */
-export function recordExamAnswer(
+function recordExamAnswer(
   { attempt, question }: Required<ExamAttemptWithOpenQuestion>,
   response: LearnerResponse,
   at: number,
@@ -131,85 +128,124 @@ export function recordExamAnswer(
   });
 }
 
-async function loadQuestion(
-  questionId: string,
-  { bank, generators }: LearningService,
-): Promise<Question | undefined> {
-  const question = isGeneratedQuestionId(questionId)
-    ? await generators.getQuestion(questionId).catch(ignoreTimeout)
-    : bank.get(questionId);
-  return question && isQuestionUsableInExam(question) ? question : undefined;
+/** The caller must check the waiting period. Concurrent calls return the same attempt. */
+export function startExamAttempt({
+  store,
+  learner,
+  channelRef,
+  user,
+  now,
+}: ExamContext): Promise<ExamAttempt> {
+  const at = now();
+  return store.exams.startAttempt(
+    {
+      learner: learner.id,
+      scope: getWorkspaceScope(channelRef),
+      at,
+      account: toExamAccount(user),
+      isUnmanaged: isUnmanagedPlace(channelRef),
+    },
+    at - EXAM_RULES.cooldownMs,
+  );
 }
 
-async function drawNextItem(
-  attempt: ExamAttempt,
-  services: AttemptServices,
-): Promise<PresentedExamItem | undefined> {
-  const { store, learning, random, now } = services;
-  const ability = estimateAbility(getScoredResponses(attempt));
-  const { excludedIds, usedRuns } = await findUsedItems(attempt, store, learning.bank);
-  const exposure = await loadExposure(
-    { learner: await store.learners.get(attempt.learner), scope: attempt.scope },
-    services,
-    now(),
+export async function rateExam(
+  args: ExamAttemptArgs & { readonly stars: number },
+  context: ExamContext,
+): Promise<Reply> {
+  const attempt = await syncExamClock(await loadOwnAttempt(args, context), context);
+  if (attempt.endedAt === null) throw new UserError('You can rate the exam after you finish it.');
+  // The rating omits whether the exam was passed, because in a small group that would identify the rater.
+  return recordFeedbackRating(
+    { kind: 'exam', activityId: String(attempt.id), description: 'knowledge part' },
+    args.stars,
+    context,
   );
-  const unpreferredIds = new Set([
-    ...exposure.reservedQuestionIds,
-    ...(await exposure.listSeenQuestionIds()),
-  ]);
-  let pool = filterEligibleExamItems(
-    buildExamItemPool(learning, getCachedItemDifficulties(store), unpreferredIds),
-    excludedIds,
-  );
-  if (shouldEndExam(attempt.items, pool, ability)) return undefined;
-  for (;;) {
-    const item = selectNextExamItem(
-      pool,
-      attempt.items,
-      (one) => computeFisherInformation(one, ability.mean),
-      random,
-    );
-    if (!item) return undefined;
-    const questionId = isGeneratedQuestionId(item.id)
-      ? await learning.generators.createInstanceId(item.id, random).catch(ignoreTimeout)
-      : item.id;
-    const question = questionId && !usedRuns.has(questionId) && (await loadQuestion(questionId, learning));
-    if (questionId && question) {
-      const wordCount = [question.prompt, ...getQuestionKindHandler(question).getParts(question)]
-        .join(' ')
-        .split(/\s+/).length;
-      return {
-        ...item,
-        guessing: getGuessProbability(question),
-        instanceId: questionId,
-        wordCount,
-        at: now(),
-      };
-    }
-    pool = pool.filter((one) => one !== item);
-  }
 }
 
-function ignoreTimeout(error: unknown): undefined {
-  if (!(error instanceof JobTimeoutError)) throw error;
-}
+/** The response, a message describing valid input, or undefined if the chosen option no longer exists. */
+export type ParsedExamResponse = LearnerResponse | string | undefined;
 
 /**
- * Returns the items that this candidate has seen or that are overexposed, and the generated runs that any
- * recent candidate has seen.
+ * Records an answer, and moves on to the next question or ends the exam. `isTap` says that one press gave the answer.
+ *
+ * @returns The attempt as it is now. If the answer didn't count, `notice` says why, in Markdown.
+ * @throws UserError if the response is invalid.
  */
-async function findUsedItems({ learner, scope, at }: ExamAttempt, { exams }: ExamStore, bank: QuestionBank) {
-  const since = at - EXAM_RULES.repeatWindowMs;
-  const getQuestionIds = (attempts: readonly ExamAttempt[]) =>
-    attempts.flatMap(({ items }) => items.map(({ instanceId: questionId }) => questionId));
-  const latest = await exams.listRecent(EXAM_RULES.exposureWindow);
-  const ownAttempts = (await exams.listByLearner(learner)).filter((one) => getExamDeadline(one) >= since);
-  const seen = [...(await exams.listSeenQuestions(learner, scope, since)), ...getQuestionIds(ownAttempts)];
-  return {
-    excludedIds: new Set([
-      ...seen.map((id) => bank.get(id)?.twinOf ?? toReviewCardId(id)),
-      ...findOverexposedItemIds(latest),
-    ]),
-    usedRuns: new Set([...seen, ...getQuestionIds(latest)].filter(isGeneratedQuestionId)),
-  };
+export async function answerExamQuestion(
+  { attemptId, questionNumber, isTap }: ExamItemArgs & { readonly isTap: boolean },
+  readResponse: (question: Question) => ParsedExamResponse,
+  context: ExamContext,
+): Promise<ExamAttemptWithOpenQuestion & { readonly notice?: string }> {
+  const at = context.now();
+  const previous = await syncExamClock(await loadOwnAttempt({ attemptId }, context), context);
+  const progress = await advanceExam(previous, context);
+  const { attempt, question } = progress;
+  const decline = (notice: string) => ({ ...progress, notice });
+  if (!question) {
+    if (attempt.items[questionNumber - 1]?.answer) return progress;
+    return decline(describeLateAnswer(attempt));
+  }
+  const openItem = getElementOrThrow(attempt.items, -1);
+  if (openItem.instanceId !== previous.items.at(-1)?.instanceId) return decline(REPLACED_QUESTION_NOTICE);
+  if (questionNumber !== attempt.items.length) return decline(describeRepeatedAnswer(questionNumber));
+  if (isTap && Math.abs(at - openItem.at) < EXAM_RULES.doubleTapWindowMs) return decline(DOUBLE_TAP_NOTICE);
+  const response = readResponse(question);
+  if (response === undefined) return decline(ANSWER_OPTIONS_CHANGED_MESSAGE);
+  if (typeof response === 'string') throw new UserError(response);
+  const answered = await recordExamAnswer({ attempt, question }, response, at, context);
+  const next = await advanceExam(answered, context);
+  // An answer from another device may have been stored since the attempt was read.
+  const wasOvertaken = answered.items[questionNumber - 1]?.answer?.at !== at;
+  return wasOvertaken && next.question ? { ...next, notice: describeRepeatedAnswer(questionNumber) } : next;
+}
+
+export async function resumeOrIntroduceExam(context: ExamContext): Promise<Reply> {
+  return (await resumeExamOrReportWait(context)) ?? showExamIntroduction(context);
+}
+
+/** Returns undefined if the learner is free to start an attempt. */
+async function resumeExamOrReportWait(context: ExamContext): Promise<Reply | undefined> {
+  assertSenderCan('take-knowledge-exam', context);
+  const { store, learner, now } = context;
+  const lastAttempt = await syncAndFindLatestAttempt(learner.id, context);
+  if (lastAttempt?.endedAt === null)
+    return showExamProgress(await advanceExam(lastAttempt, context), context, ALREADY_RUNNING_NOTICE);
+  const retakeAt = await findRetakeTime(learner.id, store);
+  if (retakeAt <= now()) return undefined;
+  if (lastAttempt) return reply(...(await buildResultBlocks(lastAttempt, context)));
+  return reply(text(describeWaitAfterErasure(retakeAt)));
+}
+
+export async function beginExam(context: ExamContext): Promise<Reply> {
+  const current = await resumeExamOrReportWait(context);
+  if (current) return current;
+  const attempt = await startExamAttempt(context);
+  return showExamProgress(
+    await advanceExam(attempt, context),
+    context,
+    attempt.items.length > 0 ? ALREADY_RUNNING_NOTICE : undefined,
+  );
+}
+
+export async function syncAndDescribeExam(context: ExamContext): Promise<KnowledgeExam> {
+  const attempt = await syncAndFindLatestAttempt(context.learner.id, context);
+  return describeExam(attempt ? await advanceExam(attempt, context) : {}, context);
+}
+
+/** Grants extra time for future attempts, and for a running one that the requester may manage, which it returns. */
+export async function saveExtraTime(
+  learner: number,
+  extraMs: number,
+  context: ExamContext,
+): Promise<ExamAttempt | undefined> {
+  const { store, channelRef, now } = context;
+  const running = (await store.exams.listByLearner(learner)).find(({ endedAt }) => endedAt === null);
+  const managed = running && (await canManageAttempt(running, context)) ? running : undefined;
+  return store.transaction(async () => {
+    await store.exams.setAccommodation(learner, getWorkspaceScope(channelRef), extraMs);
+    return (
+      managed && store.exams.updateAttempt(managed.id, (current) => grantExtraTime(current, extraMs, now()))
+    );
+  });
 }

@@ -7,8 +7,7 @@
  */
 
 import { MINUTE_MS } from '@quorum/util';
-import type { ExamAttemptChange } from '../store/exams.ts';
-import type { ExamAttempt } from './records.ts';
+import type { ExamAttempt, ExamAttemptChange } from './records.ts';
 import { computeExamResult, getExamDeadline } from './result.ts';
 
 export const EXAM_CLOCK_RULES = {

@@ -2,6 +2,8 @@
  * Decides when a learner may take the exam and which passes count. Everything is derived from the learner's
  * whole history, so the rules also cover attempts that were made on separate accounts before they were linked.
  */
+
+import type { Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
 import { EXAM_RULES } from './item-selection.ts';
 import type { DesignAttempt, ExamAttempt, HeldCertificate } from './records.ts';
@@ -74,3 +76,12 @@ export const findCurrentDesignAttempt = (
   findPassedDesignAttempt(attempts) ??
   attempts.find(({ passed, at }) => passed !== null && now < at + DESIGN_WAITING_PERIOD_MS) ??
   attempts.find(({ passed }) => passed === null);
+
+/**
+ * A design can be written so that wrong sizes leave the judge undecided instead of rejecting it. Without a limit, that
+ * would allow any number of guesses.
+ */
+export const MAX_FREE_UNDECIDED = 2;
+
+export const isFreeToRetry = ({ verdict, test, passedTests }: Verdict): boolean =>
+  test === 'Paths' || (verdict === 'not-judged' && !passedTests.includes('Races'));

@@ -3,7 +3,6 @@
  * never stored, and never affect a result.
  */
 import { setImmediate } from 'node:timers/promises';
-import type { ExamStore } from '../services.ts';
 import { isEarlyRetake } from './eligibility.ts';
 import { EXAM_RULES } from './item-selection.ts';
 import type { ExamAttempt } from './records.ts';
@@ -21,8 +20,6 @@ const MIN_FAST_ANSWERS = 5;
 const SHINGLE_WORDS = 4;
 const MIN_SHINGLES = 15;
 const SIMILARITY_THRESHOLD = 0.6;
-/** How many recent attempts, and how many recent answers per learner, are examined. */
-export const CHEATING_SCAN_LIMITS = { attempts: 100, answers: 1000 } as const;
 
 export interface SuspectedCheatingFlag {
   readonly learnerId: number;
@@ -33,7 +30,7 @@ export interface SuspectedCheatingFlag {
 }
 
 /** Fast answers that are mostly wrong mean that the candidate gave up, so they are not flagged. */
-function flagFastAnswers({ learner, at, items }: ExamAttempt): SuspectedCheatingFlag[] {
+export function flagFastAnswers({ learner, at, items }: ExamAttempt): SuspectedCheatingFlag[] {
   const fast = items.filter(
     (item) => item.answer && item.answer.at - item.at < (1000 * item.wordCount) / MAX_WORDS_PER_SECOND,
   );
@@ -49,7 +46,7 @@ function flagFastAnswers({ learner, at, items }: ExamAttempt): SuspectedCheating
 }
 
 /** Flags an attempt that skipped a waiting period in a way that this workspace did not approve. */
-function flagEarlyRetake(
+export function flagEarlyRetake(
   attempt: ExamAttempt,
   history: readonly ExamAttempt[],
   scope: string,
@@ -89,32 +86,17 @@ function computeContainment(a: ReadonlySet<string>, b: ReadonlySet<string>): num
   return smallerSize < MIN_SHINGLES ? 0 : [...a].filter((one) => b.has(one)).length / smallerSize;
 }
 
-/**
- * Returns flags about the workspace's members, newest first, whichever account they used and wherever they took
- * the exam. The exam has no free-text questions, so this compares their written quiz answers. A flag never
- * quotes an answer or names another workspace.
- */
-export async function findSuspectedCheating(
-  scope: string,
-  store: ExamStore,
-): Promise<SuspectedCheatingFlag[]> {
-  const attempts = await store.exams.listRecent(CHEATING_SCAN_LIMITS.attempts, { scope });
-  const flags = attempts.filter(({ endedAt }) => endedAt !== null).flatMap(flagFastAnswers);
-  const texts = [];
-  for (const learner of new Set(attempts.map((one) => one.learner))) {
-    const history = await store.exams.listByLearner(learner);
-    for (const attempt of attempts)
-      if (attempt.learner === learner) flags.push(...flagEarlyRetake(attempt, history, scope));
-    for (const { response, question, at } of await store.answers.listByLearner(
-      learner,
-      CHEATING_SCAN_LIMITS.answers,
-    )) {
-      const text = (response as { text?: string } | null)?.text;
-      if (text) texts.push({ learner, question, at, text });
-    }
-    await setImmediate();
-  }
-  texts.sort((a, b) => a.question.localeCompare(b.question) || a.at - b.at);
+interface WrittenAnswer {
+  readonly learner: number;
+  readonly question: string;
+  readonly at: number;
+  readonly text: string;
+}
+
+/** Flags the answers that closely match another learner's earlier one, yielding to the event loop after each. */
+export async function flagCopiedAnswers(answers: readonly WrittenAnswer[]): Promise<SuspectedCheatingFlag[]> {
+  const flags: SuspectedCheatingFlag[] = [];
+  const texts = answers.toSorted((a, b) => a.question.localeCompare(b.question) || a.at - b.at);
   let earlier: { learner: number; question: string; shingles: Set<string> }[] = [];
   for (const { learner, question, at, text } of texts) {
     if (earlier[0]?.question !== question) earlier = [];
@@ -132,5 +114,5 @@ export async function findSuspectedCheating(
       });
     await setImmediate();
   }
-  return flags.sort((a, b) => b.occurredAt - a.occurredAt);
+  return flags;
 }

@@ -1,7 +1,11 @@
 /** The pool of exam questions, with the parameters assumed before calibration. */
 
-import { getQuestionKindHandler, type Question } from '../../../content/questions/index.ts';
-import type { LearningService } from '../../practice/index.ts';
+import {
+  getQuestionKindHandler,
+  type Question,
+  type QuestionBank,
+  type QuestionGeneratorRegistry,
+} from '../../../content/questions/index.ts';
 import generatorSurvey from './generators.json' with { type: 'json' };
 import type { ExamItemKind, IrtQuestionParameters } from './records.ts';
 
@@ -52,7 +56,7 @@ const GENERATOR_SURVEY: Readonly<Record<string, { choices: number; variesByRun: 
 
 /** @param unpreferredIds The questions that the candidate has answered, or that their season has yet to post. */
 export function buildExamItemPool(
-  { bank, generators }: Pick<LearningService, 'bank' | 'generators'>,
+  { bank, generators }: { readonly bank: QuestionBank; readonly generators: QuestionGeneratorRegistry },
   calibrated: ItemDifficulties = new Map(),
   unpreferredIds: ReadonlySet<string> = new Set(),
 ): ExamItem[] {

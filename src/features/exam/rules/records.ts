@@ -4,6 +4,7 @@
  */
 import type { Verdict } from '@quorum/judge/verdict';
 import type { ChatUser } from '../../../chat/index.ts';
+import type { Question } from '../../../content/questions/index.ts';
 import type { DesignTask } from './design/variants.ts';
 
 /** A platform account that can be sent a direct message. */
@@ -108,4 +109,19 @@ export interface CertificateRecord {
 export interface HeldCertificate extends CertificateRecord {
   /** True if the holder revoked it themselves. */
   readonly isRevokedByHolder: boolean | null;
+}
+
+export type AttemptNoticeKind = 'warning' | 'result' | 'paused' | 'extended' | 'reset';
+
+export type ExamAttemptChange = Partial<
+  Omit<ExamAttempt, 'id' | 'learner' | 'scope' | 'at' | 'isUnmanaged'>
+> & {
+  /** A notice to queue for the candidate in the same transaction. */
+  readonly notice?: AttemptNoticeKind;
+};
+
+export interface ExamAttemptWithOpenQuestion {
+  readonly attempt: ExamAttempt;
+  /** The question of the last item. It is absent once the attempt has ended. */
+  readonly question?: Question;
 }

@@ -13,7 +13,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { findQualifyingAttempt, getLastRevocationTime } from '../rules/eligibility.ts';
 import type { CertificateRecord, HeldCertificate } from '../rules/records.ts';
-import { examTables } from './exams.ts';
+import { examTables } from './exam-tables.ts';
 import { queueExamNotice } from './notices.ts';
 
 export const certificateTables = defineTables((schema) => {

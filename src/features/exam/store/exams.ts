@@ -3,35 +3,13 @@
  * identifies a server or workspace.
  */
 
-import type { Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
-import {
-  and,
-  type Column,
-  desc,
-  eq,
-  gte,
-  inArray,
-  isNotNull,
-  isNull,
-  lt,
-  lte,
-  or,
-  type SQL,
-  sql,
-} from 'drizzle-orm';
-import { hashIdentity } from '../../../infra/db/index.ts';
-import {
-  defineLearnerForeignKey,
-  learnerTables,
-  lockLearners,
-} from '../../../infra/db/repositories/learners.ts';
+import { and, type Column, desc, eq, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
+import { learnerTables, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
   bindSqlInteger,
-  chooseByDialect,
   type Database,
   type DatabaseConnection,
-  defineTables,
   equalsPlaceholder,
   fetchFirstRow,
   fetchFirstRowOrThrow,
@@ -40,102 +18,14 @@ import {
   pipelineQueries,
   prepareQuery,
   type RowOf,
-  type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
-import { sessionTables } from '../../practice/store/sessions.ts';
-import { dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
-import { scheduleTables } from '../../season/store/schedule-tables.ts';
-import type { DesignTask } from '../rules/design/variants.ts';
-import { findCurrentDesignAttempt, getWaitingPeriodEnd } from '../rules/eligibility.ts';
-import type { DesignAttempt, ExamAccount, ExamAttempt, PresentedExamItem } from '../rules/records.ts';
-import { type AttemptNoticeKind, queueExamNotice } from './notices.ts';
-
-export type ExamAttemptChange = Partial<
-  Omit<ExamAttempt, 'id' | 'learner' | 'scope' | 'at' | 'isUnmanaged'>
-> & {
-  /** A notice to queue for the candidate in the same transaction. */
-  readonly notice?: AttemptNoticeKind;
-};
-
-export const examTables = defineTables((schema) => {
-  const { table, permanentId, integer, text, json, boolean, flag, index, primaryKey } = schema;
-
-  /** Attempts at the knowledge part of the exam. */
-  const examAttempts = table(
-    'exam_attempts',
-    {
-      id: permanentId(),
-      learner: defineLearnerForeignKey(schema).notNull(),
-      scope: text().notNull(),
-      at: integer().notNull(),
-      endedAt: integer(),
-      items: json<readonly PresentedExamItem[]>().notNull(),
-      account: json<ExamAccount>(),
-      isUnmanaged: flag(),
-      lastReachableAt: integer(),
-      outageMs: integer().notNull().default(0),
-      extraMs: integer().notNull().default(0),
-      warned: flag(),
-      voided: flag(),
-      cooldownWaiver: text().$type<'outage' | 'reset'>(),
-    },
-    (t) => [
-      index('exam_attempts_learner').on(t.learner),
-      index('exam_attempts_scope').on(t.scope),
-      index('exam_attempts_ended').on(t.endedAt),
-    ],
-  );
-
-  /** Attempts at the design part of the exam. */
-  const examDesignSubmissions = table(
-    'exam_design_submissions',
-    {
-      learner: defineLearnerForeignKey(schema).notNull(),
-      at: integer().notNull(),
-      text: text().notNull(),
-      seed: integer().notNull(),
-      passed: boolean(),
-      task: json<DesignTask>(),
-      verdict: json<Verdict>(),
-      undecidedCount: integer().notNull().default(0),
-    },
-    (t) => [index('exam_design_submissions_learner').on(t.learner)],
-  );
-
-  /** The designs that were returned ungraded, and so didn't end their attempt. Only an export reads them. */
-  const examUngradedDesigns = table(
-    'exam_ungraded_designs',
-    {
-      learner: defineLearnerForeignKey(schema).notNull(),
-      /** The key of the request that delivered it. */
-      event: text().notNull(),
-      at: integer().notNull(),
-      text: text().notNull(),
-    },
-    (t) => [primaryKey(t.learner, t.event)],
-  );
-
-  /** The extra time that a workspace's administrators have granted to a learner for each attempt. */
-  const examAccommodations = table(
-    'exam_accommodations',
-    {
-      learner: defineLearnerForeignKey(schema).notNull(),
-      scope: text().notNull(),
-      extraMs: integer().notNull(),
-    },
-    (t) => [primaryKey(t.learner, t.scope)],
-  );
-
-  /** Waiting periods that were running when their learner was erased. A row is deleted when its period ends. */
-  const examHolds = table('exam_holds', {
-    /** The SHA-256 hash of a platform account's id. */
-    accountHash: text().primaryKey(),
-    until: integer().notNull(),
-  });
-
-  return { examAttempts, examDesignSubmissions, examUngradedDesigns, examAccommodations, examHolds };
-});
+import { findCurrentDesignAttempt } from '../rules/eligibility.ts';
+import type { DesignAttempt, ExamAttempt, ExamAttemptChange } from '../rules/records.ts';
+import { examTables } from './exam-tables.ts';
+import { selectExamHolds } from './holds.ts';
+import { queueExamNotice } from './notices.ts';
+import { selectDailyQuestions, selectPracticeQuestions, selectRevealingPosts } from './seen-questions.ts';
 
 export type ExamRepository = ReturnType<typeof createExamRepository>;
 
@@ -400,122 +290,4 @@ function isMemberOf(db: DatabaseConnection, scope: string, learner: Column): SQL
       where account.learner = ${learner} and account.platform || ':' || account."userIdScope" = ${scope})
     or exists (select 1 from ${examAttempts} attempt where attempt.learner = ${learner} and attempt.scope = ${scope})
     or exists (select 1 from ${reviews} review where review.learner = ${learner} and review.scope = ${scope}))`;
-}
-
-type QuestionQuery = PromiseLike<{ question: string | null }[]>;
-
-/** Finds the questions that the learner was shown in a practice session or answered anywhere. */
-function selectPracticeQuestions(db: DatabaseConnection, learner: number, since: number): QuestionQuery[] {
-  const { practiceSessions, sessionItems } = sessionTables(db);
-  const { reviews } = reviewTables(db);
-  const question = chooseByDialect(db, {
-    sqlite: sql<string>`${practiceSessions.questions} ->> ${sessionItems.position}`,
-    postgres: sql<string>`${practiceSessions.questions}::json ->> ${sessionItems.position}::int`,
-  });
-  return [
-    db
-      .select({ question })
-      .from(practiceSessions)
-      .innerJoin(sessionItems, eq(sessionItems.session, practiceSessions.id))
-      .where(and(eq(practiceSessions.learner, learner), gte(sessionItems.at, since))),
-    db
-      .select({ question: reviews.question })
-      .from(reviews)
-      .where(and(eq(reviews.learner, learner), gte(reviews.at, since))),
-  ];
-}
-
-/** Finds the daily questions that were sent to the learner or posted in any channel of the workspace. */
-function selectDailyQuestions(
-  db: DatabaseConnection,
-  learner: number,
-  scope: string,
-  since: number,
-): QuestionQuery[] {
-  const { schedules } = scheduleTables(db);
-  const { dailyPosts } = dailyPostTables(db);
-  const [platform, ...workspaceParts] = scope.split(':');
-  const isInWorkspace = and(
-    sql`${schedules.platform} = ${platform}`,
-    eq(schedules.workspaceId, workspaceParts.join(':')),
-    eq(schedules.kind, 'channel'),
-  );
-  return [eq(schedules.owner, learner), isInWorkspace].map((condition) =>
-    db
-      .select({ question: dailyPosts.question })
-      .from(schedules)
-      .innerJoin(dailyPosts, eq(dailyPosts.schedule, schedules.id))
-      .where(and(condition, gte(dailyPosts.at, since))),
-  );
-}
-
-/**
- * Finds the closed posts that the learner entered, or that were in a workspace where they had practiced by then. The
- * answer must not depend on where they finished the puzzle, or change when they join another workspace later.
- */
-function selectRevealingPosts(db: DatabaseConnection, learner: number, puzzle: string, at: number) {
-  const { schedules } = scheduleTables(db);
-  const { dailyPosts } = dailyPostTables(db);
-  const { dailyAnswers } = dailyAnswerTables(db);
-  const { reviews } = reviewTables(db);
-  const practiceScopes = db
-    .select({ scope: reviews.scope })
-    .from(reviews)
-    .where(and(eq(reviews.learner, learner), lte(reviews.at, at)));
-  const enteredPosts = db
-    .select({ id: dailyAnswers.postId })
-    .from(dailyAnswers)
-    .where(eq(dailyAnswers.learner, learner));
-  return db
-    .select({ id: dailyPosts.id })
-    .from(dailyPosts)
-    .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
-    .where(
-      and(
-        eq(dailyPosts.puzzle, puzzle),
-        isNotNull(dailyPosts.messageId),
-        lte(dailyPosts.closesAt, at),
-        or(
-          inArray(dailyPosts.id, enteredPosts),
-          inArray(sql`${schedules.platform} || ':' || ${schedules.workspaceId}`, practiceScopes),
-        ),
-      ),
-    )
-    .limit(1);
-}
-
-async function hashAccounts(db: DatabaseConnection, learner: number): Promise<string[]> {
-  const { identities } = learnerTables(db);
-  const rows = await db.select().from(identities).where(eq(identities.learner, learner));
-  return rows.map(hashIdentity);
-}
-
-/** Selects the holds on any of the learner's accounts. */
-export async function selectExamHolds(db: DatabaseConnection, learner: number) {
-  const { examHolds } = examTables(db);
-  return db
-    .select()
-    .from(examHolds)
-    .where(inArray(examHolds.accountHash, await hashAccounts(db, learner)))
-    .orderBy(examHolds.accountHash);
-}
-
-/**
- * Keeps a waiting period running after `/privacy erase`, which would otherwise allow unlimited retakes. Only a
- * hash of each account's id and the end of the period are kept, and only until then.
- *
- * Call this before deleting the learner. A period that has already ended is removed by the next tick.
- */
-export async function holdExamWaitingPeriod(tx: Transaction, learner: number): Promise<void> {
-  const { examAttempts, examHolds } = examTables(tx);
-  const until = Math.max(
-    getWaitingPeriodEnd(await tx.select().from(examAttempts).where(eq(examAttempts.learner, learner))),
-    ...(await selectExamHolds(tx, learner)).map((hold) => hold.until),
-  );
-  if (until === 0) return;
-  for (const accountHash of await hashAccounts(tx, learner))
-    await tx
-      .insert(examHolds)
-      .values({ accountHash, until })
-      .onConflictDoUpdate({ target: examHolds.accountHash, set: { until } });
 }

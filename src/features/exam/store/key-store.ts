@@ -5,18 +5,12 @@
  * A missing public key is never recovered from stored certificates, because the operator may have deleted it after a
  * leak.
  */
-import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
+import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { requireDefined } from '@quorum/util';
-import { base58 } from '@scure/base';
 import { createKeyring, LOST_KEY, type SecretKeys } from '../../../chat/keys.ts';
 import { ConfigError } from '../../../lib/config-error.ts';
+import { generateSigningKey, type SigningKey } from '../rules/certificate/keys.ts';
 import type { CertificateKeyRepository, SavedStatusLists, StoredKey } from './certificate-keys.ts';
-
-export interface SigningKey {
-  /** An identifier such as `did:key:z6Mk…`, which encodes the public key. */
-  readonly did: string;
-  readonly privateKey: KeyObject;
-}
 
 interface IssuerKey {
   readonly did: string;
@@ -34,35 +28,12 @@ export interface CertificateKeyStore {
   /** @throws ConfigError if the newest key can't be decrypted, unless its secret has been declared lost. */
   assertSecretFits(): Promise<void>;
   /** Returns the key used for signing, and creates one if there is none or its secret has been declared lost. */
-  getCurrentKey(): Promise<SigningKey>;
+  ensureSigningKey(): Promise<SigningKey>;
   rotateKey(): Promise<SigningKey>;
   /** Encrypts the keys that are in plain text or under the fallback with `SECRET_KEY`. Returns whether there were any. */
   encryptKeys(): Promise<boolean>;
   saveStatusLists(did: string, lists: SavedStatusLists): Promise<void>;
 }
-
-const DID_PREFIX = 'did:key:z';
-/** The multicodec prefix for `ed25519-pub`. */
-const ED25519_PREFIX = [0xed, 0x01];
-
-function toSigningKey(privateKey: KeyObject): SigningKey {
-  const { x = '' } = privateKey.export({ format: 'jwk' });
-  return {
-    privateKey,
-    did: DID_PREFIX + base58.encode(Uint8Array.from([...ED25519_PREFIX, ...Buffer.from(x, 'base64url')])),
-  };
-}
-
-export function parseDidPublicKey(did: string): KeyObject {
-  const x = Buffer.from(base58.decode(did.slice(DID_PREFIX.length)).slice(ED25519_PREFIX.length)).toString(
-    'base64url',
-  );
-  return createPublicKey({ format: 'jwk', key: { kty: 'OKP', crv: 'Ed25519', x } });
-}
-
-export const getDidFingerprint = (did: string): string => did.slice('did:key:'.length);
-
-const generateSigningKey = () => toSigningKey(generateKeyPairSync('ed25519').privateKey);
 
 /** Opens the key store. The database is not accessed until a method is called. */
 export function openCertificateKeyStore(
@@ -110,7 +81,7 @@ export function openCertificateKeyStore(
         statusLists: key.statusLists,
       })),
     assertSecretFits: async () => void decodeNewest(await repository.list()),
-    async getCurrentKey() {
+    async ensureSigningKey() {
       const existing = decodeNewest(await repository.list());
       if (existing) return existing;
       // Another process may have created one in the meantime.

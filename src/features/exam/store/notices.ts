@@ -3,9 +3,7 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { enqueueMessage } from '../../../infra/db/repositories/outbox.ts';
 import type { Transaction } from '../../../infra/db/sql/index.ts';
-import type { ExamAccount } from '../rules/records.ts';
-
-export type AttemptNoticeKind = 'warning' | 'result' | 'paused' | 'extended' | 'reset';
+import type { AttemptNoticeKind, ExamAccount } from '../rules/records.ts';
 
 export const EXAM_NOTICE = 'exam-notice';
 

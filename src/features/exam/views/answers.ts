@@ -2,10 +2,8 @@
  * Presents exam answers to the rest of the learner's record. They are read from the attempts and never copied to the
  * answer log, where they would become reviews that show the exam's solutions, and would affect the rules for points.
  */
-import type { ScenarioRegistry } from '@quorum/sim';
 import { scoreFrequency } from '../../../content/frequency.ts';
-import { createLessonFinder, type Lesson } from '../../course/index.ts';
-import type { LearningService } from '../../practice/index.ts';
+import { type CourseContent, createLessonFinder, type Lesson } from '../../course/index.ts';
 import type { ExamAttempt } from '../rules/records.ts';
 
 export interface ExamAnswer {
@@ -20,13 +18,8 @@ export interface ExamAnswer {
   readonly isRight: boolean;
 }
 
-export interface ExamContent {
-  readonly scenarios: ScenarioRegistry;
-  readonly learning: LearningService;
-}
-
 /** Lists the answers of the attempts that have ended, so that nothing tells a candidate how a running one is going. */
-export function listExamAnswers(attempts: readonly ExamAttempt[], content: ExamContent): ExamAnswer[] {
+export function listExamAnswers(attempts: readonly ExamAttempt[], content: CourseContent): ExamAnswer[] {
   const findLesson = createLessonFinder(content);
   return attempts
     .flatMap(({ endedAt, items }) => (endedAt === null ? [] : items))

@@ -8,22 +8,22 @@ import { calibrateExamItemDifficulties } from '../rules/calibration.ts';
 import { EXAM_RULES } from '../rules/item-selection.ts';
 import type { ItemDifficulties } from '../rules/items.ts';
 import { getScoredResponses } from '../rules/result.ts';
-import type { ExamStore } from '../services.ts';
+import type { ExamViewStore } from '../services.ts';
 
 const RECALIBRATION_INTERVAL_MS = 6 * HOUR_MS;
 const MAX_PAGES = 20;
 const PAGE_SIZE = 100;
 
-const cache = new WeakMap<ExamStore, { readonly at: number; readonly difficulties: ItemDifficulties }>();
+const cache = new WeakMap<ExamViewStore, { readonly at: number; readonly difficulties: ItemDifficulties }>();
 
 /**
  * Returns undefined during the first minute after startup. Callers then fall back on nominal levels, which
  * have a larger uncertainty.
  */
-export const getCachedItemDifficulties = (store: ExamStore): ItemDifficulties | undefined =>
+export const getCachedItemDifficulties = (store: ExamViewStore): ItemDifficulties | undefined =>
   cache.get(store)?.difficulties;
 
-export async function refreshDifficultiesIfStale(store: ExamStore, now: number): Promise<void> {
+export async function refreshDifficultiesIfStale(store: ExamViewStore, now: number): Promise<void> {
   if (Math.abs(now - (cache.get(store)?.at ?? 0)) < RECALIBRATION_INTERVAL_MS) return;
   const answers = [];
   let before: number | undefined;

@@ -9,7 +9,7 @@ import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import type { CertificateRecord, ExamAttempt } from '../rules/records.ts';
-import type { ExamContext } from '../services.ts';
+import type { ExamViewContext } from '../services.ts';
 
 /**
  * Direct messages in Slack and the web app belong to a workspace, whereas Discord's belong to no server. Neither does
@@ -26,7 +26,7 @@ export const isUnmanagedPlace = ({
   isBotAbsent === true ||
   (isDirect === true && (platform === 'discord' || workspaceId === channel));
 
-export async function canManageAttempt(attempt: ExamAttempt, context: ExamContext): Promise<boolean> {
+export async function canManageAttempt(attempt: ExamAttempt, context: ExamViewContext): Promise<boolean> {
   const scope = getWorkspaceScope(context.channelRef);
   if (!isWorkspaceAdmin(scope, context)) return false;
   if (attempt.scope === scope) return true;
@@ -37,7 +37,7 @@ export async function canManageAttempt(attempt: ExamAttempt, context: ExamContex
 
 export async function canManageCertificate(
   { scope, learner }: CertificateRecord,
-  context: ExamContext,
+  context: ExamViewContext,
 ): Promise<boolean> {
   if (isWorkspaceAdmin(scope, context)) return true;
   const attempts = learner === null ? [] : await context.store.exams.listByLearner(learner);

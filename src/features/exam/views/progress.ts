@@ -3,19 +3,22 @@
 import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { buttons, footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
-import { syncAndFindLatestAttempt } from '../flows/knowledge.ts';
-import { describeVerifiers } from '../rules/certificate/credential.ts';
-import type { HeldCertificate } from '../rules/records.ts';
+import type { CertificateProgress } from '../api.ts';
+import type { ExamAttempt, HeldCertificate } from '../rules/records.ts';
 import { getExamDeadline } from '../rules/result.ts';
-import type { ExamContext } from '../services.ts';
+import type { ExamViewContext } from '../services.ts';
+import { describeVerifiers } from './certificate/verify.ts';
 import { evaluateCertificateRequirements, formatCertificateRequirement } from './requirements.ts';
 import { describeExamResult, describeRetake, formatAddedTime } from './result.ts';
 
 const MAX_LISTED_CERTIFICATES = 3;
 
-export async function showCertificationProgress(context: ExamContext): Promise<Reply> {
+/** @param lastAttempt The running or newest attempt, whose clock must be up to date. */
+export async function showCertificationProgress(
+  lastAttempt: ExamAttempt | undefined,
+  context: ExamViewContext,
+): Promise<Reply> {
   const { store, learner } = context;
-  const lastAttempt = await syncAndFindLatestAttempt(learner.id, context);
   const isRunning = lastAttempt?.endedAt === null;
   const requirements = await evaluateCertificateRequirements(learner.id, store);
   const metCount = requirements.filter((one) => one.isMet).length;
@@ -52,4 +55,24 @@ function formatCertificateStatus({ code, at, revokedAt, isRevokedByHolder }: Hel
   return isRevokedByHolder
     ? `You revoked your certificate \`${code}\` at ${formatTimeTag(revokedAt)}.`
     : `**An administrator revoked your certificate** \`${code}\` at ${formatTimeTag(revokedAt)}. Exams from before then no longer count.`;
+}
+
+export async function loadCertificateProgress({
+  store,
+  learner,
+  issuer,
+}: ExamViewContext): Promise<CertificateProgress> {
+  const [requirements, certificates] = await Promise.all([
+    evaluateCertificateRequirements(learner.id, store),
+    store.certificates.listByLearner(learner.id),
+  ]);
+  return {
+    requirements: requirements.map(({ command, path, ...status }) => ({
+      ...status,
+      next: { command, path },
+    })),
+    isEarned:
+      requirements.every(({ isMet }) => isMet) || certificates.some(({ revokedAt }) => revokedAt === null),
+    verifiers: describeVerifiers(issuer),
+  };
 }

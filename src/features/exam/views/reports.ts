@@ -1,15 +1,23 @@
 /** Reports for administrators, limited to the members of their own server or workspace. */
 
+import { setImmediate } from 'node:timers/promises';
 import { formatCountWithNoun, formatPercent } from '@quorum/util';
 import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/display-names.ts';
 import { footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { type FeedbackRating, getWorkspaceScope } from '../../../infra/db/index.ts';
-import { CHEATING_SCAN_LIMITS, findSuspectedCheating } from '../rules/fair-play.ts';
+import {
+  flagCopiedAnswers,
+  flagEarlyRetake,
+  flagFastAnswers,
+  type SuspectedCheatingFlag,
+} from '../rules/fair-play.ts';
 import { computeWilsonInterval, isSatisfiedRating, TARGET_SATISFACTION_RATE } from '../rules/satisfaction.ts';
-import type { ExamContext } from '../services.ts';
+import type { ExamViewContext, ExamViewStore } from '../services.ts';
 
 const MAX_RATINGS = 5000;
 const MAX_LINES = 10;
+/** How many recent attempts, and how many recent answers per learner, are examined. */
+const CHEATING_SCAN_LIMITS = { attempts: 100, answers: 1000 } as const;
 
 function summarizeSatisfaction(ratings: readonly FeedbackRating[]) {
   const satisfied = ratings.filter(isSatisfiedRating).length;
@@ -28,7 +36,7 @@ function groupRatings(ratings: readonly FeedbackRating[], getKey: (rating: Feedb
     .sort((a, b) => b.members.length - a.members.length);
 }
 
-export async function showSatisfactionReport(context: ExamContext): Promise<Reply> {
+export async function showSatisfactionReport(context: ExamViewContext): Promise<Reply> {
   const ratings = await context.store.ratings.listByScope(getWorkspaceScope(context.channelRef), MAX_RATINGS);
   if (ratings.length === 0)
     return reply(
@@ -74,7 +82,7 @@ export async function showSatisfactionReport(context: ExamContext): Promise<Repl
   );
 }
 
-export async function showSuspectedCheating(context: ExamContext): Promise<Reply> {
+export async function showSuspectedCheating(context: ExamViewContext): Promise<Reply> {
   const { store } = context;
   const flags = await findSuspectedCheating(getWorkspaceScope(context.channelRef), store);
   // The learner number is always shown, so that suspicion cannot fall on someone else with the same name.
@@ -95,4 +103,30 @@ export async function showSuspectedCheating(context: ExamContext): Promise<Reply
       `This list shows up to ${MAX_LINES} recent flags from the last ${CHEATING_SCAN_LIMITS.attempts} exams that members took, here or elsewhere. A flag is not proof of cheating and does not affect any score.`,
     ),
   );
+}
+
+/**
+ * Returns flags about the workspace's members, newest first, whichever account they used and wherever they took
+ * the exam. The exam has no free-text questions, so this compares their written quiz answers. A flag never
+ * quotes an answer or names another workspace.
+ */
+async function findSuspectedCheating(scope: string, store: ExamViewStore): Promise<SuspectedCheatingFlag[]> {
+  const attempts = await store.exams.listRecent(CHEATING_SCAN_LIMITS.attempts, { scope });
+  const flags = attempts.filter(({ endedAt }) => endedAt !== null).flatMap(flagFastAnswers);
+  const texts = [];
+  for (const learner of new Set(attempts.map((one) => one.learner))) {
+    const history = await store.exams.listByLearner(learner);
+    for (const attempt of attempts)
+      if (attempt.learner === learner) flags.push(...flagEarlyRetake(attempt, history, scope));
+    for (const { response, question, at } of await store.answers.listByLearner(
+      learner,
+      CHEATING_SCAN_LIMITS.answers,
+    )) {
+      const text = (response as { text?: string } | null)?.text;
+      if (text) texts.push({ learner, question, at, text });
+    }
+    await setImmediate();
+  }
+  flags.push(...(await flagCopiedAnswers(texts)));
+  return flags.sort((a, b) => b.occurredAt - a.occurredAt);
 }

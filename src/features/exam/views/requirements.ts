@@ -3,7 +3,7 @@
 import { findPuzzle } from '../../../content/puzzles.ts';
 import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
 import { findPassedDesignAttempt, findQualifyingAttempt } from '../rules/eligibility.ts';
-import type { ExamStore } from '../services.ts';
+import type { ExamViewStore } from '../services.ts';
 
 export interface CertificateRequirementStatus {
   readonly title: string;
@@ -18,7 +18,7 @@ export interface CertificateRequirementStatus {
 
 export async function evaluateCertificateRequirements(
   learner: number,
-  store: ExamStore,
+  store: ExamViewStore,
 ): Promise<CertificateRequirementStatus[]> {
   const { exams, certificates, exerciseAttempts } = store;
   const passed = (await exerciseAttempts.listPassed(learner)).map((one) => one.exercise);
@@ -74,7 +74,7 @@ export async function evaluateCertificateRequirements(
  */
 async function listQualifyingPuzzles(
   learner: number,
-  { bugHuntSolutions, puzzlePlays, exams }: ExamStore,
+  { bugHuntSolutions, puzzlePlays, exams }: ExamViewStore,
 ): Promise<string[]> {
   const names = (await bugHuntSolutions.listSolved(learner)).map(({ task }) => task);
   for (const { puzzle, score, finishedAt } of await puzzlePlays.list(learner)) {

@@ -11,8 +11,8 @@ import { getWaitingPeriodEnd, isEarlyRetake } from '../rules/eligibility.ts';
 import { EXAM_RULES } from '../rules/item-selection.ts';
 import type { ExamAttempt } from '../rules/records.ts';
 import { computeExamResult, getExamDeadline } from '../rules/result.ts';
-import type { ExamServices, ExamStore } from '../services.ts';
-import { type ExamContent, listExamAnswers, listMissedLessons } from './answers.ts';
+import type { ExamViewServices, ExamViewStore } from '../services.ts';
+import { listExamAnswers, listMissedLessons } from './answers.ts';
 
 export const examStatusButton = { action: examActions.status.id(), label: 'View progress' };
 
@@ -34,19 +34,19 @@ export function formatAddedTime({ outageMs, extraMs }: ExamAttempt): string {
 }
 
 /** Returns when the learner's waiting period ends, in epoch milliseconds, or 0 if there is none. */
-export const findRetakeTime = async (learner: number, { exams }: ExamStore): Promise<number> =>
+export const findRetakeTime = async (learner: number, { exams }: ExamViewStore): Promise<number> =>
   Math.max(getWaitingPeriodEnd(await exams.listByLearner(learner)), await exams.getHoldEnd(learner));
 
 export async function describeRetake(
   learner: number,
-  { store, now }: Pick<ExamServices, 'store' | 'now'>,
+  { store, now }: Pick<ExamViewServices, 'store' | 'now'>,
 ): Promise<string> {
   const retakeAt = await findRetakeTime(learner, store);
   return `You can retake the exam ${retakeAt > now() ? `after ${formatTimeTag(retakeAt)}` : 'now'}.`;
 }
 
 /** Summarizes an attempt that has ended. */
-export async function describeExamResult(attempt: ExamAttempt, { exams }: ExamStore): Promise<string> {
+export async function describeExamResult(attempt: ExamAttempt, { exams }: ExamViewStore): Promise<string> {
   if (attempt.voided)
     return `${attempt.cooldownWaiver === 'outage' ? 'Quorum was offline for too long during your exam' : 'An administrator reset your exam'}, so this attempt doesn’t count.`;
   const result = computeExamResult(attempt);
@@ -59,7 +59,7 @@ export async function describeExamResult(attempt: ExamAttempt, { exams }: ExamSt
   return `You scored **${score} points** (likely range: ${low} to ${high}) on ${result.answerCount} questions. The passing score is ${toScaledScore(EXAM_RULES.passMark)}.${earlyNote}`;
 }
 
-type ReportServices = Pick<ExamServices, 'store' | 'now'> & ExamContent;
+type ReportServices = Pick<ExamViewServices, 'store' | 'now' | 'scenarios' | 'learning'>;
 
 /** Reports on an attempt that has ended. */
 export async function buildExamReport(

@@ -5,13 +5,13 @@ import { compact, partition, uniqBy } from 'es-toolkit';
 import { listUnits } from '../../../content/syllabus.ts';
 import { getCurriculum, getLessonQuestions, getUnreadPages, listReadPages } from '../../course/index.ts';
 import type { KnowledgeExam } from '../api.ts';
-import type { ExamContext } from '../services.ts';
+import type { ExamViewContext } from '../services.ts';
 
 /** A topic counts as studied after this many of its questions, after all that the units ask, or after one whole lesson. */
 const MIN_ANSWERED_QUESTIONS = 3;
 
 /** Returns `undefined` if the learner has studied every topic, and has read or answered something from every lesson. */
-export async function describeUnstudied(context: ExamContext): Promise<KnowledgeExam['unstudied']> {
+export async function describeUnstudied(context: ExamViewContext): Promise<KnowledgeExam['unstudied']> {
   const { store, learner, learning } = context;
   const [pageViews, answers] = await Promise.all([
     store.pageViews.listByLearner(learner.id),

@@ -29,7 +29,7 @@ describe.each(['SQLite', 'Postgres'])('certificate keys on %s', (engine) => {
 
   it('keeps one key while a secret is set, mistyped, rotated, lost and found', async () => {
     const { folder, store, open } = await createInstallation();
-    await Promise.all([1, 2, 3].map(() => open().getCurrentKey()));
+    await Promise.all([1, 2, 3].map(() => open().ensureSigningKey()));
     const [plain, ...others] = await store.certificateKeys.list();
     expect(others).toEqual([]);
     const { did, privateKey } = plain!;
@@ -49,13 +49,13 @@ describe.each(['SQLite', 'Postgres'])('certificate keys on %s', (engine) => {
     ];
     expect(contents.some((content) => content.includes(privateKey.split('\n')[1]!))).toBe(false);
 
-    await expect(open().getCurrentKey()).rejects.toThrow(/^SECRET_KEY is missing/);
+    await expect(open().ensureSigningKey()).rejects.toThrow(/^SECRET_KEY is missing/);
     await expect(open('typo').rotateKey()).rejects.toThrow(/^SECRET_KEY is not the key/);
     expect(await store.certificateKeys.list()).toEqual(encrypted);
     await open('b', 'a').encryptKeys();
-    expect((await open('b').getCurrentKey()).did).toBe(did);
+    expect((await open('b').ensureSigningKey()).did).toBe(did);
 
-    const successor = await open('c', 'lost').getCurrentKey();
+    const successor = await open('c', 'lost').ensureSigningKey();
     await open('c').assertSecretFits();
     expect(await open('c').listKeys()).toMatchObject([
       { did, privateKey: undefined },

@@ -5,18 +5,16 @@ import jsQR from 'jsqr';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { createCertificateHttpHandler } from '../../../../src/features/exam/commands/http.ts';
+import type { CertificateView } from '../../../../src/features/exam/jobs.ts';
 import { examImageJob } from '../../../../src/features/exam/jobs.ts';
 import {
   buildSignedCredentialJson,
   getCredentialDetails,
 } from '../../../../src/features/exam/rules/certificate/credential.ts';
-import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/rules/certificate/publication.ts';
 import { verifyCertificateFile } from '../../../../src/features/exam/rules/certificate/verify.ts';
 import { openCertificateKeyStore } from '../../../../src/features/exam/store/key-store.ts';
-import {
-  type CertificateView,
-  layoutCertificate,
-} from '../../../../src/features/exam/views/certificate/image.ts';
+import { layoutCertificate } from '../../../../src/features/exam/views/certificate/image.ts';
+import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/views/certificate/verify.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/render.ts';
 import { PIXEL_PNG } from '../../../contracts/echo.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
@@ -94,7 +92,7 @@ it('still verifies a certificate after its secret is lost, and never hides a lat
     fallbackKey: 'lost',
   });
   Object.assign(group.services, { issuer: successor });
-  expect(json).not.toContain((await successor.getCurrentKey()).did);
+  expect(json).not.toContain((await successor.ensureSigningKey()).did);
   const serve = createCertificateHttpHandler(successor, store.certificates, () => group.now);
   const verifyExternally = () =>
     verifyCredentialIndependently(JSON.parse(json), (url) => serve(new Request(url))!);
@@ -115,12 +113,14 @@ it('rejects a certificate with one byte altered or signed by another issuer [IDE
     );
   }
   expect(await verifyFile(json.replace('Neil', 'Nail'))).toContain('modified after it was signed');
+  const stranger = (await openExamGroup()).services.issuer!;
   expect(
     await verifyFile(
       await buildSignedCredentialJson(
         'Mal',
         { code, serial: 1, at: 0 },
-        (await openExamGroup()).services.issuer!,
+        await stranger.ensureSigningKey(),
+        stranger.url,
       ),
     ),
   ).toContain('doesn’t belong to this issuer');
@@ -252,13 +252,13 @@ it('shows on a public page whether a certificate is valid, revoked or unknown', 
   });
   await store.certificates.saveCredential(
     other.code,
-    await buildSignedCredentialJson('<img src=x>', other, issuer),
+    await buildSignedCredentialJson('<img src=x>', other, await issuer.ensureSigningKey(), issuer.url),
   );
   expect(await openPage(other.code)).toContain('<bdi>&lt;img src=x&gt;</bdi>');
   await store.certificates.revoke(other.code, group.now, false);
   expect(await openPage(other.code)).toMatch(/^200(?!.*img).*Revoked certificate.*revoked on 2026-03-02/s);
 
-  await store.certificateKeys.delete((await issuer.getCurrentKey()).did);
+  await store.certificateKeys.delete((await issuer.ensureSigningKey()).did);
   expect(await openPage(code)).toMatch(/can’t be confirmed.*doesn’t match any key/s);
   await store.learners.erase(await ana.getLearnerId());
   expect(await openPage(code)).toMatch(/^200(?!.*Zoë).*name isn’t stored here/s);

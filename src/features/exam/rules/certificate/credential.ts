@@ -2,11 +2,12 @@
  * Builds an OpenBadgeCredential (1EdTech, Open Badges 3.0, §B.1). It contains only the name that the holder
  * chose, and no account or score.
  */
+
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { UserError } from '../../../../chat/user-error.ts';
-import type { CertificateKeyStore } from '../../store/key-store.ts';
 import type { CertificateRecord } from '../records.ts';
+import type { SigningKey } from './keys.ts';
 import {
   CREDENTIALS_CONTEXT_URL,
   formatIsoTimestampToSecond,
@@ -103,16 +104,8 @@ export function parseCertificateCode(input: string): string | undefined {
 const formatCertificateCode = (digits: string): string => digits.replace(/.{4}(?!$)/g, '$&-');
 
 /** Returns the address of the certificate's public page, or undefined if `PUBLIC_URL` is not set. */
-export const getVerificationPageUrl = ({ url }: CertificateKeyStore, code: string): string | undefined =>
+export const getVerificationPageUrl = (url: string | undefined, code: string): string | undefined =>
   url && `${url}/certificates/${code}`;
-
-/** Says who will be able to verify a certificate, which depends on whether `PUBLIC_URL` is set. */
-export function describeVerifiers(issuer: CertificateKeyStore | undefined): string {
-  if (!issuer) return 'This server can’t issue certificates.';
-  return issuer.url
-    ? 'Anyone can verify your certificate on its public page.'
-    : 'Only people who can reach this server can verify your certificate, because it has no public address.';
-}
 
 export const generateCertificateCode = (): string => formatCertificateCode(randomBytes(8).toString('hex'));
 
@@ -141,11 +134,10 @@ export function parseHolderName(input: string): string {
 export async function buildSignedCredentialJson(
   name: string,
   { code, serial, at }: Pick<CertificateRecord, 'code' | 'serial' | 'at'>,
-  issuer: CertificateKeyStore,
+  key: SigningKey,
+  url: string | undefined,
 ): Promise<string> {
-  const key = await issuer.getCurrentKey();
-  const { url } = issuer;
-  const pageUrl = getVerificationPageUrl(issuer, code);
+  const pageUrl = getVerificationPageUrl(url, code);
   const credential: Omit<BadgeCredential, 'proof'> = {
     '@context': [CREDENTIALS_CONTEXT_URL, OPEN_BADGES_CONTEXT_URL],
     id: URN_PREFIX + code,

@@ -4,7 +4,7 @@
  */
 import { createHash, sign, verify } from 'node:crypto';
 import { base58 } from '@scure/base';
-import { getDidFingerprint, parseDidPublicKey, type SigningKey } from '../../store/key-store.ts';
+import { getDidFingerprint, parseDidPublicKey, type SigningKey } from './keys.ts';
 
 export const CREDENTIALS_CONTEXT_URL = 'https://www.w3.org/ns/credentials/v2';
 export const OPEN_BADGES_CONTEXT_URL = 'https://purl.imsglobal.org/spec/ob/v3p0/context-3.0.3.json';

@@ -8,19 +8,7 @@ import {
 import type { FontWeight } from '../../../../infra/render/fonts.ts';
 import { measureTextWidth, sanitizeLabel } from '../../../../infra/render/text-metrics.ts';
 import { DIAGRAM_WIDTH_PX } from '../../../../infra/render/timeline/frame.ts';
-
-export interface CertificateView {
-  readonly title: string;
-  readonly name: string;
-  /** Four short lines of text. */
-  readonly criteria: readonly string[];
-  readonly date: string;
-  readonly code: string;
-  /** One line that says what the certificate does not prove. */
-  readonly notice: string;
-  /** The address of the verification page. Without one, the seal takes the place of the QR code. */
-  readonly pageUrl?: string;
-}
+import type { CertificateView } from '../../jobs.ts';
 
 const HEIGHT = 740;
 const LEFT = 72;

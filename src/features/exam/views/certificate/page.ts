@@ -1,4 +1,5 @@
 /** The public page at `/certificates/CODE`, where someone without the bot can verify a certificate. */
+
 import { createHash } from 'node:crypto';
 import { tryParseJson } from '@quorum/util';
 import { html, raw } from 'hono/html';
@@ -10,8 +11,7 @@ import {
   UNPROCTORED_NOTICE,
 } from '../../rules/certificate/credential.ts';
 import { formatIsoTimestampToSecond, isDocumentSignedBy } from '../../rules/certificate/proof.ts';
-import type { CertificateRepository } from '../../store/certificates.ts';
-import type { CertificateKeyStore } from '../../store/key-store.ts';
+import type { CertificateKeyViewStore, ExamViewStore } from '../../services.ts';
 
 const STYLE = `
 :root { color-scheme: light dark; font: 1.05rem/1.5 system-ui, sans-serif; }
@@ -51,8 +51,8 @@ const formatDate = (at: number): string => formatIsoTimestampToSecond(at).slice(
 
 /** Creates a function that responds with the page for a code as it appears in the address. */
 export function createVerificationPageHandler(
-  issuer: CertificateKeyStore,
-  certificates: CertificateRepository,
+  issuer: CertificateKeyViewStore,
+  certificates: ExamViewStore['certificates'],
 ) {
   // Checking a signature takes milliseconds, and anyone can request a page. The keys are hashes, so that the
   // cache retains no name after an erasure.

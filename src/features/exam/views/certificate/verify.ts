@@ -1,19 +1,21 @@
-import type { ActionHandler } from '../../../../bot/command.ts';
-import { allowAll, getFormFieldValue, UserError } from '../../../../bot/command.ts';
+/** Looks a certificate up, and says whether it is valid. */
+
+import { requireDefined } from '@quorum/util';
+import { UserError } from '../../../../bot/command.ts';
 import { type FileConstraints, readBinaryAttachment } from '../../../../chat/attachments.ts';
+import type { Form } from '../../../../chat/index.ts';
 import { buttons, type Reply, reply, text } from '../../../../chat/index.ts';
 import { examActions } from '../../actions.ts';
 import { parseCertificateCode } from '../../rules/certificate/credential.ts';
 import { formatIsoTimestampToSecond } from '../../rules/certificate/proof.ts';
-import { buildIssuerKeysAndRevocations } from '../../rules/certificate/publication.ts';
+import type { IssuerKeysAndRevocations } from '../../rules/certificate/publication.ts';
 import {
   createRevokedResult,
   MAX_CERTIFICATE_BYTES,
   verifyCertificateFile,
 } from '../../rules/certificate/verify.ts';
 import type { CertificateRecord } from '../../rules/records.ts';
-import type { ExamContext, ExamServices } from '../../services.ts';
-import type { CertificateKeyStore } from '../../store/key-store.ts';
+import type { CertificateKeyViewStore, ExamViewContext, ExamViewStore } from '../../services.ts';
 
 export const ACCEPTED_CERTIFICATE_FILES: FileConstraints = {
   endings: ['.json', '.png'],
@@ -21,14 +23,14 @@ export const ACCEPTED_CERTIFICATE_FILES: FileConstraints = {
   binary: true,
 };
 
-export function requireCertificateKeyStore({ issuer }: ExamContext): CertificateKeyStore {
+export function requireCertificateKeyStore<Issuer>({ issuer }: { readonly issuer?: Issuer }): Issuer {
   if (!issuer) throw new UserError('Certificates aren’t available because this bot has no signing keys.');
   return issuer;
 }
 
 export async function loadCertificateByCode(
   input: string,
-  { store }: ExamContext,
+  { store }: ExamViewContext,
 ): Promise<CertificateRecord> {
   const code = parseCertificateCode(input);
   if (!code)
@@ -40,7 +42,7 @@ export async function loadCertificateByCode(
   return certificate;
 }
 
-export async function handleVerifyCertificate(input: string, context: ExamContext): Promise<Reply> {
+export async function showVerification(input: string, context: ExamViewContext): Promise<Reply> {
   const replyWithVerdict = async (bytes: Uint8Array) => {
     const issuerDocument = await buildIssuerKeysAndRevocations(
       requireCertificateKeyStore(context),
@@ -68,22 +70,40 @@ export async function handleVerifyCertificate(input: string, context: ExamContex
   );
 }
 
-export const verifyCertificateHandler: ActionHandler<ExamServices, unknown> = {
-  policy: allowAll,
-  ackMode: 'form',
-  form: () => ({
-    action: examActions.verify.id(),
-    title: 'Verify a certificate',
-    submit: 'Verify',
-    fields: [
-      { kind: 'line', name: 'code', label: 'Certificate code', maxLength: 60 },
-      {
-        kind: 'file',
-        name: 'file',
-        label: 'Or upload the certificate file',
-        accepts: ACCEPTED_CERTIFICATE_FILES,
-      },
-    ],
-  }),
-  run: (interaction, context) => handleVerifyCertificate(getFormFieldValue(interaction, 'code'), context),
-};
+export const buildIssuerKeysAndRevocations = async (
+  issuer: CertificateKeyViewStore,
+  certificates: ExamViewStore['certificates'],
+  now: number,
+): Promise<IssuerKeysAndRevocations> => ({
+  keys: (await issuer.listKeys()).map(({ did }) => did),
+  revoked: Object.fromEntries(
+    (await certificates.listRevoked()).map(({ code, revokedAt }) => [
+      code,
+      formatIsoTimestampToSecond(requireDefined(revokedAt, 'the revocation time')),
+    ]),
+  ),
+  asOf: formatIsoTimestampToSecond(now),
+});
+
+/** Says who will be able to verify a certificate, which depends on whether `PUBLIC_URL` is set. */
+export function describeVerifiers(issuer: CertificateKeyViewStore | undefined): string {
+  if (!issuer) return 'This server can’t issue certificates.';
+  return issuer.url
+    ? 'Anyone can verify your certificate on its public page.'
+    : 'Only people who can reach this server can verify your certificate, because it has no public address.';
+}
+
+export const buildVerifyForm = (): Form => ({
+  action: examActions.verify.id(),
+  title: 'Verify a certificate',
+  submit: 'Verify',
+  fields: [
+    { kind: 'line', name: 'code', label: 'Certificate code', maxLength: 60 },
+    {
+      kind: 'file',
+      name: 'file',
+      label: 'Or upload the certificate file',
+      accepts: ACCEPTED_CERTIFICATE_FILES,
+    },
+  ],
+});
