@@ -2,12 +2,12 @@
 FROM node:24-trixie-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
-COPY tools/node tools/node
+COPY bin/node bin/node
 COPY packages packages
 RUN npm ci
 COPY . .
 # Without its build script, Quorum behaves as an installed package, which keeps its caches in its home folder.
-RUN npm run build && npm prune --omit=dev --no-save && rm tools/build.mjs && chmod -R a+rX .
+RUN npm run build && npm prune --omit=dev --no-save && rm -r bin/build && chmod -R a+rX .
 
 FROM node:24-trixie-slim
 # Backups need a pg_dump that is at least as new as the server, which is version 17 in deploy/compose.yaml.

@@ -1,5 +1,5 @@
 /** The memory and compiler settings that can be chosen only when a process starts. The launcher and the load tests share them. */
-import { findNode } from '../tools/runtime.mjs';
+import { findNode } from './runtime.mjs';
 
 /**
  * Environment variables for glibc's malloc. Without them, a server that renders images all day keeps about 150 MB of

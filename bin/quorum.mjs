@@ -7,8 +7,8 @@ import { existsSync, mkdirSync } from 'node:fs';
 import module from 'node:module';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { execNode, exitWithError, findNode, IS_INSTALLED_PACKAGE, PROJECT_ROOT } from '../tools/runtime.mjs';
 import { getMemoryFlags, MALLOC_SETTINGS } from './memory-settings.mjs';
+import { execNode, exitWithError, findNode, IS_INSTALLED_PACKAGE, PROJECT_ROOT } from './runtime.mjs';
 import { getUserDataFolder } from './user-data-folder.mjs';
 
 const MAIN_SCRIPT = join(PROJECT_ROOT, 'dist/bundle/src/main.js');
@@ -29,7 +29,7 @@ if (IS_INSTALLED_PACKAGE) {
   findNode();
   if (!existsSync(MAIN_SCRIPT))
     exitWithError('This package was packed without a build. Create it with `npm run package` in a clone.');
-} else (await import('../tools/build-stamp.mjs')).ensureBuilt();
+} else (await import('./build/stamp.mjs')).ensureBuilt();
 
 // The defaults ./data and ./backups must be the same folders wherever the command is typed. npm deletes an installed
 // package's own folder at every upgrade, so nothing may be kept there.

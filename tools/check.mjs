@@ -3,8 +3,8 @@
  * `npm run check -- content [ARGS…]` runs only the checks of the questions, lessons and glossary.
  */
 import { spawnSync } from 'node:child_process';
+import { execNode, findNode } from '../bin/runtime.mjs';
 import { installMaintenanceTools } from './maintenance/install.mjs';
-import { execNode, findNode } from './runtime.mjs';
 
 const CODE_CHECKS = [
   'tsc -p tsconfig.json',

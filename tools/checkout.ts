@@ -23,7 +23,7 @@ export async function withCheckout<T>(ref: string, use: (root: string) => Promis
     run(PROJECT_ROOT, 'git', 'archive', '--output', join(root, 'tree.tar'), ref);
     run(root, 'tar', '-xf', 'tree.tar');
     run(root, 'npm', 'ci', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error');
-    run(root, process.execPath, 'tools/build.mjs');
+    run(root, 'npm', 'run', '--silent', 'build');
     return await use(root);
   } finally {
     rmSync(root, { recursive: true, force: true });

@@ -18,7 +18,7 @@ const INSPECTOR = '@modelcontextprotocol/inspector@2.19.0';
 const REVISIONS_BY_ERA = { legacy: '2025-11-25', modern: '2026-07-28' };
 const SUBMISSION = JSON.stringify({ problem: 'payments', design: LOST_CHARGE_DESIGN });
 
-execFileSync(process.execPath, ['tools/build.mjs'], { cwd: PROJECT_ROOT, stdio: 'inherit' });
+execFileSync(process.execPath, ['bin/build/index.mjs'], { cwd: PROJECT_ROOT, stdio: 'inherit' });
 const folder = mkdtempSync(join(tmpdir(), 'quorum-inspector-'));
 const server = new BotProcess({
   ...WITHOUT_JAVA,

@@ -1,7 +1,7 @@
 /** `npm run task -- migrations what-changed` generates the next SQLite and Postgres migrations after a table has changed. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, rmSync } from 'node:fs';
-import { findNode } from './runtime.mjs';
+import { findNode } from '../bin/runtime.mjs';
 
 const [name, ...drizzleArgs] = process.argv.slice(2);
 if (!/^\w[\w-]*$/.test(name ?? '')) {

@@ -2,8 +2,9 @@
  * `npm run task -- NAME [ARGS…]` runs one of the tasks that contributors need less often than the npm scripts.
  * `npm run task` lists them. This file is plain JavaScript because the host's Node can be as old as 20.
  */
+
+import { execNode } from '../bin/runtime.mjs';
 import { installMaintenanceTools } from './maintenance/install.mjs';
-import { execNode } from './runtime.mjs';
 
 const runScript = (file) => ['tools/run.mjs', file];
 const runTests = (...args) => [...runScript('node_modules/vitest/vitest.mjs'), 'run', ...args];

@@ -1,19 +1,19 @@
 /** The bundler collects imported style sheets into one file. */
 declare module '*.css';
 
-/** A document's source. List it in `tools/build-stamp.mjs`, so that a change to it causes a build. */
+/** A document's source. List it in `bin/build/stamp.mjs`, so that a change to it causes a build. */
 declare module '*.md' {
   const markdown: string;
   export default markdown;
 }
 
-/** Every scenario's title and presets, sorted by id. `tools/simulator-plugin.mjs` generates it. */
+/** Every scenario's title and presets, sorted by id. `bin/build/simulator-plugin.mjs` generates it. */
 declare module 'virtual:scenario-catalog' {
   const catalog: readonly import('@quorum/sim').ScenarioCatalogEntry[];
   export default catalog;
 }
 
-/** The units' stories, in order. `tools/simulator-plugin.mjs` runs them and draws their pictures. */
+/** The units' stories, in order. `bin/build/simulator-plugin.mjs` runs them and draws their pictures. */
 declare module 'virtual:course-stories' {
   const stories: readonly {
     readonly unitNumber: number;
@@ -32,7 +32,7 @@ declare module 'virtual:simulator-worker' {
   export default fileName;
 }
 
-/** The entries of `adapters/web/pages.json`. `tools/build.mjs` generates it. */
+/** The entries of `adapters/web/pages.json`. `bin/build/index.mjs` generates it. */
 declare module 'virtual:pages' {
   const pages: readonly {
     /** A route pattern, such as `/learn/:lesson`. */

@@ -19,7 +19,8 @@ import { truncateAtSentence } from './text.ts';
 
 /**
  * Discord's OpenAPI description has the permissions as a number, where discord.js has a string. Discord accepts both, and
- * returns a string. See https://github.com/discord/discord-api-spec/issues/11.
+ * returns a string. See https://github.com/discord/discord-api-spec/issues/11 and
+ * tools/findings/discord-clients-disagree-on-command-permissions.sh.
  */
 type CommandBody = Omit<RESTPostAPIChatInputApplicationCommandsJSONBody, 'default_member_permissions'> & {
   default_member_permissions?: number;

@@ -9,7 +9,7 @@ import { DISCORD_LIMITS } from './limits.ts';
 /**
  * Connections to Discord occasionally close in the middle of a call or hang. The discord.js REST client
  * retries after timeouts, ECONNRESET and server errors, but without a delay, and not after “other side
- * closed” (UND_ERR_SOCKET; findings/discordjs-gives-up-on-a-closed-connection.sh). Retries therefore happen
+ * closed” (UND_ERR_SOCKET; tools/findings/discordjs-gives-up-on-a-closed-connection.sh). Retries therefore happen
  * here, beneath that client, which still enforces the rate limits.
  */
 
@@ -23,7 +23,7 @@ export const DISCORD_RETRY_DELAYS_MS: readonly number[] = [100, 300, 1_000, 3_00
 /**
  * Serializes a multipart body to bytes. discord.js passes Node's own FormData, which only some versions of
  * its HTTP client accept, and whichever version loads first is used by every library
- * (findings/discordjs-pictures-need-its-own-undici.sh).
+ * (tools/findings/discordjs-pictures-need-its-own-undici.sh).
  */
 async function serializeFormData(init: Parameters<MakeRequest>[1]): Promise<typeof init> {
   const { body } = init;
@@ -131,7 +131,7 @@ export function createDiscordRestClients(
       handlerSweepInterval: SWEEP_INTERVAL_MS,
       hashSweepInterval: 0,
       // The `rateLimited` event fires only for waits that the client predicted
-      // (findings/discordjs-waits-without-its-event.sh).
+      // (tools/findings/discordjs-waits-without-its-event.sh).
       rejectOnRateLimit(limit) {
         if (limit.sublimitTimeout > 0 || limit.route.startsWith('/interactions')) reportRateLimit(limit);
         return false;
@@ -141,7 +141,7 @@ export function createDiscordRestClients(
   const noGlobalLimit = { globalRequestsPerSecond: Number.POSITIVE_INFINITY };
   const rest = smoothBursts(createClient(createRetryingOptions(getRetryDelaysMs))).setToken(token);
   // The library clears its token after a single 401, even during a Discord incident, which would make every
-  // later post fail (findings/discordjs-forgets-its-token.sh).
+  // later post fail (tools/findings/discordjs-forgets-its-token.sh).
   rest.setToken = () => rest;
   const clients = {
     rest,

@@ -78,7 +78,8 @@ export class McpConversation {
       id: createMcpMessageId(),
       blocks: [text("I'm still working on this.")],
     };
-    // Over HTTP, the signal also aborts once the response has been sent, which must not cancel overdue work.
+    // Over HTTP, the signal also aborts once the response has been sent, which must not cancel overdue work
+    // (tools/findings/mcp-aborts-a-call-that-succeeded.sh).
     const cancellation = new AbortController();
     const cancel = () => cancellation.abort();
     if (call.signal.aborted) cancel();

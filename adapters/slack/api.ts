@@ -77,6 +77,7 @@ export function createSlackApiClients(
     // The rate limiter queues calls per method. A shared concurrency limit would let one blocked method stall
     // the others.
     maxRequestConcurrency: Number.POSITIVE_INFINITY,
+    // So would the client's own wait after a 429 (tools/findings/slack-limit-on-one-method-stops-all.sh).
     rejectRateLimitedCalls: true,
     ...(apiUrl && { slackApiUrl: apiUrl }),
   };

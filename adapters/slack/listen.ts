@@ -117,6 +117,7 @@ function deferEventAcks(app: App): void {
     // Acknowledge events that no listener needed to answer.
     await acknowledge();
   };
-  // The receiver logs the error.
+  // The receiver logs the error. If this handler resolved, Bolt would acknowledge an event that it failed to authorize
+  // (tools/findings/bolt-acknowledges-what-it-cannot-authorize.sh).
   app.error((error) => Promise.reject(error));
 }

@@ -185,7 +185,8 @@ export function createSlackSocketReceiver(options: {
       logger,
       installerOptions: {
         clientOptions: {
-          // By default the backoff keeps growing, and reaches 15 minutes after an hour offline.
+          // By default the backoff keeps growing, and reaches 15 minutes after an hour offline
+          // (tools/findings/slack-socket-reconnects-ever-later.sh).
           retryConfig: { forever: true, minTimeout: 500, factor: 1.5, maxTimeout: 20_000 },
           ...(options.apiUrl && { slackApiUrl: options.apiUrl }),
         },

@@ -37,7 +37,7 @@ export async function runCliProgram(
   }
 }
 
-/** Before Node 22, better-sqlite3 13 crashes without a message. The npm scripts use a newer one (see tools/node). */
+/** Before Node 22, better-sqlite3 13 crashes without a message. The npm scripts use a newer one (see bin/node). */
 function assertSupportedNodeVersion(version: string): void {
   if (Number.parseInt(version, 10) < 22)
     throw new ConfigError(

@@ -146,7 +146,8 @@ export class GradingThreadPool {
     // A thread that fails to start must not crash the process. Waiting tasks are rejected, and the next task
     // creates a new pool.
     pool.on('error', (error: Error) => {
-      // This is just the response to a task that was canceled at the same moment.
+      // This is just the response to a task that was canceled at the same moment
+      // (tools/findings/piscina-abort-after-answer-is-a-pool-error.sh).
       if (error.message?.startsWith('Unexpected message from Worker')) return;
       if (this.#pool === pool) this.#pool = undefined;
       void pool.destroy();

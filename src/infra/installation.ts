@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { projectRoot } from './content-loader.ts';
 
-/** The package leaves out the build script. tools/runtime.mjs makes the same test. */
-export const IS_INSTALLED_PACKAGE = !existsSync(join(projectRoot, 'tools/build.mjs'));
+/** The package leaves out the build script. bin/runtime.mjs makes the same test. */
+export const IS_INSTALLED_PACKAGE = !existsSync(join(projectRoot, 'bin/build/index.mjs'));
 
 /** Holds files that can be created again at any time. It may be missing or read-only. bin/quorum.mjs chooses it. */
 export const CACHE_FOLDER = process.env.QUORUM_CACHE_DIR ?? join(projectRoot, 'node_modules/.cache');

@@ -9,7 +9,7 @@ const STALL_TIMEOUT_MS = MINUTE_MS + 5_000;
  *
  * This switches the process to UTC. node-cron does date arithmetic in the process's time zone even when it is given a
  * `timezone`, so it would stop for the hour that repeats when daylight saving time ends
- * (findings/node-cron-skips-the-repeated-hour.sh). Code that needs the host's time zone must read it before this call.
+ * (tools/findings/node-cron-skips-the-repeated-hour.sh). Code that needs the host's time zone must read it before this call.
  *
  * @returns A function that stops the ticks.
  */

@@ -24,7 +24,7 @@ export const projectRoot = findProjectRoot();
  */
 export function buildIfStale(): void {
   // The progress goes to stderr, because stdout may carry JSON.
-  execFileSync(process.execPath, [join(projectRoot, 'tools/build.mjs'), '--if-stale'], {
+  execFileSync(process.execPath, [join(projectRoot, 'bin/build/index.mjs'), '--if-stale'], {
     stdio: ['ignore', 2, 2],
   });
   isBuildChecked = true;

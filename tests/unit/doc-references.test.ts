@@ -1,4 +1,4 @@
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { isProjectCommand, listDocumentedCommands } from '../support/processes/doc-commands.ts';
@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, '../..');
 
 /** The link checker reads only Markdown, but error messages, comments and config files point to the docs too. */
 const FILES = [
-  '{src,packages,adapters,bench,tools}/**/*.{ts,mjs,java,yaml}',
+  '{bin,src,packages,adapters,bench,tools}/**/*.{ts,mjs,java,yaml}',
   'deploy/*',
   '.env.example',
   'compose.yaml',
@@ -25,6 +25,16 @@ it('mentions only documentation files that exist', () => {
       .map(([docPath]) => `${file} mentions ${docPath}`),
   );
   expect(missing).toEqual([]);
+});
+
+it('keeps a script in tools/findings exactly if a workaround cites it', () => {
+  const cited = globSync([...FILES, '.npmrc', 'tests/support/**/*.ts'], {
+    cwd: root,
+    exclude: [INSTALLED_TOOLS],
+  }).flatMap(
+    (file) => readFileSync(join(root, file), 'utf8').match(/(?<=tools\/findings\/)[\w-]+\.sh/g) ?? [],
+  );
+  expect(new Set(cited)).toEqual(new Set(readdirSync(join(root, 'tools/findings'))));
 });
 
 it('shows only shell commands that `npm run test:full -- tests/docs` can run, or that have an excuse', () => {

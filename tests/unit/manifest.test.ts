@@ -8,8 +8,8 @@ const root = join(import.meta.dirname, '../..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
 const { dependencies } = JSON.parse(read('package.json'));
 
-/** The code that the server and the command line run. */
-const RUNTIME_FILES = '{bin,src,adapters,scenarios,content,packages/*/src}/**/*.{ts,mjs}';
+/** The code that the server and the command line run. The package leaves out bin/build. */
+const RUNTIME_FILES = ['bin/*.mjs', '{src,adapters,scenarios,content,packages/*/src}/**/*.{ts,mjs}'];
 
 /** These match the ways to load a package. An import of types alone loads nothing. */
 const LOAD_PATTERNS = [

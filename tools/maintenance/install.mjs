@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { exitWithError, PROJECT_ROOT } from '../runtime.mjs';
+import { exitWithError, PROJECT_ROOT } from '../../bin/runtime.mjs';
 
 const FOLDER = join(PROJECT_ROOT, 'tools/maintenance');
 const INSTALLED_LOCK_FILE = join(FOLDER, 'node_modules/.installed-lock');

@@ -89,7 +89,7 @@ export class DiscordShard {
     this.#isStopped = true;
     clearInterval(this.#timer);
     // The library's `destroy` discards the session and does not stop a shard that is between connections
-    // (findings/discordjs-destroyed-shard-connects-again.sh). So we close the socket directly and block
+    // (tools/findings/discordjs-destroyed-shard-connects-again.sh). So we close the socket directly and block
     // reconnection forever.
     const { connection } = this.#socket as unknown as { connection: Socket | null };
     // Close codes 1000 and 1001 end the session. Codes 4000 to 4999 are for private use and leave it

@@ -41,7 +41,7 @@ const summarizePreset = ({ title, description, mutant }: PresetSummary): PresetS
   ...(mutant !== undefined && { mutant }),
 });
 
-/** @public `tools/simulator-plugin.mjs` calls it at build time. */
+/** @public `bin/build/simulator-plugin.mjs` calls it at build time. */
 export const createCatalogEntry = ({
   id,
   title,

@@ -41,7 +41,7 @@ const body = {
 };
 type IdleMetrics = RunMetrics<typeof metrics, typeof createMetricsCollector>;
 
-// The compiler checks the type assertions and every `@ts-expect-error`, so they fail in `npm run check`.
+// `npm run check` doesn't type-check tests, so only an editor or `tsc` on this file checks the type assertions.
 describe('the type of a run’s metrics', () => {
   it('comes from the counters and the collector, and is optional where a run can omit the metric', () => {
     const scenario = defineScenario({ ...info, ...body });

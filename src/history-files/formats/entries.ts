@@ -1,6 +1,6 @@
 /**
  * Splits an EDN or JSON file into its top-level maps and parses them. Neither parser reports positions, and edn-data
- * accepts unbalanced brackets, so the boundaries are found here first.
+ * accepts unbalanced brackets (tools/findings/edn-data-accepts-malformed-input.sh), so the boundaries are found here first.
  */
 
 import type { OperationValue } from '@quorum/sim';

@@ -136,7 +136,7 @@ function startPolling(
   const poll = async () => {
     for (const { name, state } of (await boss.getDb().executeSql(UNFINISHED_JOBS_SQL)).rows) {
       // A permanently failed job would block its ordering key forever, even though the dead-letter queue has
-      // a copy.
+      // a copy (tools/findings/pg-boss-dead-letter-still-blocks-its-key.sh).
       if (state === 'failed') await boss.getDb().executeSql(`delete from pgboss.job where state = 'failed'`);
       else if (state === 'active') await boss.supervise(name);
       else for (const worker of workers.get(name) ?? []) boss.notifyWorker(worker);

@@ -24,7 +24,7 @@ export interface ModelSource {
 export class ModelSetupError extends Error {}
 
 /** Holds the `package.json` and the lockfile that pin the runtime's versions and integrity hashes. */
-export const RUNTIME_MANIFEST_FOLDER = join(projectRoot, 'tools/model-runtime');
+export const RUNTIME_MANIFEST_FOLDER = join(projectRoot, 'src/infra/embeddings/runtime');
 
 export const getRuntimeFolder = (modelFolder: string): string => join(modelFolder, 'runtime');
 

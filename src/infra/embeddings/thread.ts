@@ -26,7 +26,7 @@ export async function startEmbeddingThread(
   onFailure: (error: Error) => void,
 ): Promise<EmbeddingThread> {
   // ONNX Runtime otherwise stores a device ID and reports usage to Microsoft. Native code sees only the main thread's
-  // environment, so this can't be set in the worker (findings/onnxruntime-node-enables-telemetry.sh).
+  // environment, so this can't be set in the worker (tools/findings/onnxruntime-node-enables-telemetry.sh).
   process.env.ORT_DISABLE_TELEMETRY = '1';
   const lock = new NativeCallLock();
   const workerData: EmbeddingWorkerData = {

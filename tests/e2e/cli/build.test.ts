@@ -9,7 +9,7 @@ import { beforeEach, expect, it, onTestFinished } from 'vitest';
 /** Runs the launcher in a copy of the built clone, which has new modification times and no bundler. */
 import { getBuiltPath } from '../../../src/lib/built-path.ts';
 
-const COPIED = '{adapters,bin,content,docs,migrations,packages,scenarios,src,tools,web,*.json}';
+const COPIED = '{adapters,bin,content,docs,migrations,packages,scenarios,src,web,*.json}';
 
 let clone: string;
 beforeEach(() => {
@@ -66,7 +66,7 @@ it.each([
     "exports.build = () => { throw new Error(['GOMEMLIMIT', 'GOGC'].map((name) => name + '=' + process.env[name]).join(' ')); };",
   );
   write('host.cjs', `require('node:os').totalmem = process.constrainedMemory = () => ${bytes};`);
-  const args = ['--require=./host.cjs', 'tools/build.mjs'];
+  const args = ['--require=./host.cjs', 'bin/build/index.mjs'];
   expect(spawnSync(process.execPath, args, { cwd: clone, encoding: 'utf8' }).stderr).toContain(expected);
 });
 

@@ -63,7 +63,7 @@ async function launchFirefox(executablePath: string): Promise<Browser> {
     firefoxUserPrefs: { 'ui.prefersReducedMotion': 1 },
   });
   // Playwright sets the color scheme of every new context with a command that Firefox ESR 153 lacks, and has no option
-  // to skip it. This replaces the command with one that does nothing.
+  // to skip it (tools/findings/playwright-cannot-open-a-page-in-firefox-esr.sh). This replaces it with one that does nothing.
   const connection = Reflect.get(browser, '_connection').toImpl(browser)._connection;
   const send = connection.rawSend.bind(connection);
   connection.rawSend = (message: { method: string }) =>

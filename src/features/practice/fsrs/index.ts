@@ -53,6 +53,7 @@ export function createFsrsMemoryModel(
     scheduleCard(card, now, grade) {
       // The library counts UTC dates, so we give it only the number of local days since the last answer. A
       // last answer in the future came from a wrong clock and counts as today.
+      // See tools/findings/ts-fsrs-days-begin-at-midnight-utc.sh.
       const elapsedDays =
         card?.lastReview == null ? 0 : Math.max(0, days.countDaysBetween(card.lastReview, now));
       const at = new Date(elapsedDays * DAY_MS);

@@ -31,7 +31,7 @@ export function createPostgresDatabase(url: string): Database {
         return new DatabaseConnection(driver).lendTo(work);
       }),
     // drizzle's `transaction()` is not used, because it does not reveal whether the commit was sent, and because a failed
-    // rollback would hide the original error (findings/drizzle-rollback-hides-error.sh).
+    // rollback would hide the original error (tools/findings/drizzle-rollback-hides-error.sh).
     transaction: (work, options) =>
       run(async (driver, beforeCommit) => {
         await driver.execute(sql`begin`);

@@ -66,7 +66,7 @@ export function createSqliteDatabase(client: SqliteClient, purger?: Purger): Dat
     );
 
   // drizzle's `transaction()` always sends a rollback. After a full disk SQLite has already rolled back, so that
-  // statement fails and its error hides the real one (findings/drizzle-rollback-hides-error.sh).
+  // statement fails and its error hides the real one (tools/findings/drizzle-rollback-hides-error.sh).
   async function runTransaction<T>(work: (tx: Transaction) => PromiseLike<T>): Promise<T> {
     await driver.execute(sql`begin immediate`);
     try {

@@ -48,7 +48,7 @@ export async function openSqlite(
     const purger = client.memory ? undefined : createPurger(client, runExclusively);
     const database = createSqliteDatabase(client, purger);
     // A migration that rebuilds a table drops the old one, which would cascade to the tables that refer to it. Foreign
-    // keys cannot be turned off inside its transaction (findings/drizzle-migration-empties-child-tables.sh).
+    // keys cannot be turned off inside its transaction (tools/findings/drizzle-migration-empties-child-tables.sh).
     client.pragma('foreign_keys = OFF');
     await initialize(database);
     client.pragma('foreign_keys = ON');

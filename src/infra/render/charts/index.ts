@@ -24,5 +24,5 @@ export const charts: Readonly<Record<keyof ChartViews, Spec>> = {
 };
 
 // Vega-Lite adds `toJSON` to every Set and no longer needs it here
-// (findings/vega-lite-keeps-discordjs-from-loading.sh).
+// (tools/findings/vega-lite-keeps-discordjs-from-loading.sh).
 Reflect.deleteProperty(Set.prototype, 'toJSON');

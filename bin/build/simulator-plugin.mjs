@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { PROJECT_ROOT } from './runtime.mjs';
+import { PROJECT_ROOT } from '../runtime.mjs';
 
 /**
  * Defines the modules `virtual:scenario-catalog`, `virtual:course-stories` and `virtual:simulator-worker` (see the client's
@@ -54,8 +54,8 @@ export const simulatorPlugin = {
 
 /** Drawing the pictures here saves every visitor from downloading Vega and running a simulation for each unit. */
 async function drawCourseStories({ explainPreset }, addFile) {
-  const { listUnits } = await import('../src/content/syllabus.ts');
-  const { renderPictureSvg } = await import('../web/simulator/picture-svg.ts');
+  const { listUnits } = await import('../../src/content/syllabus.ts');
+  const { renderPictureSvg } = await import('../../web/simulator/picture-svg.ts');
   const stories = [];
   for (const [i, { simulation, secondSimulation }] of listUnits().entries())
     for (const story of [simulation, secondSimulation].filter(Boolean)) {

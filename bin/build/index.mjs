@@ -2,8 +2,8 @@
  * Bundles the server into dist/bundle and the web client into dist/page. Loading a hundred bundled
  * files instead of a thousand modules halves the startup time. Types are checked by `npm run check`, not here.
  *
- *   node tools/build.mjs              Build everything.
- *   node tools/build.mjs --if-stale   Build only if a source has changed since the last successful build.
+ *   node bin/build/index.mjs              Build everything.
+ *   node bin/build/index.mjs --if-stale   Build only if a source has changed since the last successful build.
  */
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
@@ -11,6 +11,8 @@ import { totalmem } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { execNode, PROJECT_ROOT } from '../runtime.mjs';
+import { simulatorPlugin } from './simulator-plugin.mjs';
 import {
   computeDigest,
   computeFingerprint,
@@ -20,9 +22,7 @@ import {
   listSources,
   requireBundler,
   STAMP_FILE,
-} from './build-stamp.mjs';
-import { execNode, PROJECT_ROOT } from './runtime.mjs';
-import { simulatorPlugin } from './simulator-plugin.mjs';
+} from './stamp.mjs';
 
 /** Files that are loaded by path at run time instead of being imported. */
 const ENTRY_POINTS = [
@@ -61,7 +61,7 @@ const precompiledCharts = {
   name: 'precompiled-charts',
   setup(build) {
     build.onLoad({ filter: /[\\/]src[\\/]infra[\\/]render[\\/]charts[\\/]index\.ts$/ }, async () => {
-      const specs = Object.entries(await import('../src/infra/render/charts/index.ts'));
+      const specs = Object.entries(await import('../../src/infra/render/charts/index.ts'));
       return {
         contents: specs.map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`).join('\n'),
       };

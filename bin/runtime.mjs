@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 export const PROJECT_ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /** Whether npm installed this copy from a tarball, which leaves out the build script. Otherwise, it is a clone. */
-export const IS_INSTALLED_PACKAGE = !existsSync(join(PROJECT_ROOT, 'tools/build.mjs'));
+export const IS_INSTALLED_PACKAGE = !existsSync(join(PROJECT_ROOT, 'bin/build/index.mjs'));
 
 /** Prints one line and exits with status 1. */
 export function exitWithError(message) {
@@ -18,7 +18,7 @@ export function exitWithError(message) {
 }
 
 /**
- * Returns the path of a recent enough Node: the current one, or in a clone, the one that tools/node installs.
+ * Returns the path of a recent enough Node: the current one, or in a clone, the one that bin/node installs.
  * Exits with status 1 if there is neither.
  */
 export function findNode() {
@@ -40,7 +40,7 @@ export function findNode() {
   const node = join(PROJECT_ROOT, 'node_modules', packageName, isWindows ? 'bin/node.exe' : 'bin/node');
   if (!existsSync(node))
     exitWithError(`${requirement} \`npm ci --include=dev\` installs one on most systems.`);
-  // npm 10 removes the link that puts this Node on the PATH of npm scripts (findings/npm-10-unlinks-a-command.sh).
+  // npm 10 removes the link that puts this Node on the PATH of npm scripts (tools/findings/npm-10-unlinks-a-command.sh).
   const link = join(PROJECT_ROOT, 'node_modules/.bin/node');
   if (!isWindows && !existsSync(link)) {
     rmSync(link, { force: true });

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { exitWithError, findNode, PROJECT_ROOT } from './runtime.mjs';
+import { exitWithError, findNode, PROJECT_ROOT } from '../runtime.mjs';
 
 /** Holds the fingerprint of the sources from which dist/ was last built successfully. */
 export const STAMP_FILE = join(PROJECT_ROOT, 'dist/.stamp');
@@ -21,8 +21,8 @@ const UNBUNDLED_FOLDER =
 const OTHER_INPUTS = [
   'content/syllabus.yaml',
   'docs/reference/problem-format.md',
-  'tools/build.mjs',
-  'tools/simulator-plugin.mjs',
+  'bin/build/index.mjs',
+  'bin/build/simulator-plugin.mjs',
   'tsconfig.json',
   'package.json',
   'package-lock.json',
@@ -90,7 +90,7 @@ export function ensureBuilt() {
   requireBundler();
   // Build output goes to stderr, because stdout may carry JSON or the MCP protocol.
   const stdio = ['ignore', process.stderr, process.stderr];
-  const args = [join(PROJECT_ROOT, 'tools/build.mjs'), '--if-stale'];
+  const args = [join(PROJECT_ROOT, 'bin/build/index.mjs'), '--if-stale'];
   const { status, signal } = spawnSync(findNode(), args, { stdio });
   // The kernel sends SIGKILL when memory runs out, and V8 aborts when its heap is full.
   if (signal === 'SIGKILL' || signal === 'SIGABRT') exitWithError(KILLED_BUILD_MESSAGE);
