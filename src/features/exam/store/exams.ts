@@ -6,7 +6,19 @@
 import { DAY_MS } from '@quorum/util';
 import { and, type Column, desc, eq, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
 import { learnerTables, lockLearners } from '../../../infra/db/repositories/learners.ts';
-import { bindSqlInteger, type Database, type DatabaseConnection, equalsPlaceholder, fetchFirstRow, fetchFirstRowOrThrow, hasRows, lockRows, pipelineQueries, prepareQuery, type RowOf } from '../../../infra/db/sql/index.ts';
+import {
+  bindSqlInteger,
+  type Database,
+  type DatabaseConnection,
+  equalsPlaceholder,
+  fetchFirstRow,
+  fetchFirstRowOrThrow,
+  hasRows,
+  lockRows,
+  pipelineQueries,
+  prepareQuery,
+  type RowOf,
+} from '../../../infra/db/sql/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { findCurrentDesignAttempt } from '../rules/eligibility.ts';
 import type { DesignAttempt, ExamAttempt, ExamAttemptChange } from '../rules/records.ts';
@@ -14,7 +26,6 @@ import { examTables } from './exam-tables.ts';
 import { selectExamHolds } from './holds.ts';
 import { queueExamNotice } from './notices.ts';
 import { selectDailyQuestions, selectPracticeQuestions, selectRevealingPosts } from './seen-questions.ts';
-import { dailyAnswerTables, dailyPostTables } from '../../daily/store/tables.ts';
 
 export type ExamRepository = ReturnType<typeof createExamRepository>;
 

@@ -2,9 +2,9 @@
 
 import { and, eq, gte, inArray, isNotNull, lte, or, sql } from 'drizzle-orm';
 import { chooseByDialect, type DatabaseConnection } from '../../../infra/db/sql/index.ts';
+import { dailyAnswerTables, dailyPostTables } from '../../daily/store/tables.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { sessionTables } from '../../practice/store/sessions.ts';
-import { dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 
 type QuestionQuery = PromiseLike<{ question: string | null }[]>;
