@@ -1,10 +1,10 @@
 /** Looks a certificate up, and says whether it is valid. */
 
 import { requireDefined } from '@quorum/util';
-import { UserError } from '../../../../bot/command.ts';
 import { type FileConstraints, readBinaryAttachment } from '../../../../chat/attachments.ts';
 import type { Form } from '../../../../chat/index.ts';
 import { buttons, type Reply, reply, text } from '../../../../chat/index.ts';
+import { UserError } from '../../../../chat/user-error.ts';
 import { examActions } from '../../actions.ts';
 import { parseCertificateCode } from '../../rules/certificate/credential.ts';
 import { formatIsoTimestampToSecond } from '../../rules/certificate/proof.ts';
