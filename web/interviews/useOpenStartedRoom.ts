@@ -1,34 +1,50 @@
 import { difference } from 'es-toolkit/array';
 import { useEffect, useRef } from 'react';
-import { useLocation } from 'wouter';
-import { useShallow } from 'zustand/react/shallow';
+import { useLocation, useParams } from 'wouter';
 import type { WebChatMessage } from '../../adapters/web/wire.ts';
 import { listButtons } from '../chat/MessageBlock.tsx';
-import { useChatStore } from '../chat/store.ts';
+import { isPrivateChannel, useChatStore } from '../chat/store.ts';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { interviewApi } from './api.ts';
-
-/** A card has More for as long as its lobby is open. A private copy of it isn't kept up to date. */
-const listOpenLobbyIds = (messages: readonly WebChatMessage[]): number[] =>
-  messages
-    .filter(({ to }) => to === undefined)
-    .flatMap(listButtons)
-    .flatMap(({ action }) => /^mock:lobby-more:(\d+)$/.exec(action)?.[1] ?? [])
-    .map(Number);
 
 /** Takes someone who waits in chat to the room when their interview starts, as the waiting room would. */
 export function useOpenStartedRoom(): void {
   const [, navigate] = useLocation();
-  const openIds = useChatStore(useShallow(({ messages }) => listOpenLobbyIds([...messages.values()])));
-  const earlierIds = useRef(openIds);
+  const { thread: openThread } = useParams<{ thread?: string }>();
+  // This ignores what SWR has cached, which may list a lobby whose room the user has just left.
+  const earlierIds = useRef<readonly number[]>([]);
+  const { data, mutate } = interviewApi.useQuery(
+    'mock/own-lobbies',
+    {},
+    {
+      ...ALWAYS_RELOAD,
+      onSuccess({ lobbies }) {
+        const openIds = lobbies.map(({ id }) => id);
+        for (const lobbyId of difference(earlierIds.current, openIds))
+          interviewApi.call('mock/lobby', { lobbyId }).then(
+            ({ roomId, role, isHeldInChat }) => {
+              if (roomId && role !== 'onlooker' && !isHeldInChat) navigate(`/interviews/${roomId}`);
+            },
+            // A lobby that closed unused has no room, and otherwise the thread still links to it.
+            () => undefined,
+          );
+        earlierIds.current = openIds;
+      },
+    },
+  );
+
+  // Joining or starting a lobby changes its card's buttons. A private copy of the card isn't kept up to date.
+  const mayBeCard = ({ id, to, channel, thread }: WebChatMessage) =>
+    data?.lobbies.some(({ cardId }) => cardId === id) ||
+    (to === undefined && !isPrivateChannel(channel) && (thread === undefined || thread === openThread));
+  const actions = useChatStore(({ messages }) =>
+    [...messages.values()]
+      .filter(mayBeCard)
+      .flatMap(listButtons)
+      .map(({ action }) => action)
+      .join(),
+  );
   useEffect(() => {
-    for (const lobbyId of difference(earlierIds.current, openIds))
-      interviewApi.call('mock/lobby', { lobbyId }).then(
-        ({ roomId, role, isHeldInChat }) => {
-          if (roomId && role !== 'onlooker' && !isHeldInChat) navigate(`/interviews/${roomId}`);
-        },
-        // A lobby that closed unused has no room, and otherwise the thread still links to it.
-        () => undefined,
-      );
-    earlierIds.current = openIds;
-  }, [openIds, navigate]);
+    if (actions) void mutate();
+  }, [actions, mutate]);
 }

@@ -342,6 +342,11 @@ export type InterviewApi = {
     };
     output: LobbyInput;
   };
+  /** The open lobbies on which the user has a seat, with the IDs of their cards' messages. */
+  'mock/own-lobbies': {
+    input: NoInput;
+    output: { readonly lobbies: readonly { readonly id: number; readonly cardId?: string }[] };
+  };
   'mock/lobby': { input: LobbyInput; output: WaitingRoom };
   'mock/lobby-sheet': { input: LobbyInput; output: { readonly pages: readonly SheetPage[] } };
   'mock/lobby-join': { input: LobbyInput; output: NoInput };

@@ -185,6 +185,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/interviewer': { action: 'resume' },
     'mock/interviews': NO_INPUT,
     'mock/invite': NO_INPUT,
+    'mock/own-lobbies': NO_INPUT,
     'mock/model-answer': { problem: 'payments' },
     'mock/sketch': { problem: 'payments' },
     'mock/finish-sketch': { problem: 'payments', pointIds: [] },

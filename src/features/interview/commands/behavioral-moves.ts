@@ -21,11 +21,12 @@ import {
   shareMoveInThread,
   UNREAD_TEXT_NOTICE,
 } from '../card/thread.ts';
-import { presentDesign } from '../flows/amazon-handover.ts';
+import { publishDesignOpening } from '../flows/amazon-handover.ts';
 import { recordAction } from '../flows/attendance.ts';
 import { saveMove, saveMoveAndRespond } from '../flows/behavioral-turn.ts';
+import { revealGuideInChat } from '../flows/guide.ts';
 import { findModel } from '../language-model/behavioral.ts';
-import { showEndOnCard } from '../lobby/advance.ts';
+import { publishEndOnCard } from '../lobby/advance.ts';
 import { parseTypedControl } from '../parsing/typed-controls.ts';
 import {
   findOpenModelFollowUp,
@@ -56,7 +57,7 @@ import {
   buildRoundButtons,
   createStoryFeedbackButton,
 } from '../views/behavioral.ts';
-import { buildInterviewerGuide, createGuideReply } from '../views/guide.ts';
+import { createGuideReply } from '../views/guide.ts';
 import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
 import { canReadAnswer } from '../whiteboard/sketch.ts';
 
@@ -69,20 +70,23 @@ const TIMED_PAUSE_TEXT =
   'The time for the stories can’t be paused, but running late only means fewer follow-ups. The design keeps all of its time, and I’ll keep this round open for a day.';
 
 /** Updates the cards, and returns what is left to say. With a partner, the card has the question. */
-async function presentMove(
+async function publishMove(
   round: BehavioralRound,
   replyText: string,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
   const { state, partner } = round;
-  if (state.isEnded) await showEndOnCard(round, context);
+  if (state.isEnded) await publishEndOnCard(round, context);
   const isListening = replyText === LISTENING_TEXT;
   // The web app presses Done right after sending an answer, so the card must still have that button.
   const keepsCard = isListening && round.channelRef.platform === 'page';
   const unposted = hasCard(round) && !keepsCard ? await syncRoundCard(round, context) : [];
   const words = replyText === '' ? [] : [isListening ? markChatOnly(text(replyText)) : text(replyText)];
   if (state.amazon?.interviewId !== undefined)
-    return [...(partner ? unposted : words), ...(await presentDesign(state.amazon.interviewId, context))];
+    return [
+      ...(partner ? unposted : words),
+      ...(await publishDesignOpening(state.amazon.interviewId, context)),
+    ];
   if (!partner) return [...words, ...(state.isEnded ? buildEndBlocks(round) : buildRoundButtons(round))];
   return state.isEnded || replyText === formatCurrentPrompt(state) ? unposted : [...words, ...unposted];
 }
@@ -98,7 +102,7 @@ export async function playRoundMove(
   const { round, replyText } = await saveMoveAndRespond(before.id, move, context);
   // A form's contents are visible only to the sender, so the reply repeats them.
   const echo = move.type === 'answer' ? [text(formatBlockquote(move.text.trim()))] : [];
-  const response = reply(...echo, ...(await presentMove(round, replyText, context)));
+  const response = reply(...echo, ...(await publishMove(round, replyText, context)));
   // A round that has moved to a direct message must not be answered under the buttons that it left behind.
   const isElsewhere =
     context.chatEvent.private ||
@@ -106,20 +110,20 @@ export async function playRoundMove(
     (round.channelRef.isDirect && !context.channelRef.isDirect);
   if (!before.partner && !(isElsewhere && (await isStillInChannel(round.channelRef, context))))
     return response;
-  const guide = isPartner ? await buildNextGuide(round, context) : [];
+  const guide = isPartner ? await revealNextGuide(round, context) : [];
   if (guide.length > 0 && response.blocks.length === 0) return createGuideReply(round, ...guide);
   return shareMoveInThread(round, response, context, guide);
 }
 
 /** After an Amazon round's stories, the partner goes straight on to the design's guide. */
-async function buildNextGuide(round: BehavioralRound, context: InterviewContext): Promise<MessageBlock[]> {
+async function revealNextGuide(round: BehavioralRound, context: InterviewContext): Promise<MessageBlock[]> {
   const { isEnded, amazon } = round.state;
   if (amazon?.interviewId === undefined) return isEnded ? [] : buildPartnerGuide(round, context);
   const record = await loadInterview(amazon.interviewId, context);
   const canRead =
     (await findOwnParticipant(record.id, context)) &&
     (await canReadAnswer(requireInterviewProblem(record), context));
-  return canRead ? buildInterviewerGuide(record, context) : [];
+  return canRead ? revealGuideInChat(record, context) : [];
 }
 
 /** Frees a partner's seat. The rest of the panel goes on, or else Quorum does. */
@@ -140,7 +144,7 @@ export async function leaveRound(before: BehavioralRound, context: InterviewCont
       await context.store.behavioralRounds.addPartner(id, context.learner.id, context.now());
       return saved;
     });
-    blocks.push(...(await presentMove(round, replyText, context)));
+    blocks.push(...(await publishMove(round, replyText, context)));
   }
   await postInInterviewThread(before, { blocks, dedupeKey: `left-${id}-${context.learner.id}` }, context);
   return hasPanel
@@ -226,10 +230,10 @@ async function handleText(
     { type: 'partial-answer', text: message },
     context,
   );
-  if (receipt !== '') return reply(...(await presentMove(heard, receipt, context)));
+  if (receipt !== '') return reply(...(await publishMove(heard, receipt, context)));
   if (heard.state.pendingKey === eventKey) await context.sleep(REPLY_DELAY_MS);
   const pause = { type: 'pause', messageKey: eventKey } as const;
   const pauseContext = { ...context, eventKey: `${eventKey} answered` };
   const { round: updated, replyText } = await saveMoveAndRespond(round.id, pause, pauseContext);
-  return replyText === '' ? EMPTY_REPLY : reply(...(await presentMove(updated, replyText, context)));
+  return replyText === '' ? EMPTY_REPLY : reply(...(await publishMove(updated, replyText, context)));
 }

@@ -34,7 +34,7 @@ import {
   roundPartnerPolicy,
   storyFeedbackPolicy,
 } from './policies.ts';
-import { showStatus } from './status.ts';
+import { offerRoundControls } from './status.ts';
 
 export const completePrinciple = (input: string): SelectOption[] =>
   searchPrinciples(input).map(({ name }) => ({ value: toPrincipleSlug(name), label: name }));
@@ -87,7 +87,7 @@ export const behavioralHandlers: ActionHandlers<
   'star-private': { policy: roundAnswerPolicy, ackMode: 'private', run: withRound(moveRoundToPrivate) },
   'star-join': { policy: joinRoundPolicy, ackMode: 'reply', run: withRound(joinRound) },
   'star-leave': { policy: roundPartnerPolicy, ackMode: 'private', run: withRound(leaveRound) },
-  'star-more': { policy: roundControlPolicy, ackMode: 'private', run: withRound(showStatus) },
+  'star-more': { policy: roundControlPolicy, ackMode: 'private', run: withRound(offerRoundControls) },
   'star-guide': { policy: roundPartnerPolicy, ackMode: 'private', run: withRound(showPartnerGuide) },
   'star-refresh': {
     policy: roundPartnerPolicy,

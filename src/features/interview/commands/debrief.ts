@@ -35,16 +35,16 @@ import { buildDebriefDrawingBlocks } from '../views/drawing.ts';
 import { createFocusButton } from '../views/focus.ts';
 import { buildReviewTrace, loadReviewedProblem } from '../whiteboard/colleague-design.ts';
 
-async function presentDebrief(ref: DebriefRef, context: InterviewContext): Promise<MessageBlock[]> {
+async function offerDebrief(ref: DebriefRef, context: InterviewContext): Promise<MessageBlock[]> {
   const debrief = await loadDebrief(ref, context);
   if (!canSender('use-focus', context)) return buildDebriefBlocks(ref, debrief);
   await cacheFocusForm(context.learner, context, ref);
   return buildDebriefBlocks(ref, debrief, createFocusButton(context.learner, ref));
 }
 
-export async function showDebrief(ref: DebriefRef, context: InterviewContext): Promise<Reply> {
+export async function reviewAndOfferDebrief(ref: DebriefRef, context: InterviewContext): Promise<Reply> {
   const failure = await requestModelReview(ref, context);
-  return privateReply(...(await presentDebrief(ref, context)), ...(failure ? [footnote(failure)] : []));
+  return privateReply(...(await offerDebrief(ref, context)), ...(failure ? [footnote(failure)] : []));
 }
 
 export async function showDebriefDetails(
@@ -70,12 +70,12 @@ export async function showDebriefDetails(
 }
 
 /** The colleague's design first shows only its question, so that the candidate can look for the bug. */
-export async function showRow(
+export async function openDebriefRow(
   ref: DebriefRef,
   rowId: string | undefined,
   context: InterviewContext,
 ): Promise<Reply> {
-  if (rowId === undefined) return showDebrief(ref, context);
+  if (rowId === undefined) return reviewAndOfferDebrief(ref, context);
   const row = await loadRow(ref, rowId, context);
   if (!row.trace || 'roundId' in ref) return privateReply(...buildRowBlocks(ref, row));
   const action = mockInterviewActions.colleague.id({ ...ref, view: 'trace' });
@@ -85,23 +85,23 @@ export async function showRow(
   );
 }
 
-export function showStoryDebrief(
+export function openStoryDebrief(
   {
     args: { roundId, page, view },
     selectedValues: [value],
   }: ActionInteraction<MockInterviewActionArgs<'star-summary'>>,
   context: InterviewContext,
 ): Promise<Reply> {
-  if (roundId === undefined) return showDebrief({ roundId: Number(value) }, context);
-  return showRow({ roundId }, view || page > 0 ? formatStoryRowId(page) : value, context);
+  if (roundId === undefined) return reviewAndOfferDebrief({ roundId: Number(value) }, context);
+  return openDebriefRow({ roundId }, view || page > 0 ? formatStoryRowId(page) : value, context);
 }
 
-export async function showColleagueDesign(
+export async function openColleagueDesign(
   { args: { view, ...ref } }: ActionInteraction<MockInterviewActionArgs<'colleague'>>,
   context: InterviewContext,
 ): Promise<Reply> {
   const problem = await loadReviewedProblem(ref.interviewId, context);
-  if (!view) return showRow(ref, 'design-review', context);
+  if (!view) return openDebriefRow(ref, 'design-review', context);
   const row = await loadRow(ref, 'design-review', context);
   // The message before this one has the question.
   const exchanges = row.exchanges.map((one, i) => (i === 0 ? { ...one, question: '**You said**' } : one));
@@ -118,7 +118,7 @@ export async function assessFromDebrief(
   context: InterviewContext,
 ): Promise<Reply> {
   await saveOwnTicks(ref, rowId, ticked, context);
-  return privateReply(footnote('Your ticks are saved.'), ...(await presentDebrief(ref, context)));
+  return privateReply(footnote('Your ticks are saved.'), ...(await offerDebrief(ref, context)));
 }
 
 export async function replyToQuestion(

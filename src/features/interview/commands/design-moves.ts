@@ -34,10 +34,11 @@ import {
   takeMessage,
   takeQuestion,
 } from '../flows/design-turn.ts';
-import { buildFeedbackPrompt, prepareFeedbackForms } from '../flows/feedback.ts';
+import { cacheFeedbackForms, offerFeedbackForm } from '../flows/feedback.ts';
+import { revealGuideInChat } from '../flows/guide.ts';
 import { receiveDrawing } from '../flows/receive-drawing.ts';
 import { keepsThreadAfterEnd } from '../flows/timekeeper.ts';
-import { showEndOnCard } from '../lobby/advance.ts';
+import { publishEndOnCard } from '../lobby/advance.ts';
 import { parseTypedControl, type TypedControl } from '../parsing/typed-controls.ts';
 import { hasHandledEvent } from '../rules/behavioral.ts';
 import {
@@ -60,38 +61,41 @@ import {
   createDesignButton,
 } from '../views/design.ts';
 import { buildReminder, isReminderDue } from '../views/done-prompt.ts';
-import { showEffects } from '../views/effects.ts';
-import { buildInterviewerGuide, createGuideReply } from '../views/guide.ts';
+import { buildEffectBlocks } from '../views/effects.ts';
+import { createGuideReply } from '../views/guide.ts';
 import { postRejectionTrace } from '../whiteboard/colleague-design.ts';
 import { canReadAnswer } from '../whiteboard/sketch.ts';
 import { findRevealedTask } from '../whiteboard/submission.ts';
 import { playRoundMove } from './behavioral-moves.ts';
-import { requireCurrentPart, showStatus } from './status.ts';
+import { offerRoundControls, requireCurrentPart } from './status.ts';
 
 /** At most this many characters of a form answer are repeated in the thread. */
 const MAX_ECHO_LENGTH = 600;
 const STALE_BUTTON_TEXT = 'We’ve already moved on from that question.';
 
 /** Shows the result of a move. The card shows it to a team, unless it is only about the candidate's unsubmitted text. */
-async function presentTurn(result: TurnResult, context: InterviewContext, isDraft = false): Promise<Reply> {
+async function publishTurn(result: TurnResult, context: InterviewContext, isDraft = false): Promise<Reply> {
   const { record, effects } = result;
   const { id, learner, state } = record;
   const problem = requireInterviewProblem(record);
-  if (isInterviewOver(state)) await showEndOnCard(record, context);
+  if (isInterviewOver(state)) await publishEndOnCard(record, context);
   // The design form opens from memory.
   if (await findRevealedTask(state, problem))
     await refreshFormDraft(learner, getInterviewDraftName(id), context);
   if (isTeamInterview(state)) {
-    if (isInterviewOver(state)) await prepareFeedbackForms(record, context);
+    if (isInterviewOver(state)) await cacheFeedbackForms(record, context);
     if (effects.some(({ type }) => type === 'show-verdict')) await postRejectionTrace(record, context);
     const unposted = await syncRoundCard(record, context);
     return isDraft || effects.some(({ type }) => type === 'show-mistakes')
-      ? privateReply(...(await showEffects(result, context)), buttons(createDesignButton(record, problem)))
+      ? privateReply(
+          ...(await buildEffectBlocks(result, context)),
+          buttons(createDesignButton(record, problem)),
+        )
       : reply(...unposted);
   }
   if (effects.length === 0) return EMPTY_REPLY;
   return reply(
-    ...(await showEffects(result, context)),
+    ...(await buildEffectBlocks(result, context)),
     ...(isInterviewOver(state)
       ? buildInterviewEndBlocks(id)
       : buildInterviewStatusBlocks(record, problem, context.now())),
@@ -99,15 +103,15 @@ async function presentTurn(result: TurnResult, context: InterviewContext, isDraf
 }
 
 /** Builds what an interviewer needs next in private: the guide or, once it is over, the way to give feedback. */
-export async function buildInterviewerBlocks(
+export async function revealGuideOrOfferFeedback(
   record: InterviewRecord,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
   const participant = isTeamInterview(record.state) && (await findOwnParticipant(record.id, context));
   if (!participant || participant.role === 'observer') return [];
-  if (isInterviewOver(record.state)) return buildFeedbackPrompt(record, context);
+  if (isInterviewOver(record.state)) return offerFeedbackForm(record, context);
   return (await canReadAnswer(requireInterviewProblem(record), context))
-    ? buildInterviewerGuide(record, context)
+    ? revealGuideInChat(record, context)
     : [];
 }
 
@@ -116,7 +120,7 @@ export async function playMove(id: number, move: RequestedMove, context: Intervi
   if (move.type === 'enter-design' && move.shouldSubmit) await assertCanShowDesign(id, context);
   const result = await saveMove(id, move, context);
   const { record, effects } = result;
-  const guide = await buildInterviewerBlocks(record, context);
+  const guide = await revealGuideOrOfferFeedback(record, context);
   if (effects.length === 0) {
     if (move.type === 'assess') return privateReply(text('Your ticks are saved.'));
     // The press that moved on may have failed to post its question.
@@ -127,7 +131,7 @@ export async function playMove(id: number, move: RequestedMove, context: Intervi
       : buildInterviewStatusBlocks(record, requireInterviewProblem(record), context.now());
     return privateReply(text(STALE_BUTTON_TEXT), ...controls);
   }
-  const response = await presentTurn(result, context, move.type === 'enter-design' && !move.shouldSubmit);
+  const response = await publishTurn(result, context, move.type === 'enter-design' && !move.shouldSubmit);
   const changesGuide = ['next', 'go-to', 'dismiss-pushback', 'end'].includes(move.type);
   if (guide.length > 0 && changesGuide && response.blocks.length === 0)
     return createGuideReply(record, ...guide);
@@ -141,7 +145,7 @@ export async function leaveQuestion(
   const record = await loadInterview(interviewId, context);
   // If someone else finished first, an interviewer's next step is still their feedback.
   const isLate = isInterviewOver(record.state) && !(await wasSavedBefore(record, context));
-  const prompt = isLate ? await buildInterviewerBlocks(record, context) : [];
+  const prompt = isLate ? await revealGuideOrOfferFeedback(record, context) : [];
   return prompt.length > 0
     ? createGuideReply(record, ...prompt)
     : playMove(interviewId, { type: 'next', position }, context);
@@ -149,11 +153,11 @@ export async function leaveQuestion(
 
 export async function playAnswer(id: number, answer: string, context: InterviewContext): Promise<Reply> {
   const notice = await receiveDrawing(await loadInterview(id, context), answer, context);
-  return presentFormTurn(await takeMessage(id, answer, context), answer, context, notice);
+  return publishFormTurn(await takeMessage(id, answer, context), answer, context, notice);
 }
 
 export const playQuestion = async (id: number, question: string, context: InterviewContext): Promise<Reply> =>
-  presentFormTurn(await takeQuestion(id, question, context), question, context);
+  publishFormTurn(await takeQuestion(id, question, context), question, context);
 
 /** Handles Test my design. Nothing is judged until the candidate confirms the readback. */
 export async function requestDesignTest(id: number, context: InterviewContext): Promise<Reply> {
@@ -163,7 +167,7 @@ export async function requestDesignTest(id: number, context: InterviewContext): 
     !(await wasSavedBefore(record, context))
   )
     throw new UserError('That offer is no longer open. Use the buttons on the latest message.');
-  return presentFormTurn(
+  return publishFormTurn(
     await takeMessage(id, TEST_REQUEST, context, { wantsTest: true }),
     TEST_REQUEST,
     context,
@@ -183,7 +187,7 @@ const isListening = ({ record: { state }, effects }: TurnResult): boolean =>
   effects.length === 0 && isLedByQuorum(state) && !state.pending && !isInterviewOver(state);
 
 /** Only the sender saw what was in the form, so the reply repeats it. */
-async function presentFormTurn(
+async function publishFormTurn(
   result: TurnResult,
   message: string,
   context: InterviewContext,
@@ -191,7 +195,7 @@ async function presentFormTurn(
 ): Promise<Reply> {
   const response = isListening(result)
     ? reply(...buildReminder(result.record, context.now()))
-    : await presentTurn(result, context);
+    : await publishTurn(result, context);
   const echo = buildJudgeText(formatBlockquote(truncateAtWord(message.trim(), MAX_ECHO_LENGTH)));
   // The echo comes below a team's card, so it keeps the guide within reach.
   const rest =
@@ -242,7 +246,7 @@ export async function endCurrentRound(context: InterviewContext): Promise<Reply>
   const [stories] = await store.behavioralRounds.listByLearner(learner.id, 1);
   const wasEnded = stories && hasHandledEvent(stories.state, eventKey);
   const part = wasEnded ? stories : await requireCurrentPart(context, { prefersOwn: true });
-  if (part.learner !== learner.id) return showStatus(part, context);
+  if (part.learner !== learner.id) return offerRoundControls(part, context);
   return isDesign(part) ? endByCommand(part, context) : playRoundMove(part, { type: 'end' }, context);
 }
 
@@ -329,7 +333,7 @@ async function handleParticipantText(
   const { learner, now, store } = context;
   const type = findTypedControl(message, state);
   if (type === 'end') return askBeforeEnding(id, context);
-  if (type) return presentTurn(await saveMove(id, { type }, context), context);
+  if (type) return publishTurn(await saveMove(id, { type }, context), context);
   const result = await (learner.id === candidate
     ? takeMessage(id, message, context, { waitsForMore: true })
     : saveMove(id, { type: 'interviewer-message' }, context, [
@@ -340,7 +344,7 @@ async function handleParticipantText(
       ? reply(...buildReminder(result.record, now()))
       : EMPTY_REPLY;
   // A message resumes a paused interview, which its card has to show.
-  if (result.effects.length > 0 || state.clock.status === 'paused') return presentTurn(result, context);
+  if (result.effects.length > 0 || state.clock.status === 'paused') return publishTurn(result, context);
   if (!isMention || !isTeamInterview(state)) return EMPTY_REPLY;
   // When people conduct the interview the bot stays silent, except to acknowledge a mention in someone's first message.
   const ownLines = (await store.interviews.getTranscript(id)).filter((line) => line.learner === learner.id);

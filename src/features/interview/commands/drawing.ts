@@ -26,6 +26,7 @@ import {
 } from '../views/drawing.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../views/general-problems.ts';
 import { loadDraftDrawing, loadInterviewDrawing } from '../whiteboard/drawing.ts';
+import { revealModelAnswer } from '../whiteboard/sketch.ts';
 
 /** Everyone who can open the room sees this, so it has nothing else from the debrief. */
 export async function showWhiteboard(
@@ -54,19 +55,17 @@ async function loadDrawingAdvice({ channelRef, state }: InterviewRecord, context
   const lacksThread = channelRef.thread === undefined && !channelRef.isDirect;
   const limit = lacksThread ? NO_THREAD_LIMIT : await findListeningLimit({ ...context, channelRef });
   // Open in browser comes right below, and needs no directions.
-  return buildDrawingAdvice(
-    { isTeam: isTeamInterview(state), limit },
-    { channelRef, guestSessions: undefined },
-  );
+  return buildDrawingAdvice({ isTeam: isTeamInterview(state), limit }, { channelRef, hasBrowserLink: false });
 }
 
-export async function compareInterviewDrawing(
+export async function revealDrawingComparison(
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadFinishedInterview(args.interviewId, context);
   const problem = requireInterviewProblem(record);
   if (problem.general) throw new UserError(NO_VETTED_ANSWER_TEXT);
+  await revealModelAnswer(problem, context);
   const { drawing, attachmentUrls } = await loadInterviewDrawing(record, context);
   return privateReply(
     ...buildAttachmentLinks(attachmentUrls),

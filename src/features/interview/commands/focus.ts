@@ -4,7 +4,7 @@ import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.
 import { buttons, footnote, privateReply, type Reply, text } from '../../../chat/index.ts';
 import type { FocusSource } from '../api.ts';
 import { cacheFocusForm, saveFocus } from '../flows/focus.ts';
-import { buildReminderBlocks, findOwnRunningPart, shareFocus } from '../flows/focus-sharing.ts';
+import { findOwnRunningPart, offerFocusReminder, shareFocus } from '../flows/focus-sharing.ts';
 import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext } from '../services.ts';
 import { loadLatestPart } from '../store/rounds.ts';
@@ -35,7 +35,7 @@ export async function handleFocusForm(
     );
   const learner = interviewPreferences.apply(context.learner, { focus });
   const part = await findOwnRunningPart(context);
-  const reminder = part && !part.state.focus ? await buildReminderBlocks(part, { ...context, learner }) : [];
+  const reminder = part && !part.state.focus ? await offerFocusReminder(part, { ...context, learner }) : [];
   return reminder.length > 0
     ? privateReply(...reminder)
     : privateReply(
@@ -49,5 +49,5 @@ export async function handleShareFocus(
   context: InterviewContext,
 ): Promise<Reply> {
   const part = await shareFocus(await loadLatestPart(args, context), context);
-  return privateReply(...(await buildReminderBlocks(part, context)));
+  return privateReply(...(await offerFocusReminder(part, context)));
 }

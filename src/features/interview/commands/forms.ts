@@ -212,7 +212,7 @@ export async function confirmReadback(
  * A form must open without a database query. This shows and caches the design first, so that the next button
  * can open the form.
  */
-export async function showAndCacheInterviewDesign(
+export async function offerInterviewDesign(
   interaction: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {

@@ -9,6 +9,7 @@ import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewAction
 import { syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import { saveMove } from '../flows/design-turn.ts';
+import { revealGuideInChat } from '../flows/guide.ts';
 import { REVIEW_TRACE_CUE_ID } from '../rules/cues.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import type { InterviewMove } from '../rules/design-machine.ts';
@@ -16,21 +17,21 @@ import { formatReplyText } from '../rules/effects.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterview, requireInterviewProblem } from '../store/rounds.ts';
-import { buildInterviewerGuide, createGuideReply, loadInterviewerGuide } from '../views/guide.ts';
+import { createGuideReply, type GuideView, loadInterviewerGuide } from '../views/guide.ts';
 import { buildReviewTrace } from '../whiteboard/colleague-design.ts';
 import { assertCanReadAnswer } from '../whiteboard/sketch.ts';
-import { buildInterviewerBlocks, playMove } from './design-moves.ts';
+import { playMove, revealGuideOrOfferFeedback } from './design-moves.ts';
 
 /** Once the interview is over, a topic's points come with the way to give feedback. */
 const replyWithGuide = async (
   record: InterviewRecord,
   context: InterviewContext,
-  view: { page?: number; topic?: string },
+  view: GuideView,
 ): Promise<Reply> =>
   createGuideReply(
     record,
-    ...(await buildInterviewerGuide(record, context, view)),
-    ...(isInterviewOver(record.state) ? await buildInterviewerBlocks(record, context) : []),
+    ...(await revealGuideInChat(record, context, view)),
+    ...(isInterviewOver(record.state) ? await revealGuideOrOfferFeedback(record, context) : []),
   );
 
 /** @throws UserError if the interviewer is being interviewed on the same problem. Nothing is saved then. */
@@ -44,11 +45,8 @@ export async function saveGuideMove(
 }
 
 /** Privately shows the guide, the full guide to a topic, or a page of facts. */
-export async function showInterviewerGuide(
-  {
-    args,
-    selectedValues,
-  }: ActionInteraction<InterviewIdArgs & { readonly page?: number; readonly topic?: string }>,
+export async function revealRequestedGuide(
+  { args, selectedValues }: ActionInteraction<InterviewIdArgs & GuideView>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(args.interviewId, context);
@@ -85,7 +83,7 @@ export async function tickPoint(
       action: mockInterviewActions.guide.id({ interviewId, page: 0, tag: 'back', topic }),
       label: 'Finish those ticks',
     }),
-    ...(await buildInterviewerGuide(record, context)),
+    ...(await revealGuideInChat(record, context)),
   );
 }
 
@@ -129,6 +127,6 @@ export async function postCueFromGuide(
   return createGuideReply(
     record,
     ...(notice ? [text(notice)] : []),
-    ...(await buildInterviewerGuide(record, context, { page })),
+    ...(await revealGuideInChat(record, context, { page })),
   );
 }

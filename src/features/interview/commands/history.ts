@@ -14,7 +14,7 @@ import {
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
-import { prepareFeedbackForms } from '../flows/feedback.ts';
+import { cacheFeedbackForms } from '../flows/feedback.ts';
 import { rememberFormAuthors } from '../flows/form-authors.ts';
 import { nameRound } from '../rules/behavioral.ts';
 import { isInterviewOver } from '../rules/design.ts';
@@ -49,10 +49,10 @@ async function buildConductedBlocks(
   return lines.length > 0 ? [text(['**As an interviewer**', ...lines].join('\n'))] : [];
 }
 
-export async function showInterviewHistory(context: InterviewContext): Promise<Reply> {
+export async function offerInterviewHistory(context: InterviewContext): Promise<Reply> {
   const { store, learner } = context;
   const attendance = await store.attendance.listByLearner(learner.id);
-  const owed = await buildOwedFeedbackBlocks(context);
+  const owed = await offerOwedFeedback(context);
   const otherBlocks = [
     ...(await buildBehavioralHistoryBlocks(attendance, context)),
     ...(await buildConductedBlocks(attendance, context)),
@@ -101,7 +101,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
 /** Older ones appear as these are given. */
 const MAX_OFFERS = 3;
 
-async function buildOwedFeedbackBlocks(context: InterviewContext): Promise<MessageBlock[]> {
+async function offerOwedFeedback(context: InterviewContext): Promise<MessageBlock[]> {
   const { store, learner, now } = context;
   const offers = [];
   for (const record of await store.interviews.listJoined(learner.id, { includesFormer: true })) {
@@ -110,7 +110,7 @@ async function buildOwedFeedbackBlocks(context: InterviewContext): Promise<Messa
     const own = await findOwnParticipant(id, context, { includesFormer: true });
     if (!own || !owesFeedback(own) || !(own.hasLeft || isInterviewOver(state))) continue;
     await rememberFormAuthors(record, context);
-    await prepareFeedbackForms(record, context);
+    await cacheFeedbackForms(record, context);
     offers.push({
       at,
       title: getInterviewTitle(record),

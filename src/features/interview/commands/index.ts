@@ -13,7 +13,7 @@ import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
 import { formatStoryRowId } from '../debrief/rows.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
-import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../flows/feedback.ts';
+import { buildFeedbackForm, handleFeedbackPrompt, sendFeedback } from '../flows/feedback.ts';
 import { endRoundsInRemovedChannels } from '../flows/lost-thread.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import { showLatestVerdict } from '../flows/team-status.ts';
@@ -31,12 +31,12 @@ import {
   assessFromDebrief,
   createAskHandler,
   exportInterviewTranscript,
+  openColleagueDesign,
+  openDebriefRow,
+  openStoryDebrief,
+  reviewAndOfferDebrief,
   saveInterviewStarRating,
-  showColleagueDesign,
-  showDebrief,
   showDebriefDetails,
-  showRow,
-  showStoryDebrief,
 } from './debrief.ts';
 import {
   askBeforeEnding,
@@ -49,7 +49,7 @@ import {
   requestDesignTest,
 } from './design-moves.ts';
 import {
-  compareInterviewDrawing,
+  revealDrawingComparison,
   showWhiteboard,
   testInterviewDrawing,
   testSketchDrawing,
@@ -69,17 +69,17 @@ import {
   confirmReadback,
   handleFiguresForm,
   handleInterviewDesignForm,
-  showAndCacheInterviewDesign,
+  offerInterviewDesign,
   showDesignBrief,
   showFullReadback,
 } from './forms.ts';
-import { goToTopicFromGuide, postCueFromGuide, showInterviewerGuide, tickPoint } from './guide.ts';
-import { showInterviewHistory } from './history.ts';
+import { goToTopicFromGuide, postCueFromGuide, revealRequestedGuide, tickPoint } from './guide.ts';
+import { offerInterviewHistory } from './history.ts';
 import { lobbyHandlers } from './lobby.ts';
 import {
-  showInterviewModelAnswer,
-  showModelAnswer,
-  showModelAnswerSection,
+  revealAnswerPage,
+  revealAnswerSection,
+  revealInterviewAnswer,
   showProblemList,
 } from './model-answer.ts';
 import { continueAlone, handleJoinInterview, leaveInterview } from './participants.ts';
@@ -104,11 +104,11 @@ import {
   transcriptAccessPolicy,
 } from './policies.ts';
 import { completeProblem, problemChoiceHandlers } from './problem-choice.ts';
-import { presentInventory, storyHandlers } from './saved-stories.ts';
-import { showInterviewSheet, showLobbySheet } from './sheet.ts';
-import { buildNotesForm, saveNotes, showSketchComparison, showSketchTask } from './sketch.ts';
-import { replaceSketchTicks, showSketchPoints, tickSketchPoints } from './sketch-check.ts';
-import { requireCurrentPart, showInterviewStatus, showStatus } from './status.ts';
+import { loadInventoryBlocks, storyHandlers } from './saved-stories.ts';
+import { revealInterviewSheetPage, revealLobbySheetPage } from './sheet.ts';
+import { buildNotesForm, offerSketchTask, revealSketchComparison, saveNotes } from './sketch.ts';
+import { replaceSketchTicks, revealSketchPoints, tickSketchPoints } from './sketch-check.ts';
+import { offerInterviewControls, offerRoundControls, requireCurrentPart } from './status.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
 const defineProblemOption = (description: string) =>
@@ -180,14 +180,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         problem: defineProblemOption('The problem whose model answer you want to read'),
       }),
       run: ({ problem }, context) =>
-        problem ? showModelAnswer(requireProblem(problem), context) : showProblemList(context),
+        problem ? revealAnswerPage(requireProblem(problem), context) : showProblemList(context),
     }),
     status: defineSubcommand({
       summary: 'Show the current section, the time left and the Whiteboard button, for sharing a drawing',
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: async (_input, context) => showStatus(await requireCurrentPart(context), context),
+      run: async (_input, context) => offerRoundControls(await requireCurrentPart(context), context),
     }),
     end: defineSubcommand({
       summary: 'End your interview and get your debrief',
@@ -200,14 +200,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => showInterviewHistory(context),
+      run: (_input, context) => offerInterviewHistory(context),
     }),
     stories: defineSubcommand({
       summary: 'Write, edit and practice your own stories for the Leadership Principles',
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: async (_input, context) => privateReply(...(await presentInventory(context))),
+      run: async (_input, context) => privateReply(...(await loadInventoryBlocks(context))),
     }),
   },
   endpoints: {
@@ -261,14 +261,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       ackMode: 'form',
       form: buildQuestionForm,
       run: async ({ args }, context) =>
-        showInterviewStatus(await loadInterview(args.interviewId, context), context),
+        offerInterviewControls(await loadInterview(args.interviewId, context), context),
     },
     figures: {
       policy: interviewAnswerPolicy,
       ackMode: 'form',
       form: buildFiguresForm,
       run: async ({ args }, context) =>
-        showInterviewStatus(await loadInterview(args.interviewId, context), context),
+        offerInterviewControls(await loadInterview(args.interviewId, context), context),
     },
     figured: { policy: interviewAnswerPolicy, ackMode: 'reply', run: handleFiguresForm },
     fact: { policy: interviewAnswerPolicy, ackMode: 'reply', run: askForFact },
@@ -300,7 +300,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       policy: interviewCandidatePolicy,
       ackMode: 'form',
       form: buildInterviewDesignForm,
-      run: showAndCacheInterviewDesign,
+      run: offerInterviewDesign,
     },
     drawn: {
       maxFieldLength: MAX_DESIGN_LENGTH,
@@ -326,7 +326,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     more: {
       policy: interviewRoomPolicy,
       ackMode: 'private',
-      run: async ({ args }, context) => showStatus(await loadInterview(args.interviewId, context), context),
+      run: async ({ args }, context) =>
+        offerRoundControls(await loadInterview(args.interviewId, context), context),
     },
     verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: showLatestVerdict },
     hint: createMoveHandler('hint'),
@@ -350,39 +351,39 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     card: {
       policy: debriefOwnerPolicy,
       ackMode: 'private',
-      run: (press, context) => showDebrief({ interviewId: getDebriefInterviewId(press) }, context),
+      run: (press, context) => reviewAndOfferDebrief({ interviewId: getDebriefInterviewId(press) }, context),
     },
     details: { policy: interviewCandidatePolicy, ackMode: 'private', run: showDebriefDetails },
     'ask-about': createAskHandler(interviewCandidatePolicy),
-    reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
-    section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
-    'answer-page': { policy: allowAll, ackMode: 'update', run: showModelAnswerSection },
+    reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: revealInterviewAnswer },
+    section: { policy: allowAll, ackMode: 'private', run: revealAnswerSection },
+    'answer-page': { policy: allowAll, ackMode: 'update', run: revealAnswerSection },
     answers: {
       policy: allowAll,
       ackMode: 'private',
       run: (_interaction, context) => showProblemList(context),
     },
-    sketch: { policy: allowAll, ackMode: 'private', run: showSketchTask },
-    notes: { policy: allowAll, ackMode: 'form', form: buildNotesForm, run: showSketchTask },
+    sketch: { policy: allowAll, ackMode: 'private', run: offerSketchTask },
+    notes: { policy: allowAll, ackMode: 'form', form: buildNotesForm, run: offerSketchTask },
     noted: { policy: allowAll, ackMode: 'private', run: saveNotes },
-    'compare-sketch': { policy: allowAll, ackMode: 'private', run: showSketchComparison },
-    'sketch-points': { policy: allowAll, ackMode: 'private', run: showSketchPoints },
+    'compare-sketch': { policy: allowAll, ackMode: 'private', run: revealSketchComparison },
+    'sketch-points': { policy: allowAll, ackMode: 'private', run: revealSketchPoints },
     sketched: { policy: allowAll, ackMode: 'private', run: tickSketchPoints },
     resketched: { policy: allowAll, ackMode: 'private', run: replaceSketchTicks },
     review: {
       policy: interviewCandidatePolicy,
       ackMode: 'private',
       run: ({ args: { interviewId, topic }, selectedValues }, context) =>
-        showRow({ interviewId }, selectedValues[0] ?? topic, context),
+        openDebriefRow({ interviewId }, selectedValues[0] ?? topic, context),
     },
-    colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: showColleagueDesign },
+    colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: openColleagueDesign },
     reassess: {
       policy: interviewCandidatePolicy,
       ackMode: 'update',
       run: ({ args: { interviewId, topic }, selectedValues }, context) =>
         assessFromDebrief({ interviewId }, topic, selectedValues, context),
     },
-    'star-summary': { policy: selfAssessmentPolicy, ackMode: 'private', run: showStoryDebrief },
+    'star-summary': { policy: selfAssessmentPolicy, ackMode: 'private', run: openStoryDebrief },
     'star-assess': {
       policy: selfAssessmentPolicy,
       ackMode: 'update',
@@ -392,20 +393,20 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     'star-ask': createAskHandler<{ roundId: number }>(selfAssessmentPolicy),
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
     whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: showWhiteboard },
-    compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: compareInterviewDrawing },
+    compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: revealDrawingComparison },
     'test-drawing': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterviewDrawing },
     'test-sketch': { policy: allowAll, ackMode: 'private', run: testSketchDrawing },
     transcript: { policy: transcriptAccessPolicy, ackMode: 'private', run: exportInterviewTranscript },
     run: { policy: allowAll, ackMode: 'private', run: runRecommendedScenario },
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
-    'lobby-sheet': { policy: lobbyInterviewerPolicy, ackMode: 'private', run: showLobbySheet },
-    sheet: { policy: interviewerGuidePolicy, ackMode: 'private', run: showInterviewSheet },
-    points: { policy: interviewTickPolicy, ackMode: 'update', run: showInterviewerGuide },
+    'lobby-sheet': { policy: lobbyInterviewerPolicy, ackMode: 'private', run: revealLobbySheetPage },
+    sheet: { policy: interviewerGuidePolicy, ackMode: 'private', run: revealInterviewSheetPage },
+    points: { policy: interviewTickPolicy, ackMode: 'update', run: revealRequestedGuide },
     guide: {
       policy: interviewerGuidePolicy,
       ackMode: 'update',
       keepsMessage: ({ page }) => page === undefined,
-      run: showInterviewerGuide,
+      run: revealRequestedGuide,
     },
     tick: { policy: interviewTickPolicy, ackMode: 'update', run: tickPoint },
     cue: { policy: interviewCuePolicy, ackMode: 'private', replacesMessage: true, run: postCueFromGuide },
@@ -427,7 +428,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       replacesMessage: true,
       run: leaveQuestion,
     },
-    feedback: { policy: feedbackPolicy, ackMode: 'form', form: buildFeedbackForm, run: showFeedbackPrompt },
+    feedback: { policy: feedbackPolicy, ackMode: 'form', form: buildFeedbackForm, run: handleFeedbackPrompt },
     'feedback-sent': { policy: feedbackPolicy, ackMode: 'private', run: sendFeedback },
     focus: { policy: focusButtonPolicy, ackMode: 'form', form: buildFocusForm, run: offerFocusForm },
     'focus-saved': { policy: allowAll, ackMode: 'private', run: handleFocusForm },

@@ -9,7 +9,7 @@ import type { MessageBlock } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { lobbyActions } from '../actions.ts';
-import { acceptTime, buildTimeForm, proposeTime, showTimePrompt } from '../lobby/book-time.ts';
+import { acceptTime, buildTimeForm, handleTimePrompt, proposeTime } from '../lobby/book-time.ts';
 import {
   changeLobby,
   changeLobbySetup,
@@ -31,7 +31,7 @@ import { lobbyCandidatePolicy, lobbyJoinPolicy, lobbyMemberPolicy, lobbyReaderPo
 type Press = ActionInteraction<{ readonly lobbyId: number }>;
 
 /** A card that the bot can't edit by itself would fall behind a private menu, so it unfolds in place for its members. */
-const showSettings = ({ args }: Press, context: InterviewContext): Promise<Reply> =>
+const handleSettings = ({ args }: Press, context: InterviewContext): Promise<Reply> =>
   lockOpenLobby(args.lobbyId, context, async (lobby) => {
     const { learner, now } = context;
     const settings = buildLobbySettings(lobby, learner.id, now());
@@ -119,7 +119,7 @@ const closeLobby = (id: number, context: InterviewContext) =>
   changeLobby(id, (lobby) => cancelLobby(lobby, context.now(), context.learner.id), context);
 
 export const lobbyHandlers = {
-  'lobby-more': { policy: lobbyReaderPolicy, ackMode: 'update', run: showSettings },
+  'lobby-more': { policy: lobbyReaderPolicy, ackMode: 'update', run: handleSettings },
   'lobby-round': { policy: lobbyCandidatePolicy, ackMode: 'update', run: changeRound },
   'lobby-level': { policy: lobbyCandidatePolicy, ackMode: 'update', run: changeLevel },
   'lobby-start': {
@@ -166,7 +166,7 @@ export const lobbyHandlers = {
   'lobby-time': {
     policy: lobbyMemberPolicy,
     ackMode: 'private',
-    run: ({ args }, context) => showTimePrompt(args.lobbyId, context.learner.timezone, context),
+    run: ({ args }, context) => handleTimePrompt(args.lobbyId, context.learner.timezone, context),
   },
   'lobby-zone': {
     policy: lobbyMemberPolicy,
@@ -174,7 +174,7 @@ export const lobbyHandlers = {
     async run({ args, selectedValues: [choice = ''] }, context) {
       const timezone = parseTimezoneOrThrow(choice);
       await setLearnerTimezone(context.learner, timezone, context.store);
-      return showTimePrompt(args.lobbyId, timezone, context);
+      return handleTimePrompt(args.lobbyId, timezone, context);
     },
   },
   'lobby-propose': { policy: lobbyMemberPolicy, ackMode: 'form', form: buildTimeForm, run: proposeTime },

@@ -69,17 +69,17 @@ export async function showProblemList({ store, learner }: InterviewContext): Pro
   );
 }
 
-export const showInterviewModelAnswer = async (
+export const revealInterviewAnswer = async (
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> =>
-  showModelAnswer(requireInterviewProblem(await loadInterview(args.interviewId, context)), context);
+  revealAnswerPage(requireInterviewProblem(await loadInterview(args.interviewId, context)), context);
 
-export const showModelAnswerSection = (
+export const revealAnswerSection = (
   { args, selectedValues }: ActionInteraction<MockInterviewActionArgs<'section'>>,
   context: InterviewContext,
 ): Promise<Reply> =>
-  showModelAnswer(requireProblem(args.problemId), context, {
+  revealAnswerPage(requireProblem(args.problemId), context, {
     sectionIndex: selectedValues[0] === undefined ? args.index : Number(selectedValues[0]),
     pageIndex: args.page,
     isConfirmed: args.step === 'confirmed',
@@ -138,7 +138,7 @@ async function listPageButtons(
  *
  * @throws UserError if the learner is in the middle of an interview on this problem.
  */
-export async function showModelAnswer(
+export async function revealAnswerPage(
   problem: Problem,
   context: InterviewContext,
   { sectionIndex = getAnswerSectionIndex('Summary'), pageIndex = 0, isConfirmed = false } = {},

@@ -10,7 +10,7 @@ import { countInterviewerSeats, loadTeamInterview } from '../card/design-card.ts
 import { confirmJoin, syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import { recordJoin } from '../flows/attendance.ts';
-import { buildFeedbackPrompt } from '../flows/feedback.ts';
+import { offerFeedbackForm } from '../flows/feedback.ts';
 import { getFormat, isInterviewOver } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -101,7 +101,7 @@ export async function leaveInterview(
     await store.interviews.saveFormerInterviewer(id, learner.id, context.now());
   } else await store.interviews.removeParticipant(id, learner.id);
   await syncRoundCard(record, context);
-  return privateReply(text('You have left the interview.'), ...(await buildFeedbackPrompt(record, context)));
+  return privateReply(text('You have left the interview.'), ...(await offerFeedbackForm(record, context)));
 }
 
 export async function continueAlone(

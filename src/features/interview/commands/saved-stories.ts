@@ -117,20 +117,16 @@ const readForm = (submission: ActionInteraction): StoryContent => ({
   principles: [submission.fields.principles ?? []].flat(),
 });
 
-export const presentInventory = async (context: InterviewContext, page = 0): Promise<MessageBlock[]> =>
+export const loadInventoryBlocks = async (context: InterviewContext, page = 0): Promise<MessageBlock[]> =>
   buildInventoryBlocks(await loadStoryInventory(context), page, createBrowserButtons('stories', context));
 
-async function presentStory(
-  story: StoryRecord,
-  context: InterviewContext,
-  part = 0,
-): Promise<MessageBlock[]> {
+async function offerStory(story: StoryRecord, context: InterviewContext, part = 0): Promise<MessageBlock[]> {
   await cacheStoryForForm(story, context);
   return buildStoryBlocks(story, part, findLatestAssessment(story, await listPastRounds(context)));
 }
 
 const confirmSaved = async (story: StoryRecord, context: InterviewContext, part = 0): Promise<Reply> =>
-  privateReply(text('Saved to My stories.'), ...(await presentStory(story, context, part)));
+  privateReply(text('Saved to My stories.'), ...(await offerStory(story, context, part)));
 
 async function handleEdit(press: Press<'story-edit'>, context: InterviewContext): Promise<Reply> {
   const { part, revision } = press.args;
@@ -160,7 +156,7 @@ export const storyHandlers: ActionHandlers<typeof storyActions, InterviewService
   'story-list': {
     policy: allowAll,
     ackMode: 'update',
-    run: async ({ args }, context) => reply(...(await presentInventory(context, args.page))),
+    run: async ({ args }, context) => reply(...(await loadInventoryBlocks(context, args.page))),
   },
   'story-write': {
     policy: allowAll,
@@ -173,7 +169,7 @@ export const storyHandlers: ActionHandlers<typeof storyActions, InterviewService
     policy: authorPolicy,
     ackMode: 'update',
     run: async (press, context) =>
-      reply(...(await presentStory(await loadChosenStory(press, context), context, press.args.part))),
+      reply(...(await offerStory(await loadChosenStory(press, context), context, press.args.part))),
   },
   'story-edit': {
     policy: authorPolicy,
@@ -192,7 +188,7 @@ export const storyHandlers: ActionHandlers<typeof storyActions, InterviewService
     requiresConfirmation: true,
     async run({ args }, context) {
       await deleteStory(args.storyId, context);
-      return reply(text('The story is deleted.'), ...(await presentInventory(context)));
+      return reply(text('The story is deleted.'), ...(await loadInventoryBlocks(context)));
     },
   },
   'story-save': {

@@ -20,7 +20,7 @@ import { revealModelAnswer } from '../whiteboard/sketch.ts';
 import { recordPress } from './activity.ts';
 
 /** @throws UserError if the reader is being interviewed on the same problem. */
-export async function loadInterviewSheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
+export async function revealInterviewSheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
   const record = await loadInterview(id, context);
   const problem = requireInterviewProblem(record);
   await revealModelAnswer(problem, context);
@@ -28,7 +28,7 @@ export async function loadInterviewSheet(id: number, context: InterviewContext):
 }
 
 /** Returns the lobby with the turn that the requester will lead in front, and notes that they have seen its changes. */
-const loadTurnToLead = (id: number, context: InterviewContext): Promise<Lobby> =>
+const acknowledgeTurnToLead = (id: number, context: InterviewContext): Promise<Lobby> =>
   lockLobby(id, context, async () => {
     const { store, learner } = context;
     await drawPartnersTurn(await loadLobby(id, context), context);
@@ -42,8 +42,8 @@ const loadTurnToLead = (id: number, context: InterviewContext): Promise<Lobby> =
     return lobby;
   });
 
-export async function loadLobbySheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
-  const { setup, learner, stage } = await loadTurnToLead(id, context);
+export async function revealLobbySheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
+  const { setup, learner, stage } = await acknowledgeTurnToLead(id, context);
   // An interviewer may lead the whole round from the sheet that they opened before it.
   if (stage === 'started' || stage === 'ended') {
     const interview = await context.store.interviews.findActive(learner);
@@ -89,12 +89,12 @@ function showPage(pages: readonly SheetPage[], requested: number, source: SheetS
   );
 }
 
-export const showLobbySheet = async (
+export const revealLobbySheetPage = async (
   { args: { lobbyId, page } }: ActionInteraction<MockInterviewActionArgs<'lobby-sheet'>>,
   context: InterviewContext,
-): Promise<Reply> => showPage(await loadLobbySheet(lobbyId, context), page, { lobbyId });
+): Promise<Reply> => showPage(await revealLobbySheet(lobbyId, context), page, { lobbyId });
 
-export const showInterviewSheet = async (
+export const revealInterviewSheetPage = async (
   { args: { interviewId, page } }: ActionInteraction<MockInterviewActionArgs<'sheet'>>,
   context: InterviewContext,
-): Promise<Reply> => showPage(await loadInterviewSheet(interviewId, context), page, { interviewId });
+): Promise<Reply> => showPage(await revealInterviewSheet(interviewId, context), page, { interviewId });

@@ -26,7 +26,7 @@ const encodeTicks = (problem: Problem, pointIds: readonly string[]): string =>
     .map(({ id }) => Number(pointIds.includes(id)))
     .join('');
 
-export async function showSketchPoints(
+export async function revealSketchPoints(
   { args }: ActionInteraction<MockInterviewActionArgs<'sketch-points'>>,
   context: InterviewContext,
 ): Promise<Reply> {

@@ -42,7 +42,7 @@ export async function buildNotesBlocks(
   return notes ? [text('**Your notes**'), code(truncateAtWord(notes, MAX_SHOWN_NOTES_LENGTH))] : [];
 }
 
-export async function showSketchTask(
+export async function offerSketchTask(
   { args, selectedValues }: ActionInteraction<{ readonly problemId?: string }>,
   context: InterviewContext,
 ): Promise<Reply> {
@@ -113,16 +113,16 @@ export async function saveNotes(
 ): Promise<Reply> {
   const { id } = requireProblem(interaction.args.problemId);
   const notes = getFormFieldValue(interaction, 'notes');
-  if (!notes.trim()) return showSketchTask(interaction, context);
+  if (!notes.trim()) return offerSketchTask(interaction, context);
   await saveChatDraft(getSketchDraftName(id), notes, interaction.args.draftHash, context);
-  const drawn = await drawNotes(id, notes, context);
+  const drawn = await importAndDrawNotes(id, notes, context);
   return drawn
     ? privateReply(...drawn, buildTaskButtons(id, true, context))
-    : showSketchTask(interaction, context);
+    : offerSketchTask(interaction, context);
 }
 
 /** Returns the picture of the notes' diagram or the reason why there is none, or undefined for notes that are only words. */
-async function drawNotes(
+async function importAndDrawNotes(
   problemId: string,
   notes: string,
   context: InterviewContext,
@@ -147,7 +147,7 @@ async function drawNotes(
 }
 
 /** The diagrams follow each other, because side by side they would be too small to read on a phone. */
-export async function showSketchComparison(
+export async function revealSketchComparison(
   { args }: ActionInteraction<MockInterviewActionArgs<'compare-sketch'>>,
   context: InterviewContext,
 ): Promise<Reply> {

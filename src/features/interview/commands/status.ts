@@ -13,8 +13,8 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { isSameConversation } from '../card/thread.ts';
-import { buildReminderBlocks } from '../flows/focus-sharing.ts';
-import { buildTeamStatusBlocks } from '../flows/team-status.ts';
+import { offerFocusReminder } from '../flows/focus-sharing.ts';
+import { offerTeamControls } from '../flows/team-status.ts';
 import { getCardAudience } from '../rules/card-posts.ts';
 import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
 import { formatPrompt } from '../rules/design-transitions.ts';
@@ -64,17 +64,19 @@ export async function requireCurrentPart(
  * Shows where any kind of round stands, with the controls of the requester's role. `/mock status` also repeats the
  * candidate's reminder. More is pressed often, so it does that only while there is someone to share the focus with.
  */
-export async function showStatus(part: RoundPart, context: InterviewContext): Promise<Reply> {
-  const status = isDesign(part) ? await showInterviewStatus(part, context) : showRoundStatus(part, context);
+export async function offerRoundControls(part: RoundPart, context: InterviewContext): Promise<Reply> {
+  const status = isDesign(part)
+    ? await offerInterviewControls(part, context)
+    : showRoundStatus(part, context);
   const isPress = context.chatEvent.kind === 'press';
-  return appendBlocks(status, await buildReminderBlocks(part, context, { isOnlyToShare: isPress }));
+  return appendBlocks(status, await offerFocusReminder(part, context, { isOnlyToShare: isPress }));
 }
 
-export async function showInterviewStatus(
+export async function offerInterviewControls(
   record: InterviewRecord,
   context: InterviewContext,
 ): Promise<Reply> {
-  if (isTeamInterview(record.state)) return privateReply(...(await buildTeamStatusBlocks(record, context)));
+  if (isTeamInterview(record.state)) return privateReply(...(await offerTeamControls(record, context)));
   if (isInterviewOver(record.state))
     return privateReply(text('This interview is over.'), ...buildInterviewEndBlocks(record.id));
   const problem = requireInterviewProblem(record);

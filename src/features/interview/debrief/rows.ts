@@ -1,12 +1,13 @@
 /** Builds a debrief's row for each topic and each story. */
 
 import { compact, union } from 'es-toolkit';
+import type { Principle } from '../../../content/behavioral-questions.ts';
 import { findTopic, type Problem, type Topic } from '../../../content/problems/index.ts';
 import { findInterviewQuestion } from '../../practice/index.ts';
 import type { DebriefPoint, DebriefRow, Passage } from '../api.ts';
 import { formatPoint, getTopicTitle, listAllTopicIds } from '../rules/agenda.ts';
 import { type BehavioralStory, listExchanges, listToldStories } from '../rules/behavioral.ts';
-import { EXPECTED_SCOPE, findQuestion, type Principle } from '../rules/behavioral-questions.ts';
+import { EXPECTED_SCOPE, findQuestion } from '../rules/behavioral-questions.ts';
 import { getDiscussion, type InterviewState, isTeamInterview } from '../rules/design.ts';
 import { canSelfAssess } from '../rules/design-machine.ts';
 import { formatList } from '../rules/facts.ts';

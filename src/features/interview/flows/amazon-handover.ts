@@ -78,7 +78,10 @@ export async function startDesignIfReached(
 }
 
 /** Returns the design's opening, or posts it as a card if people conduct the interview. */
-export async function presentDesign(interviewId: number, context: InterviewContext): Promise<MessageBlock[]> {
+export async function publishDesignOpening(
+  interviewId: number,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
   const record = await loadInterview(interviewId, context);
   const problem = requireInterviewProblem(record);
   warmUpMatching(problem, context);

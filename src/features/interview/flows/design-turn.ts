@@ -20,7 +20,7 @@ import {
 } from '../store/interviews.ts';
 import { createInterviewNotFoundError, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
 import { saveEnteredDesign } from '../whiteboard/draft.ts';
-import { type DesignEntry, findDesignInMessage, prepareDesign } from '../whiteboard/submission.ts';
+import { type DesignEntry, findDesignInMessage, saveAndJudgeDesign } from '../whiteboard/submission.ts';
 import { recordAction, recordAnswer, recordPresence } from './attendance.ts';
 import { applyUpdateAndConclude, concludeIfOver } from './conclude.ts';
 import { readCandidateMessage } from './read-message.ts';
@@ -58,7 +58,7 @@ export async function saveMove(
   const now = context.now();
   const commit =
     requested.type === 'enter-design'
-      ? await prepareDesign(requested, before.state, problem, context)
+      ? await saveAndJudgeDesign(requested, before.state, problem, context)
       : async () => requested;
   const { record, lines } = await store.transaction(async () => {
     const move = await commit();

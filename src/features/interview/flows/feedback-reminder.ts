@@ -8,8 +8,8 @@ import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../rules
 import type { InterviewServices } from '../services.ts';
 import { isDesign, loadPart, type RoundPart, updatePart } from '../store/rounds.ts';
 import { FEEDBACK_FOLLOW_UP } from './conclude.ts';
-import { prepareFeedbackForms } from './feedback.ts';
-import { prepareFocusQuestion } from './focus-sharing.ts';
+import { cacheFeedbackForms } from './feedback.ts';
+import { cacheFocusQuestion } from './focus-sharing.ts';
 
 /** The reminder is part of the closing card, which moves down its thread and so posts itself. The outbox times and retries it. */
 export const feedbackFollowUp: MessageKind<InterviewServices> = {
@@ -26,8 +26,8 @@ export const feedbackFollowUp: MessageKind<InterviewServices> = {
     const feedbackStage: FeedbackStage = isClosed ? 'closed' : 'reminded';
     if (isClosed || (isOverdue && !wasRemoved))
       await updatePart(part, 'follow-up', (stored) => ({ ...stored, feedbackStage }), services);
-    if (isDesign(part)) await prepareFeedbackForms(part, services);
-    else if (part.partner) await prepareFocusQuestion(part, part.partner.learner, services);
+    if (isDesign(part)) await cacheFeedbackForms(part, services);
+    else if (part.partner) await cacheFocusQuestion(part, part.partner.learner, services);
     const isBlocked =
       (await services.messenger(channelRef.platform)?.checkCanPost(channelRef)) ||
       (await syncRoundCard(part, services)).length > 0;

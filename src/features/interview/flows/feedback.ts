@@ -32,7 +32,7 @@ import { buildTickTopicSelect } from '../views/guide.ts';
 import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
 import { recordPresence } from './attendance.ts';
 import { concludeIfOver } from './conclude.ts';
-import { addFocusQuestion, prepareFocusQuestion, readFocusResult } from './focus-sharing.ts';
+import { addFocusQuestion, cacheFocusQuestion, readFocusResult } from './focus-sharing.ts';
 
 const MAX_FEEDBACK_LENGTH = 1500;
 const CLOSED_TEXT =
@@ -61,7 +61,7 @@ async function findShownProblem({ state }: InterviewRecord, learner: number, { s
 }
 
 /** Caches and returns the text above someone's form, which must open without I/O. It is empty if they owe nothing. */
-async function prepareForm(
+async function cacheFeedbackForm(
   record: InterviewRecord,
   participant: InterviewParticipant,
   services: InterviewServices,
@@ -75,25 +75,25 @@ async function prepareForm(
     problem && describeBar(problem, state.level),
   ]).join('\n\n');
   await cacheLearnerFormText(participant.learner, getFormTextName(id), about, services);
-  await prepareFocusQuestion(record, participant.learner, services);
+  await cacheFocusQuestion(record, participant.learner, services);
   return about;
 }
 
 /** Lets Give feedback open with the ticks and the bar for those who owe it, and keeps it shut for the rest of the team. */
-export async function prepareFeedbackForms(
+export async function cacheFeedbackForms(
   record: InterviewRecord,
   services: InterviewServices,
 ): Promise<void> {
   await cacheLearnerFormText(record.learner, getFormTextName(record.id), '', services);
   for (const one of await services.store.interviews.listParticipants(record.id, { includesFormer: true }))
-    await prepareForm(record, one, services);
+    await cacheFeedbackForm(record, one, services);
 }
 
 /**
  * Builds an interviewer's private message for an interview that has ended or that they have left: the ticks, the bar and
- * the form's button, or the feedback once they have given theirs. It also prepares their form.
+ * the form's button, or the feedback once they have given theirs. It also caches their form's text.
  */
-export async function buildFeedbackPrompt(
+export async function offerFeedbackForm(
   record: InterviewRecord,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
@@ -102,7 +102,7 @@ export async function buildFeedbackPrompt(
   if (own?.role !== 'interviewer') return [];
   const showsPoints = !own.hasLeft && (await findShownProblem(record, own.learner, context));
   const menu = showsPoints ? [buildTickTopicSelect(record)] : [];
-  const about = await prepareForm(record, own, context);
+  const about = await cacheFeedbackForm(record, own, context);
   if (about === '')
     return [
       text(own.feedback ? SENT_TEXT : CLOSED_TEXT),
@@ -112,13 +112,13 @@ export async function buildFeedbackPrompt(
   return [text(about), buttons({ ...createFeedbackButton(record), style: 'primary' }), ...menu];
 }
 
-export const showFeedbackPrompt = async (
+export const handleFeedbackPrompt = async (
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> =>
-  privateReply(...(await buildFeedbackPrompt(await loadInterview(args.interviewId, context), context)));
+  privateReply(...(await offerFeedbackForm(await loadInterview(args.interviewId, context), context)));
 
-/** Returns undefined if the user is known to owe nothing. If no text was prepared lately, the form opens without the ticks. */
+/** Returns undefined if the user is known to owe nothing. If no text was cached lately, the form opens without the ticks. */
 export function buildFeedbackForm(
   { args }: ActionInteraction<MockInterviewActionArgs<'feedback'>>,
   _services: unknown,
@@ -196,7 +196,7 @@ export async function sendFeedback(
     ? (await syncRoundCard(record, context)).length === 0
     : !isInterviewOver(record.state) || (await announceFeedback(record, context));
   return privateReply(
-    ...(await buildFeedbackPrompt(record, context)),
+    ...(await offerFeedbackForm(record, context)),
     ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
   );
 }

@@ -118,7 +118,7 @@ export async function describeReminder(
 }
 
 /** Builds `describeReminder` for chat. It is empty if there is nothing to say, and must go into a private message. */
-export async function buildReminderBlocks(
+export async function offerFocusReminder(
   part: RoundPart,
   context: InterviewContext,
   { isOnlyToShare = false } = {},
@@ -159,7 +159,7 @@ export async function findOwnRunningPart({
 /** Adds the reminder to the reply with which the requester's round has started, where only they can see it. */
 export async function addReminder(response: Reply, context: InterviewContext): Promise<Reply> {
   const part = await findOwnRunningPart(context);
-  const blocks = part ? await buildReminderBlocks(part, context) : [];
+  const blocks = part ? await offerFocusReminder(part, context) : [];
   if (blocks.length === 0) return response;
   if (response.blocks.length === 0) return privateReply(...blocks);
   return response.private || context.channelRef.isDirect
@@ -183,7 +183,7 @@ export async function shareFocus(part: RoundPart, context: InterviewContext): Pr
   if (shared.readers.length === 0)
     throw new UserError('This interview has no interviewer or language model to share your focus with.');
   const saved = (await updatePart(part, 'focus', (state) => addFocusReaders(state, shared), context)) ?? part;
-  for (const reader of listHumanReaders(shared.readers)) await prepareFocusQuestion(saved, reader, context);
+  for (const reader of listHumanReaders(shared.readers)) await cacheFocusQuestion(saved, reader, context);
   return saved;
 }
 
@@ -191,7 +191,7 @@ const getQuestionTextName = (ref: DebriefRef) =>
   `shared focus ${'roundId' in ref ? `behavioral ${ref.roundId}` : ref.interviewId}`;
 
 /** Caches what an interviewer's feedback form may say of the focus, which is nothing unless they are a reader. */
-export async function prepareFocusQuestion(
+export async function cacheFocusQuestion(
   part: RoundPart,
   learner: number,
   services: InterviewServices,
@@ -203,7 +203,7 @@ export async function prepareFocusQuestion(
 
 /**
  * Adds the question about the focus to a reader's feedback form, as its first field. If the round has a focus that wasn't
- * prepared lately, as after a restart, its readers are unknown. The question is then optional, and doesn't quote it.
+ * cached lately, as after a restart, its readers are unknown. The question is then optional, and doesn't quote it.
  */
 export function addFocusQuestion(
   form: Form,

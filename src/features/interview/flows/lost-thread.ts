@@ -65,7 +65,7 @@ export function pauseForLostThread(
 const THREAD_CHECK_MINUTES = 5;
 
 /** Stories can go without a time call, whose failure would reveal a lost thread, so theirs is checked every few minutes. */
-export async function checkStoriesThread(round: BehavioralRound, services: InterviewServices): Promise<void> {
+export async function syncLostThread(round: BehavioralRound, services: InterviewServices): Promise<void> {
   const { store, now, messenger } = services;
   const { id, at, state, channelRef } = round;
   // A round in which the bot could never post runs on its replies, and has no thread to lose.

@@ -5,6 +5,7 @@ import { UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import { type ChannelRef, type Reply, reply, text } from '../../../chat/index.ts';
+import type { Principle } from '../../../content/behavioral-questions.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { SavedStory } from '../api.ts';
@@ -18,14 +19,14 @@ import {
 } from '../card/thread.ts';
 import { getTargetLevel } from '../rules/agenda.ts';
 import { createRound, formatThreadSubject, isRoundOver, nameRound } from '../rules/behavioral.ts';
-import { type Principle, searchPrinciples, toPrincipleSlug } from '../rules/behavioral-questions.ts';
+import { searchPrinciples, toPrincipleSlug } from '../rules/behavioral-questions.ts';
 import type { RoundSetup } from '../rules/lobby.ts';
 import type { InterviewContext } from '../services.ts';
 import { buildOpeningBlocks, buildPromptBlocks } from '../views/behavioral.ts';
 import { listPastRounds } from '../views/behavioral-history.ts';
 import { recordPresence } from './attendance.ts';
 import { closeStories } from './conclude.ts';
-import { buildAlreadyRunningReply } from './start-design.ts';
+import { offerRunningInterview } from './start-design.ts';
 
 interface BehavioralStartOptions {
   readonly principle?: string | undefined;
@@ -147,6 +148,6 @@ export async function startAmazonRound(
   [partner, ...otherInterviewers]: readonly number[],
   context: InterviewContext,
 ): Promise<Reply> {
-  if (await context.store.interviews.findActive(context.learner.id)) return buildAlreadyRunningReply(context);
+  if (await context.store.interviews.findActive(context.learner.id)) return offerRunningInterview(context);
   return startBehavioralRound({ ...setup, partner, otherInterviewers }, context);
 }

@@ -55,12 +55,12 @@ import type { InterviewRecord } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
 import { formatHowToAnswer } from '../views/controls.ts';
 import { buildInterviewControls, formatInterviewTimeLeft } from '../views/design.ts';
-import { buildDrawingAdvice } from '../views/drawing.ts';
+import { buildDrawingAdvice, type DrawingPlace } from '../views/drawing.ts';
 import { buildGeneralNotices } from '../views/general-problems.ts';
 import { recordPresence } from './attendance.ts';
 import { drawProblem } from './choose-problem.ts';
 import { warmUpMatching } from './read-message.ts';
-import { buildTeamStatusBlocks } from './team-status.ts';
+import { offerTeamControls } from './team-status.ts';
 
 /** This bounds the query for what a learner has seen. It is more than an interview a day for a year. */
 export const MAX_REMEMBERED_INTERVIEWS = 500;
@@ -90,7 +90,7 @@ export async function startInterview(
   await assertThreadIsFree(learner.id, context);
   const listeningLimit = await findListeningLimit(context);
   const record = await createInterview(chosenProblem, { ...request, level, listeningLimit }, context);
-  if (!record) return buildAlreadyRunningReply(context);
+  if (!record) return offerRunningInterview(context);
   // A repeated request gets the interview of its first attempt, which may have drawn another problem.
   const problem = requireInterviewProblem(record);
   warmUpMatching(problem, context);
@@ -177,7 +177,7 @@ async function planInterview(
         kind: getTeamFormat(interviewers.length),
         cardPosts: {
           opening: [
-            ...buildTeamOpening(level, problem, options.listeningLimit, context, minutes),
+            ...buildTeamOpening(level, problem, options.listeningLimit, toDrawingPlace(context), minutes),
             ...buildGeneralNotices(problem.id, context.channelRef),
           ],
         },
@@ -234,7 +234,10 @@ export function buildOpeningBlocks(
     text(getTopic(problem, 'clarify').question),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     ...(record.state.interviewer.kind === 'quorum' ? [DONE_HINT] : []),
-    buildDrawingAdvice({ isTeam: false, limit }, { channelRef: record.channelRef, guestSessions }),
+    buildDrawingAdvice(
+      { isTeam: false, limit },
+      toDrawingPlace({ channelRef: record.channelRef, guestSessions }),
+    ),
     footnote(
       `This ${LEVEL_NAMES[record.state.level]} interview takes ${record.state.clock.totalMs / MINUTE_MS} minutes.${record.state.interviewer.kind === 'quorum' ? directions : ''}${privacyNote}`,
     ),
@@ -244,8 +247,16 @@ export function buildOpeningBlocks(
   ];
 }
 
+const toDrawingPlace = ({
+  channelRef,
+  guestSessions,
+}: Pick<InterviewContext, 'channelRef' | 'guestSessions'>): DrawingPlace => ({
+  channelRef,
+  hasBrowserLink: guestSessions !== undefined,
+});
+
 /** A learner can have only one interview at a time. */
-export async function buildAlreadyRunningReply(context: InterviewContext): Promise<Reply> {
+export async function offerRunningInterview(context: InterviewContext): Promise<Reply> {
   const { store, learner, now } = context;
   const active = await store.interviews.findActive(learner.id);
   const problem = active && findInterviewProblem(active.state);
@@ -256,7 +267,7 @@ export async function buildAlreadyRunningReply(context: InterviewContext): Promi
       `You already have an interview in progress: *${problem.title}*. Continue it, or end it before starting another.`,
     ),
     ...(isTeamInterview(active.state)
-      ? await buildTeamStatusBlocks(active, context)
+      ? await offerTeamControls(active, context)
       : [
           footnote(formatInterviewTimeLeft(active.state, now())),
           buildInterviewControls(active, problem, { showsAll: true }),

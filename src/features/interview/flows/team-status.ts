@@ -29,7 +29,7 @@ import {
   formatInterviewTimeLeft,
 } from '../views/design.ts';
 import { findLatestSubmission, isVerdictHeld } from '../whiteboard/submission.ts';
-import { prepareFeedbackForms } from './feedback.ts';
+import { cacheFeedbackForms } from './feedback.ts';
 
 /** The actions that each person is offered. Their policies still decide who may use them. */
 const OFFERED_ACTIONS = {
@@ -41,7 +41,7 @@ const OFFERED_ACTIONS = {
 } satisfies Record<string, (name: string) => boolean>;
 
 /** Builds the status of a team's interview, with every control that the requester can use. */
-export async function buildTeamStatusBlocks(
+export async function offerTeamControls(
   record: InterviewRecord,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
@@ -49,7 +49,7 @@ export async function buildTeamStatusBlocks(
   const team = await loadTeamInterview(record, requireInterviewProblem(record), context);
   const participant = await findOwnParticipant(id, context);
   const role = record.learner === context.learner.id ? 'candidate' : (participant?.role ?? 'onlooker');
-  if (isInterviewOver(state)) await prepareFeedbackForms(record, context);
+  if (isInterviewOver(state)) await cacheFeedbackForms(record, context);
   const create = createButtonFactory(id);
   const retry = {
     action: mockInterviewActions.again.id({ problemId: state.problem }),

@@ -32,7 +32,7 @@ import { getInterviewTitle } from '../views/names.ts';
 import { concludeIfOver } from './conclude.ts';
 import { departureNotice } from './departures.ts';
 import { feedbackFollowUp } from './feedback-reminder.ts';
-import { checkStoriesThread, lostThreadNotice, pauseForLostThread } from './lost-thread.ts';
+import { lostThreadNotice, pauseForLostThread, syncLostThread } from './lost-thread.ts';
 
 interface TickResult {
   readonly part: RoundPart;
@@ -82,7 +82,7 @@ async function tickRound(before: RoundPart, services: InterviewServices): Promis
     unposted.length > 0 &&
     (await messenger(part.channelRef.platform)?.checkCanPost(part.channelRef));
   if (reason) await pauseForLostThread(part, reason, services);
-  else if (!isDesign(part)) await checkStoriesThread(part, services);
+  else if (!isDesign(part)) await syncLostThread(part, services);
 }
 
 const isRunning = (part: RoundPart, now: number): boolean =>

@@ -67,7 +67,7 @@ export async function computeReply(
 ): Promise<Transition> {
   // The candidate's clock stands still while the model works, whether or not it succeeds.
   const startedAt = context.now();
-  const { interview, effects } = await chooseReply(
+  const { interview, effects } = await takeModelTurn(
     record,
     problem,
     { ...context, now: () => startedAt },
@@ -77,7 +77,7 @@ export async function computeReply(
   return { interview: { ...interview, clock: addTime(interview.clock, waitedMs) }, effects };
 }
 
-async function chooseReply(
+async function takeModelTurn(
   record: InterviewRecord,
   problem: Problem,
   context: InterviewContext,

@@ -79,7 +79,7 @@ export async function finishTurnIfOver(id: number, services: InterviewServices):
  * Shows a round's end on the channel's card at once. Any news waits for the tick, so that it follows the closing message.
  * The end is already saved, so a failure must not cost the member that message. The next tick repeats the work, and logs it.
  */
-export async function showEndOnCard(round: RoundPart, services: InterviewServices): Promise<void> {
+export async function publishEndOnCard(round: RoundPart, services: InterviewServices): Promise<void> {
   const { lobbies } = services.store;
   const { id, stage } = (await lobbies.findByRound(getRoundKey(round))) ?? {};
   if (id === undefined || stage !== 'started') return;

@@ -40,7 +40,7 @@ async function assertCanBook(lobby: Lobby, context: InterviewContext): Promise<v
 }
 
 /** A form opens before anything can be looked up, so this private step puts the time zone in its button. */
-export const showTimePrompt = (
+export const handleTimePrompt = (
   lobbyId: number,
   timezone: string | undefined,
   context: InterviewContext,

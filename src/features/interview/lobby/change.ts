@@ -113,7 +113,7 @@ export async function syncLobby(id: number, services: InterviewServices): Promis
 }
 
 /** Like `syncLobby`, for a request whose change is already saved. The next tick repeats whatever fails, and logs it. */
-export const showLobbyChanges = (id: number, services: InterviewServices): Promise<void> =>
+export const publishLobbyChanges = (id: number, services: InterviewServices): Promise<void> =>
   syncLobby(id, services).catch(() => undefined);
 
 /**
@@ -129,7 +129,7 @@ export const changeLobby = (
   lockOpenLobby(id, context, async (before) => {
     const { store, learner, now } = context;
     await store.lobbies.update(id, { ...(await decide(before)), activeAt: now() });
-    await showLobbyChanges(id, context);
+    await publishLobbyChanges(id, context);
     const lobby = await store.lobbies.get(id);
     if (!lobby || (lobby.card && isPressOnCard(before, context))) return EMPTY_REPLY;
     if (lobby.card && showsSettings) return reply(...buildLobbySettings(lobby, learner.id, now()));

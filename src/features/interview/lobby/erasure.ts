@@ -12,7 +12,7 @@ import { findPartner, reopenLobby } from '../rules/lobby-pairs.ts';
 import { cancelLobby, isOpenStage, listPeople } from '../rules/lobby-rules.ts';
 import type { InterviewServices } from '../services.ts';
 import { listActiveParts, listInterviewers } from '../store/rounds.ts';
-import { lockLobby, showLobbyChanges } from './change.ts';
+import { lockLobby, publishLobbyChanges } from './change.ts';
 import { removeNamesFromPrompt } from './thread-news.ts';
 
 /** Older rounds have no feedback left to ask for. */
@@ -43,7 +43,7 @@ export async function withdrawFromInterviews(learner: number, context: Interview
     await lockLobby(id, services, async () => {
       const lobby = await lobbies.get(id);
       if (lobby) await lobbies.update(id, removeErasedMember(lobby, learner, services.now()));
-      await showLobbyChanges(id, services);
+      await publishLobbyChanges(id, services);
     });
 }
 

@@ -23,7 +23,7 @@ import { assertCanShowSetup } from '../card/publishing.ts';
 import { assertThreadIsFree, isSameConversation } from '../card/thread.ts';
 import { drawNextTurn, drawProblem } from '../flows/choose-problem.ts';
 import { addReminder } from '../flows/focus-sharing.ts';
-import { buildAlreadyRunningReply } from '../flows/start-design.ts';
+import { offerRunningInterview } from '../flows/start-design.ts';
 import { getTargetLevel } from '../rules/agenda.ts';
 import type { Lobby, RoundSetup } from '../rules/lobby.ts';
 import { canBookIn, isSharedPlace } from '../rules/lobby.ts';
@@ -35,7 +35,7 @@ import { getRoundKey, listInterviewers, loadFinishedInterview } from '../store/r
 import { buildLobbyCard, countSeats, formatBoldName, loadPeople } from '../views/lobby-card.ts';
 import { buildMentionBlocks } from '../views/names.ts';
 import { finishTurnIfOver } from './advance.ts';
-import { isInterviewedOn, joinLobby, loadLobby, lockLobby, showLobbyChanges } from './change.ts';
+import { isInterviewedOn, joinLobby, loadLobby, lockLobby, publishLobbyChanges } from './change.ts';
 import { parseStartOptions, resolveNamedPeople, type StartOptions } from './options.ts';
 import { assertCanHostInterview, createCannotPostError } from './post-card.ts';
 import { beginRound } from './start.ts';
@@ -113,7 +113,7 @@ export async function openLobby(
     // A request that is repeated after a crash may find the interview that was started from its own card.
     !(await store.lobbies.listUnfinished(learner.id)).some(({ openEvent }) => openEvent === eventKey)
   )
-    return buildAlreadyRunningReply(context);
+    return offerRunningInterview(context);
   const setup = await completeSetup(choices, candidate, context, preferredId);
   const invited = [candidate.id, ...interviewers].filter((id) => id !== learner.id);
   const messenger = canBookIn(channelRef) ? context.messenger(channelRef.platform) : undefined;
@@ -135,7 +135,7 @@ export async function openLobby(
     // A crash during the post leaves the card waiting for a retry, and any update makes it due at once.
     if (context.chatEvent.crashedAttemptCount) await context.store.lobbies.update(lobby.id, {});
     // The next tick repeats a post that failed, so asking the member to try again would give them two cards.
-    await showLobbyChanges(lobby.id, context);
+    await publishLobbyChanges(lobby.id, context);
     return loadLobby(lobby.id, context);
   });
   const people = await loadPeople(lobby, context, invited);
@@ -245,14 +245,14 @@ export const takeOwnTurn = (id: number, context: InterviewContext): Promise<Repl
     const { nextTurn, ...setup } = lobby.setup;
     if (lobby.stage !== 'started' || !nextTurn || findPartner(lobby) !== learner.id)
       throw new UserError('Only a partner whose turn is waiting behind a running interview can do that.');
-    if (await store.interviews.findActive(learner.id)) return buildAlreadyRunningReply(context);
+    if (await store.interviews.findActive(learner.id)) return offerRunningInterview(context);
     // The press may come from the thread, which the running interview is using.
     const response = await openLobby(
       { ...nextTurn, round: setup.round },
       { ...context, channelRef: lobby.channelRef },
     );
     await store.lobbies.update(id, { setup, leaving: [learner.id] });
-    await showLobbyChanges(id, context);
+    await publishLobbyChanges(id, context);
     return response;
   });
 
@@ -293,7 +293,7 @@ export async function swapRoles(
     const kept = before.stage !== 'ended' && before.learner === candidate.id ? before.setup : turn;
     if (!isLobbyOpen(before, now()))
       await store.lobbies.update(id, { ...reopenLobby(before, candidate.id, kept, now()), interviewers });
-    await showLobbyChanges(id, context);
+    await publishLobbyChanges(id, context);
     const lobby = await loadLobby(id, context);
     if (!listPeople(lobby).includes(learner.id)) throw new UserError(TURN_TAKEN_TEXT);
     if (!lobby.card) return reply(...(await buildLobbyCard(lobby, context)));

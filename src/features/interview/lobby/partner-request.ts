@@ -49,7 +49,7 @@ export const partnerRequest: MessageKind<InterviewServices, readonly number[] | 
     // The thread goes under the card, and posting that makes this message due again.
     if (!lobby.card?.message) return { nextAt: null };
 
-    const chosen = await loadLearners(details ?? (await chooseMembers(lobby, services)), services);
+    const chosen = await loadLearners(details ?? (await claimMembers(lobby, services)), services);
     const visibleIds = chosen.filter(({ hidden }) => !hidden).map(({ id }) => id);
     const asked = await loadPeople(lobby, services, visibleIds);
     if (asked.length === 0 && messageId === null) return undefined;
@@ -86,7 +86,7 @@ function mayAsk(learner: Learner, now: number): boolean {
  * Chooses whom to ask, and returns their IDs. Only playing a post counts, because the group can already see who did that.
  * Whoever was asked longest ago comes first, so that a large group takes turns.
  */
-async function chooseMembers(lobby: Lobby, services: InterviewServices): Promise<number[]> {
+async function claimMembers(lobby: Lobby, services: InterviewServices): Promise<number[]> {
   const { store, now } = services;
   const ids = await store.leaderboards.listPlayers(getWorkspaceScope(lobby.channelRef), now() - WEEK_MS);
   const seated = (await store.lobbies.listUnfinished())

@@ -28,7 +28,7 @@ import { isLongBeforeBooking, markStarted, needsProblem } from '../rules/lobby-r
 import type { InterviewContext } from '../services.ts';
 import { getRoundKey, hasCard, type RoundPart } from '../store/rounds.ts';
 import { countSeats } from '../views/lobby-card.ts';
-import { isPressOnCard, loadLobby, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';
+import { isPressOnCard, loadLobby, lockOpenLobby, publishLobbyChanges, takeCandidateSeat } from './change.ts';
 import { lobbyCard, openLobbyThread } from './post-card.ts';
 
 interface StartRequest extends Pick<RoundSetup, 'usesWaitingRoom'> {
@@ -77,7 +77,7 @@ export const startFromLobby = (
     const unposted = messenger ? await postOpening(round, response.thread, messenger, roundContext) : [];
     const people = [lobby.learner, ...interviewers];
     const warning = messenger && place.thread ? await buildThreadWarning(place, context, people) : [];
-    await showLobbyChanges(lobbyId, context);
+    await publishLobbyChanges(lobbyId, context);
     if (!messenger) return addReminder(response, context);
     // The card says what the first block does.
     const notes = [...response.blocks.slice(1), ...unposted, ...warning];

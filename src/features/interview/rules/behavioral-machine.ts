@@ -73,7 +73,7 @@ interface RelayedTurn {
   readonly move?: RoundControl;
 }
 
-interface BehavioralInputContext {
+interface InputCircumstances {
   readonly eventKey: string;
   readonly now: number;
   /** With a partner, the bot records answers but asks follow-ups only on request. */
@@ -113,7 +113,7 @@ export const describeEnd = ({ amazon }: BehavioralRoundState): string =>
 export function applyRoundMove(
   state: BehavioralRoundState,
   move: BehavioralRoundInput,
-  context: BehavioralInputContext,
+  context: InputCircumstances,
 ): BehavioralRoundTransition {
   const { eventKey, now } = context;
   const earlier = state.handledEvents.find(({ key }) => key === eventKey);
@@ -133,7 +133,7 @@ export function applyRoundMove(
 function dispatchMove(
   state: BehavioralRoundState,
   move: BehavioralRoundInput,
-  context: BehavioralInputContext,
+  context: InputCircumstances,
 ): BehavioralRoundTransition {
   const story = getCurrentStory(state);
   const currentIndex = state.stories.length - 1;
@@ -209,7 +209,7 @@ function dispatchMove(
 function applyRelayedTurn(
   before: BehavioralRoundState,
   { previousTurn, message, notes, move }: RelayedTurn,
-  context: BehavioralInputContext,
+  context: InputCircumstances,
 ): BehavioralRoundTransition {
   let state = before;
   // The turn before a story's first message is Quorum's own question.
@@ -250,7 +250,7 @@ function addMessage(state: BehavioralRoundState, storyIndex: number, rawText: st
 
 function waitForDone(
   state: BehavioralRoundState,
-  { hasPartner }: BehavioralInputContext,
+  { hasPartner }: InputCircumstances,
 ): BehavioralRoundTransition {
   const { phase } = getCurrentStory(state);
   if (hasPartner) return { state, replyText: '' };
@@ -281,7 +281,7 @@ export const isFullLength = (story: BehavioralStory): boolean =>
 
 function requestFollowUp(
   state: BehavioralRoundState,
-  { hasModel, hasPartner, eventKey, now }: BehavioralInputContext,
+  { hasModel, hasPartner, eventKey, now }: InputCircumstances,
 ): BehavioralRoundTransition {
   const { messages, askedFollowUps, phase } = getCurrentStory(state);
   // A partner may have heard the story on a call.

@@ -4,6 +4,7 @@ import { getElementOrThrow, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { sortBy } from 'es-toolkit/array';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { UserError } from '../../../chat/user-error.ts';
+import { getPrinciples, type Principle } from '../../../content/behavioral-questions.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel, ProblemChoice } from '../../../content/problems/index.ts';
 import type { SavedStory } from '../api.ts';
@@ -13,8 +14,6 @@ import {
   type FollowUpId,
   findFollowUpPrompt,
   findQuestion,
-  getPrinciples,
-  type Principle,
 } from './behavioral-questions.ts';
 import type { CardPosts } from './card-posts.ts';
 import type { FeedbackStage } from './design.ts';

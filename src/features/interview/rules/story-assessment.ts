@@ -4,13 +4,14 @@
  */
 
 import { UserError } from '../../../chat/user-error.ts';
+import type { Principle } from '../../../content/behavioral-questions.ts';
 import {
   type BehavioralRoundState,
   type BehavioralStory,
   listToldStories,
   updateStory,
 } from './behavioral.ts';
-import { findQuestion, type Principle } from './behavioral-questions.ts';
+import { findQuestion } from './behavioral-questions.ts';
 
 /** The ids are permanent, because stored assessments and posted selects refer to them. */
 export const listCriteria = ({ listenFor }: Principle) => [

@@ -10,7 +10,7 @@ import { getCardAudience } from '../rules/card-posts.ts';
 import { getElapsedMs, wasAbandoned } from '../rules/clock.ts';
 import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
 import type { InterviewParticipant } from '../rules/participants.ts';
-import type { InterviewContext, InterviewServices } from '../services.ts';
+import type { InterviewServices, InterviewViewContext, InterviewViewServices } from '../services.ts';
 import type { BehavioralRound } from './behavioral-rounds.ts';
 import type { InterviewRecord, SeatFilter } from './interviews.ts';
 
@@ -56,7 +56,7 @@ export const getSubject = (part: RoundPart): string =>
 export const getPartRef = (part: RoundPart): DebriefRef =>
   isDesign(part) ? { interviewId: part.id } : { roundId: part.id };
 
-export function loadPart(subject: string, { store }: InterviewServices): Promise<RoundPart | undefined> {
+export function loadPart(subject: string, { store }: InterviewViewServices): Promise<RoundPart | undefined> {
   const roundId = parseThreadSubject(subject);
   return roundId === undefined ? store.interviews.get(Number(subject)) : store.behavioralRounds.get(roundId);
 }
@@ -82,13 +82,13 @@ export async function updatePart(
 }
 
 /** Lists the parts that nothing has ended yet, including stories that have just expired. */
-export const listActiveParts = async ({ store }: InterviewServices): Promise<RoundPart[]> => [
+export const listActiveParts = async ({ store }: InterviewViewServices): Promise<RoundPart[]> => [
   ...(await store.interviews.listActive()),
   ...(await store.behavioralRounds.listActive()),
 ];
 
 /** Describes the whole round that a part belongs to. */
-export async function loadWholeRound(part: RoundPart, services: InterviewServices): Promise<Round> {
+export async function loadWholeRound(part: RoundPart, services: InterviewViewServices): Promise<Round> {
   const { store, now } = services;
   if (isDesign(part)) {
     const { state } = part;
@@ -123,7 +123,7 @@ export async function loadWholeRound(part: RoundPart, services: InterviewService
 /** Finds nothing if there is no key, or the round has been erased. */
 export async function loadRoundByKey(
   key: string | null,
-  services: InterviewServices,
+  services: InterviewViewServices,
 ): Promise<Round | undefined> {
   if (key === null) return undefined;
   const { interviews, behavioralRounds } = services.store;
@@ -135,7 +135,7 @@ export async function loadRoundByKey(
 /** Returns the learner IDs of those who have an interviewer's seat. */
 export async function listInterviewers(
   part: RoundPart,
-  { store }: InterviewServices,
+  { store }: InterviewViewServices,
   filter?: SeatFilter,
 ): Promise<number[]> {
   if (!isDesign(part))
@@ -147,13 +147,16 @@ export async function listInterviewers(
 export const createInterviewNotFoundError = () =>
   new UserError('That interview no longer exists. Use `/mock start` to start a new one.');
 
-export async function loadInterview(id: number, { store }: InterviewContext): Promise<InterviewRecord> {
+export async function loadInterview(id: number, { store }: InterviewViewContext): Promise<InterviewRecord> {
   const record = Number.isSafeInteger(id) ? await store.interviews.get(id) : undefined;
   if (!record) throw createInterviewNotFoundError();
   return record;
 }
 
-export async function loadFinishedInterview(id: number, context: InterviewContext): Promise<InterviewRecord> {
+export async function loadFinishedInterview(
+  id: number,
+  context: InterviewViewContext,
+): Promise<InterviewRecord> {
   const record = await loadInterview(id, context);
   if (!isInterviewOver(record.state)) throw new UserError('This is available after the interview ends.');
   return record;
@@ -169,7 +172,7 @@ export function requireInterviewProblem({ state }: InterviewRecord): Problem {
 
 export const findOwnParticipant = async (
   id: number,
-  { store, learner }: InterviewContext,
+  { store, learner }: InterviewViewContext,
   filter?: SeatFilter,
 ): Promise<InterviewParticipant | undefined> =>
   (await store.interviews.listParticipants(id, filter)).find(
@@ -189,7 +192,7 @@ export const createRoundNotFoundError = () =>
 /** Loads the round that a button names, or else the one that was chosen in a select. */
 export async function loadRound(
   { args, selectedValues }: RoundInteraction,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<BehavioralRound> {
   const id = args.roundId ?? Number(selectedValues[0]);
   const round = Number.isSafeInteger(id) ? await context.store.behavioralRounds.get(id) : undefined;
@@ -202,7 +205,7 @@ export async function loadRound(
 /** Loads the part that either ID names or, if an Amazon round has moved on since, its design. */
 export async function loadLatestPart(
   { interviewId, roundId = 0 }: FocusSource,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<RoundPart> {
   if (interviewId !== undefined) return loadInterview(interviewId, context);
   const stories = await loadRound({ args: { roundId }, selectedValues: [] }, context);
@@ -211,7 +214,7 @@ export async function loadLatestPart(
 
 export function getRoundRole(
   round: BehavioralRound,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): BehavioralRoundRole | undefined {
   if (round.learner === context.learner.id) return 'candidate';
   if (round.partner?.learner === context.learner.id) return 'partner';

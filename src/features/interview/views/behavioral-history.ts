@@ -5,7 +5,7 @@ import { buttons, formatTimeTag, type MessageBlock, text } from '../../../chat/i
 import { behavioralActions, MY_STORIES_BUTTON } from '../actions.ts';
 import { isRoundOver, listToldStories, nameRound } from '../rules/behavioral.ts';
 import { findQuestion } from '../rules/behavioral-questions.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { isListedAlone } from './advice.ts';
@@ -19,7 +19,7 @@ const MAX_HISTORY_ROUNDS = 25;
 const MAX_HISTORY_LINES = 10;
 
 /** Returns the learner's rounds that count toward what they have practiced, newest first. */
-export const listPastRounds = ({ store, learner }: InterviewContext): Promise<BehavioralRound[]> =>
+export const listPastRounds = ({ store, learner }: InterviewViewContext): Promise<BehavioralRound[]> =>
   store.behavioralRounds.listByLearner(learner.id, MAX_REMEMBERED_ROUNDS);
 
 /** Describes a round for a list of rounds. */
@@ -46,7 +46,7 @@ export function summarizeRound(round: BehavioralRound, records: readonly Attenda
 /** Builds the behavioral section of `/mock history`, which is empty if there are no rounds to show. */
 export async function buildBehavioralHistoryBlocks(
   records: readonly Attendance[],
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<MessageBlock[]> {
   const past = await listPastRounds(context);
   const rounds = past

@@ -20,6 +20,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import type { Principle } from '../../../content/behavioral-questions.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { behavioralActions, storyActions } from '../actions.ts';
 import {
@@ -42,10 +43,9 @@ import {
   findFollowUpPrompt,
   findQuestion,
   listOpenFollowUps,
-  type Principle,
 } from '../rules/behavioral-questions.ts';
 import { describeStoryTime } from '../rules/behavioral-timer.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { type BehavioralRoundRole, getRoundRole } from '../store/rounds.ts';
 import { buildEndQuestion, formatHowToAnswer, highlightFirst } from './controls.ts';
@@ -271,7 +271,7 @@ function previewNextStory(state: BehavioralRoundState): string {
 /** Builds a glance at the current story or, if it `isFull`, also the question, its pitfalls and every follow-up. */
 export function buildPartnerGuide(
   round: BehavioralRound,
-  context: InterviewContext,
+  context: InterviewViewContext,
   { isFull = false } = {},
 ): MessageBlock[] {
   const focus = compact([formatGuideFocus(round, context)]).map(footnote);
@@ -372,7 +372,7 @@ export const buildFeedbackForm = (roundId: number): Form => ({
 
 export const buildPromptBlocks = (
   round: BehavioralRound,
-  context: InterviewContext,
+  context: InterviewViewContext,
   showsAll = false,
 ): MessageBlock[] => [
   { ...text(formatCurrentPrompt(round.state)), ...(showsAll && { role: 'chat-only' }) },
@@ -382,7 +382,7 @@ export const buildPromptBlocks = (
   ...buildBrowserBlocks(`interviews/${formatBehavioralRoomId(round.id)}`, context),
 ];
 
-export const showRoundStatus = (round: BehavioralRound, context: InterviewContext): Reply =>
+export const showRoundStatus = (round: BehavioralRound, context: InterviewViewContext): Reply =>
   isRoundOver(round.state, context.now())
     ? privateReply(text(describeEnd(round.state)), ...buildEndBlocks(round, getRoundRole(round, context)))
     : privateReply(

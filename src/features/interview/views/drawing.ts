@@ -6,6 +6,7 @@ import type { ListeningLimit } from '../../../chat/adapter.ts';
 import {
   type Button,
   buttons,
+  type ChannelRef,
   code,
   footnote,
   type MessageBlock,
@@ -20,11 +21,10 @@ import { drawingRenderJob } from '../../../infra/render/jobs.ts';
 import { type Drawing, describeDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { hasDesignTask } from '../rules/design-transitions.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterviewDrawing } from '../whiteboard/drawing.ts';
 import { listDesignFigures } from '../whiteboard/model-figures.ts';
-import { revealModelAnswer } from '../whiteboard/sketch.ts';
 import { createButtonFactory } from './design.ts';
 
 /** Discord's limit. */
@@ -36,7 +36,7 @@ const MAX_COMPARED_WIDTH = 720;
 export async function buildDrawingBlocks(
   title: string,
   drawing: Drawing,
-  { workers, channelRef }: InterviewContext,
+  { workers, channelRef }: InterviewViewContext,
   maxWidth?: number,
 ): Promise<MessageBlock[]> {
   if (isDrawingEmpty(drawing)) return [];
@@ -67,7 +67,7 @@ export const createTestButtons = (action: string, { boxes }: Drawing, problem: P
 export async function buildDebriefDrawingBlocks(
   record: InterviewRecord,
   problem: Problem,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<MessageBlock[]> {
   const { drawing, attachmentUrls } = await loadInterviewDrawing(record, context);
   const blocks = await buildDrawingBlocks('Your drawing', drawing, context);
@@ -79,18 +79,13 @@ export async function buildDebriefDrawingBlocks(
   return [...blocks.map(markChatOnly), ...buildAttachmentLinks(attachmentUrls)];
 }
 
-/**
- * Builds the learner's drawing, if Quorum has it, and the model answer's diagram. They may have drawn on paper.
- *
- * @throws UserError like `revealModelAnswer`, which it calls.
- */
+/** Builds the learner's drawing, unless it was on paper, and the model answer's diagram. Call `revealModelAnswer` first. */
 export async function buildDrawingComparison(
   drawing: Drawing,
   problem: Problem,
   testAction: string,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<MessageBlock[]> {
-  await revealModelAnswer(problem, context);
   const blocks = [
     ...(await buildDrawingBlocks('Your drawing', drawing, context, MAX_COMPARED_WIDTH)),
     text('**The model answer**'),
@@ -110,7 +105,11 @@ export async function buildDrawingComparison(
   return [...blocks, ...createTestButtons(testAction, drawing, problem).map((button) => buttons(button))];
 }
 
-export type DrawingPlace = Pick<InterviewContext, 'channelRef' | 'guestSessions'>;
+export interface DrawingPlace {
+  readonly channelRef: ChannelRef;
+  /** Whether More leads to Open in browser. */
+  readonly hasBrowserLink: boolean;
+}
 
 interface DrawingOptions {
   readonly isTeam: boolean;
@@ -121,12 +120,12 @@ interface DrawingOptions {
 export const buildDrawingAdvice = (options: DrawingOptions, place: DrawingPlace): MessageBlock =>
   markChatOnly(footnote(describeWays(options, place)));
 
-function describeWays(options: DrawingOptions, { channelRef, guestSessions }: DrawingPlace): string {
+function describeWays(options: DrawingOptions, { channelRef, hasBrowserLink }: DrawingPlace): string {
   if (PLATFORM_TRAITS[channelRef.platform].isReadByModel)
     return 'To share a drawing, put Mermaid in an answer.';
   if (channelRef.platform === 'page')
     return 'To draw, open this interview from the Interview page and use its whiteboard, or paste Mermaid here.';
-  const whiteboard = guestSessions ? ' For a whiteboard, press More and then Open in browser.' : '';
+  const whiteboard = hasBrowserLink ? ' For a whiteboard, press More and then Open in browser.' : '';
   return describeChatWays(options) + whiteboard;
 }
 

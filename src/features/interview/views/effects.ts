@@ -16,7 +16,7 @@ import { formatPoint, getTopic } from '../rules/agenda.ts';
 import { getDiscussion, type InterviewState } from '../rules/design.ts';
 import type { InterviewEffect } from '../rules/effects.ts';
 import { formatFactSubject } from '../rules/facts.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import type { InterviewRecord, TurnResult } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
 import { buildReviewTrace } from '../whiteboard/colleague-design.ts';
@@ -28,17 +28,17 @@ const MAX_OWN_ANSWER_LENGTH = 1400;
 const MAX_AFTERTHOUGHT_LENGTH = 400;
 const MAX_LISTED_STEPS = 10;
 
-export async function showEffects(
+export async function buildEffectBlocks(
   { record, effects }: TurnResult,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<MessageBlock[]> {
-  return (await Promise.all(effects.map((effect) => showEffect(effect, record, context)))).flat();
+  return (await Promise.all(effects.map((effect) => buildBlocksForEffect(effect, record, context)))).flat();
 }
 
-async function showEffect(
+async function buildBlocksForEffect(
   effect: InterviewEffect,
   record: InterviewRecord,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<readonly MessageBlock[]> {
   const { id, learner, state } = record;
   const problem = requireInterviewProblem(record);
@@ -94,7 +94,7 @@ async function showEffect(
 }
 
 /** The steps quote the notation, so the diagram tells the trace alone if they are many or the candidate only talked. */
-async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, context: InterviewContext) {
+async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, context: InterviewViewContext) {
   const blocks = await buildVerdictBlocks(verdict, context, { decisiveSteps: 'only' });
   const diagram = blocks.find(({ kind }) => kind === 'image');
   const isLong = !canAbridge(verdict) && verdict.counterexample.length > MAX_LISTED_STEPS;

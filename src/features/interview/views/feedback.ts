@@ -8,14 +8,14 @@ import { formatBlockquote } from '../../practice/index.ts';
 import type { Opinion } from '../api.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import { listReadableFeedback } from '../rules/participants.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterviewDisplayNames } from './names.ts';
 
 export const PRAISE_LABEL = 'What worked';
 
 /** Returns what the requester may read, in plain text. */
-async function loadFeedback(record: InterviewRecord, context: InterviewContext) {
+async function loadFeedback(record: InterviewRecord, context: InterviewViewContext) {
   // Feedback from someone who left early could give away the answers.
   if (record.learner === context.learner.id && !isInterviewOver(record.state)) return [];
   const { participants } = await loadInterviewDisplayNames(record, context, { includesFormer: true });
@@ -35,7 +35,7 @@ export const quoteFeedback = (words: string): string =>
 
 export const listFeedbackOpinions = async (
   record: InterviewRecord,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<Opinion[]> =>
   (await loadFeedback(record, context)).map(({ title, parts }) => ({
     title,
@@ -50,7 +50,7 @@ export const buildOpinionBlocks = ({ title, summary, passages, corrections }: Op
 /** Returns one plain-text entry of the transcript for each author. Quoting keeps a line from passing for a speaker's. */
 export const listFeedbackEntries = async (
   record: InterviewRecord,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<string[]> =>
   (await loadFeedback(record, context)).map(({ title, parts }) =>
     [title, ...parts.flatMap(({ label, words }) => [label, formatBlockquote(words)]), ''].join('\n'),

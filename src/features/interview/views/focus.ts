@@ -18,7 +18,7 @@ import {
   MAX_FOCUS_LENGTH,
 } from '../rules/focus.ts';
 import { interviewPreferences } from '../rules/preferences.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import type { RoundPart } from '../store/rounds.ts';
 import {
   type AdviceViewServices,
@@ -37,7 +37,7 @@ export const formatFocus = (focus: string, label = 'Your focus'): string =>
   `**${label}:** “${escapeWords(focus)}”`;
 
 /** Returns the line for an interviewer's guide, if the focus was shared with the requester. Their assistant isn't them. */
-export function formatGuideFocus({ state }: RoundPart, context: InterviewContext): string | undefined {
+export function formatGuideFocus({ state }: RoundPart, context: InterviewViewContext): string | undefined {
   const focus = canSender('use-focus', context) ? findSharedFocus(state, context.learner.id) : undefined;
   return focus && formatFocus(focus, 'Their focus');
 }

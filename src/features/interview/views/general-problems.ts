@@ -14,7 +14,7 @@ import {
 } from '../../../content/problems/index.ts';
 import { breakLinks, findOwnProblemStatement } from '../../design/index.ts';
 import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import { describeReaders } from './behavioral.ts';
 
 export const NO_VETTED_ANSWER_TEXT =
@@ -37,7 +37,7 @@ export const createOwnQuestion = (question: string): ProblemChoice => ({
 /** Finds the problem with this name. Quorum's come first, so that no button posts a private problem with the same title. */
 export async function findProblemChoice(
   name: string,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<ProblemChoice | undefined> {
   const problem = findProblemByName(name);
   if (problem) return { problem: problem.id };
@@ -67,7 +67,7 @@ export const assistantChoiceSchema = z.object({
  */
 export async function resolveAssistantChoice(
   { problem, question }: z.infer<typeof assistantChoiceSchema>,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<ProblemChoice | undefined> {
   if (question) return createOwnQuestion(question);
   if (!problem) return undefined;

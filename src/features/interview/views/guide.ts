@@ -32,10 +32,9 @@ import { listCues } from '../rules/cues.ts';
 import { getDiscussion, getPosition, type InterviewState, isInterviewOver } from '../rules/design.ts';
 import { formatList, listKeyFacts } from '../rules/facts.ts';
 import { DISMISSAL_TEXTS } from '../rules/scripted-interviewer.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { findOwnParticipant, requireInterviewProblem } from '../store/rounds.ts';
-import { revealModelAnswer } from '../whiteboard/sketch.ts';
 import { findLatestSubmission, isVerdictHeld } from '../whiteboard/submission.ts';
 import {
   buildAgendaSelect,
@@ -54,21 +53,15 @@ const MAX_DESCRIPTION_LENGTH = 75;
 /** Beyond this many characters of points and pushback, a glance fits a phone only if its pushback is in small type. */
 const MAX_LARGE_TEXT_LENGTH = 470;
 
-/**
- * Returns the guide to a topic, by default the current one. It has the strong answers, so it counts as a look at the model
- * answer. Callers must check `interviewerGuidePolicy` first.
- *
- * @throws UserError if the reader is being interviewed on the same problem.
- */
+/** Returns the guide to a topic, by default the current one. It has the strong answers, so show it only through `revealGuide`. */
 export async function loadInterviewerGuide(
   record: InterviewRecord,
-  context: InterviewContext,
+  context: InterviewViewContext,
   requestedTopic?: string,
 ): Promise<InterviewerGuide> {
   const { state } = record;
   const topic = listAllTopicIds(state).find((id) => id === requestedTopic) ?? state.topic;
   const problem = requireInterviewProblem(record);
-  await revealModelAnswer(problem, context);
   const { section, points, answer } = getTopic(problem, topic);
   const { pushback: dismissal } = getDiscussion(state, topic);
   // The candidate's own ticks are private.
@@ -181,21 +174,23 @@ function previewNextTopic(state: InterviewState, problem: Problem, now: number):
   return `**${state.bookmarks?.[id] ? 'Next, back to' : 'Next'}:** ${question}`;
 }
 
-/**
- * Builds the guide as one private message. By default, it is a glance at the current topic that fits a phone's screen.
- *
- * @param view A `topic` selects the full guide to it, and a `page` from 1 on lists the facts.
- */
-export async function buildInterviewerGuide(
+/** A `topic` selects the full guide to it, and a `page` from 1 on lists the facts. */
+export interface GuideView {
+  readonly page?: number;
+  readonly topic?: string;
+}
+
+/** Builds the guide as one private message. By default, it is a glance at the current topic that fits a phone's screen. */
+export function buildInterviewerGuide(
   record: InterviewRecord,
-  context: InterviewContext,
-  { page = 0, topic }: { readonly page?: number; readonly topic?: string } = {},
-): Promise<MessageBlock[]> {
-  const guide = await loadInterviewerGuide(record, context, topic);
+  guide: InterviewerGuide,
+  { page = 0, topic }: GuideView,
+  now: number,
+): MessageBlock[] {
   const isGlance = topic === undefined && !isInterviewOver(record.state);
   const blocks =
     buildFactsPage(record.id, guide, page) ??
-    (isGlance ? buildGlance(record, guide) : buildFullGuide(record, guide, context.now()));
+    (isGlance ? buildGlance(record, guide) : buildFullGuide(record, guide, now));
   // The room has a pane for the guide while the interview runs.
   return isInterviewOver(record.state) ? blocks : blocks.map(markChatOnly);
 }

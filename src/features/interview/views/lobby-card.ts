@@ -33,7 +33,7 @@ import {
 } from '../rules/lobby-rules.ts';
 import { MAX_INTERVIEWERS } from '../rules/participants.ts';
 import { ROUND_OPTIONS, ROUNDS, type RoundKind } from '../rules/round-kinds.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewViewServices } from '../services.ts';
 import { listInterviewers, loadRoundByKey } from '../store/rounds.ts';
 import { highlightFirst } from './controls.ts';
 import { buildGeneralNotices } from './general-problems.ts';
@@ -51,7 +51,7 @@ const STORIES_TITLE = 'Leadership Principles';
 export const formatLobbyTitle = (setup: RoundSetup): string =>
   setup.round === 'behavioral' ? (setup.principle ?? STORIES_TITLE) : getProblemTitle(setup);
 
-export const loadPeople = (lobby: Lobby, services: InterviewServices, learners = listPeople(lobby)) =>
+export const loadPeople = (lobby: Lobby, services: InterviewViewServices, learners = listPeople(lobby)) =>
   loadDisplayNames(
     learners.map((learner) => ({ learner })),
     lobby.channelRef,
@@ -73,7 +73,7 @@ export const buildClosedCard = (): MessageBlock[] => [
 /** @param reader The learner who gets a private copy, which has only the controls that they may use. */
 export async function buildLobbyCard(
   lobby: Lobby,
-  services: InterviewServices,
+  services: InterviewViewServices,
   reader?: number,
 ): Promise<MessageBlock[]> {
   if (lobby.stage === 'started') return buildStartedCard(lobby, services);
@@ -147,7 +147,7 @@ function describeSeats(lobby: Lobby, [candidate, ...interviewers]: readonly stri
   return compact([`${candidate} ${opening}: ${formatTurn(setup)}.`, isSharedPlace(channelRef) && seating]);
 }
 
-async function buildStartedCard(lobby: Lobby, services: InterviewServices): Promise<MessageBlock[]> {
+async function buildStartedCard(lobby: Lobby, services: InterviewViewServices): Promise<MessageBlock[]> {
   const { learner, setup, roundKey } = lobby;
   const round = await loadRoundByKey(roundKey, services);
   const seated = round ? await listInterviewers(round.last, services, { includesFormer: round.isOver }) : [];
@@ -166,7 +166,7 @@ async function buildStartedCard(lobby: Lobby, services: InterviewServices): Prom
 }
 
 /** Says who interviewed whom in each of the card's rounds, and on what, but nothing about how it went. */
-async function buildFinalCard(lobby: Lobby, services: InterviewServices): Promise<MessageBlock[]> {
+async function buildFinalCard(lobby: Lobby, services: InterviewViewServices): Promise<MessageBlock[]> {
   const lines: string[] = [];
   for (const key of listRoundKeys(lobby)) {
     const round = await loadRoundByKey(key, services);

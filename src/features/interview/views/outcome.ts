@@ -2,7 +2,7 @@
 
 import { footnote, type MessageBlock } from '../../../chat/index.ts';
 import { TEAM_RULE_TEXT } from '../rules/credit-rules.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewViewServices } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import { getRoundKey, isDesign, type RoundPart } from '../store/rounds.ts';
 
@@ -21,7 +21,7 @@ export function describeOutcome(part: RoundPart, records: readonly Attendance[])
 /** Gives a team's closing card the rule, for as long as the round hasn't counted for them. */
 export async function explainMissingCredit(
   part: RoundPart,
-  { store }: Pick<InterviewServices, 'store'>,
+  { store }: Pick<InterviewViewServices, 'store'>,
 ): Promise<MessageBlock[]> {
   const people = await store.attendance.listByRound(getRoundKey(part));
   return people.some(({ countedAs }) => countedAs === 'team') ? [] : [footnote(TEAM_RULE_TEXT)];

@@ -15,7 +15,7 @@ import {
   judgeListedDesign,
 } from '../../design/index.ts';
 import { formatList } from '../rules/facts.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadFinishedInterview, requireInterviewProblem } from '../store/rounds.ts';
 import { findLatestSubmission } from './submission.ts';
@@ -28,7 +28,7 @@ import { findLatestSubmission } from './submission.ts';
  */
 export async function buildReviewTrace(
   { id, rubric }: Problem,
-  context: InterviewContext,
+  context: InterviewViewContext,
 ): Promise<MessageBlock[]> {
   if (!rubric.designReview) return [];
   const verdict = await judgeListedDesign(id, rubric.designReview.design, context);
@@ -36,7 +36,7 @@ export async function buildReviewTrace(
 }
 
 /** Does for the browser what `buildReviewTrace` does for chat. */
-export async function describeReviewTrace({ id, rubric }: Problem, context: InterviewContext) {
+export async function describeReviewTrace({ id, rubric }: Problem, context: InterviewViewContext) {
   const { design } = requireDefined(rubric.designReview, 'the design review');
   const verdict = await judgeListedDesign(id, design, context);
   const diagram = await encodeCounterexample(verdict, context);
@@ -48,7 +48,10 @@ const formatFinding = (verdict: Verdict): string =>
   breakLinks(`**The judge ran your colleague’s design**\n${formatOpening(verdict)}`);
 
 /** @throws UserError unless the interview is over and has a design to review, or while the problem is being taken again. */
-export async function loadReviewedProblem(interviewId: number, context: InterviewContext): Promise<Problem> {
+export async function loadReviewedProblem(
+  interviewId: number,
+  context: InterviewViewContext,
+): Promise<Problem> {
   const problem = requireInterviewProblem(await loadFinishedInterview(interviewId, context));
   await assertNotInterviewedOn(problem.id, context);
   if (!problem.rubric.designReview) throw new UserError('This problem has no design to review.');
@@ -56,7 +59,7 @@ export async function loadReviewedProblem(interviewId: number, context: Intervie
 }
 
 /** Builds the diagram of a race, or else a list of steps, such as the arithmetic of a bottleneck. */
-async function buildTraceBlocks(verdict: Verdict, context: InterviewContext): Promise<MessageBlock[]> {
+async function buildTraceBlocks(verdict: Verdict, context: InterviewViewContext): Promise<MessageBlock[]> {
   const diagram = await buildCounterexampleBlocks(verdict, context);
   const steps = verdict.counterexample.map((step) => step.text);
   return diagram.length > 0 || steps.length === 0 ? diagram : [buildJudgeText(formatList(steps))];

@@ -7,14 +7,14 @@ import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { saveDesign } from '../../design/index.ts';
 import type { DesignDraft } from '../api.ts';
 import { isInterviewOver } from '../rules/design.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 
 /** Returns the draft's newest version. Until it has a text, that is the design last entered, or else the starter. */
 export async function loadDesignDraft(
   { id, learner, state }: InterviewRecord,
   starter: string,
-  { store, learner: viewer }: InterviewContext,
+  { store, learner: viewer }: InterviewViewContext,
 ): Promise<DesignDraft & { readonly version?: string }> {
   // The draft can still be saved after the interview, and what it says then is private.
   if (isInterviewOver(state) && viewer.id !== learner) return { text: state.design.latest?.text ?? starter };

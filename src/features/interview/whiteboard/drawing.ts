@@ -13,7 +13,7 @@ import {
 } from '../../../lib/drawing.ts';
 import { readDrawingJob } from '../jobs.ts';
 import { isInterviewOver } from '../rules/design.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { replaceImportedDrawing } from './revise-drawing.ts';
 
@@ -21,7 +21,7 @@ import { replaceImportedDrawing } from './revise-drawing.ts';
 const MAX_MODEL_TEXT_LENGTH = 6000;
 
 /** Without a learner, it stands for everyone who can read the interview's thread. */
-type Viewer = Pick<InterviewContext, 'store'> & Partial<Pick<InterviewContext, 'learner'>>;
+type Viewer = Pick<InterviewViewContext, 'store'> & Partial<Pick<InterviewViewContext, 'learner'>>;
 
 export async function loadDraftDrawing(
   learner: number,

@@ -13,17 +13,17 @@ import { recordDeepDiveResult, recordFinishedProblem } from '../../practice/inde
 import type { SketchPoint, SketchTask } from '../api.ts';
 import { getTargetLevel } from '../rules/agenda.ts';
 import { interviewPreferences } from '../rules/preferences.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewViewContext } from '../services.ts';
 
 /** Two interviews on questions of their own share only the general probes, so they never conflict. */
 export const canReadAnswer = async (
   { id, general }: Problem,
-  { store, learner }: InterviewContext,
+  { store, learner }: InterviewViewContext,
 ): Promise<boolean> =>
   general !== undefined || (await store.interviews.findActive(learner.id))?.state.problem !== id;
 
 /** @throws UserError if the learner is in the middle of an interview on this problem. */
-export async function assertCanReadAnswer(problem: Problem, context: InterviewContext) {
+export async function assertCanReadAnswer(problem: Problem, context: InterviewViewContext) {
   if (!(await canReadAnswer(problem, context)))
     throw new UserError(
       'You’re being interviewed on this problem. The model answer is available once you finish.',

@@ -26,7 +26,7 @@ import { findMistakesJob } from '../jobs.ts';
 import { type InterviewState, isInterviewOver } from '../rules/design.ts';
 import { assertCanEnterDesign, type EnterDesignMove } from '../rules/design-machine.ts';
 import { isBriefRevealed } from '../rules/design-transitions.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
 import { formatChallenge } from './challenge.ts';
@@ -98,7 +98,7 @@ export async function findDesignInMessage(
  * @returns A function to call in the move's transaction, which saves any submission and returns the move.
  * @throws UserError if the text is empty or too long, or InvalidInputError if the interview or the worker pool turns it down.
  */
-export async function prepareDesign(
+export async function saveAndJudgeDesign(
   { shouldSubmit, ...entry }: DesignEntry,
   interview: InterviewState,
   problem: Problem,
@@ -134,7 +134,7 @@ export async function prepareDesign(
 
 export async function findLatestSubmission(
   { learner, state }: InterviewRecord,
-  { store }: Pick<InterviewContext, 'store'>,
+  { store }: Pick<InterviewViewContext, 'store'>,
 ): Promise<DesignSubmission | undefined> {
   const latest = state.design.submissions.at(-1);
   return latest && store.designSubmissions.get(learner, latest.id);

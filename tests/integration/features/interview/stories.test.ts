@@ -1,8 +1,8 @@
 import { difference, range } from 'es-toolkit';
 import { beforeEach, expect, it } from 'vitest';
+import { getPrinciples } from '../../../../src/content/behavioral-questions.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../../src/content/problems/index.ts';
 import type { SavedStory, StoryInventory } from '../../../../src/features/interview/api.ts';
-import { getPrinciples } from '../../../../src/features/interview/rules/behavioral-questions.ts';
 import type { ProgressOverview, WeakSpots } from '../../../../src/features/plan/api.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { linkAccounts, play, startInterview } from '../../../support/group/steps.ts';

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { getPrinciples, parseQuestionBank } from '../../../../src/content/behavioral-questions.ts';
 import {
   type BehavioralRoundState,
   createRound,
@@ -12,9 +13,7 @@ import {
 } from '../../../../src/features/interview/rules/behavioral-machine.ts';
 import {
   findQuestion,
-  getPrinciples,
   listOpenFollowUps,
-  parseQuestionBank,
   searchPrinciples,
 } from '../../../../src/features/interview/rules/behavioral-questions.ts';
 import { recordSelfAssessment } from '../../../../src/features/interview/rules/story-assessment.ts';

@@ -31,7 +31,7 @@ import { addTestOffer } from '../../rules/test-offer.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import { type InterviewRecord, listCandidateMessages, type TurnResult } from '../../store/interviews.ts';
 import { requireInterviewProblem } from '../../store/rounds.ts';
-import { showEffects } from '../../views/effects.ts';
+import { buildEffectBlocks } from '../../views/effects.ts';
 import {
   assistantChoiceSchema,
   buildGeneralNotices,
@@ -131,7 +131,7 @@ async function reportTurn(
   turn: TurnResult,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
-  const shown = await showEffects(turn, context);
+  const shown = await buildEffectBlocks(turn, context);
   return [
     text(result),
     ...(shown.length > 0

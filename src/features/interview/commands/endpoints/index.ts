@@ -7,14 +7,14 @@ import { type AuthorizationPolicy, allowAll, defineEndpoints } from '../../../..
 import type { InterviewIdArgs } from '../../actions.ts';
 import type { InterviewApi } from '../../api.ts';
 import { saveMove } from '../../flows/design-turn.ts';
-import { buildFeedbackPrompt } from '../../flows/feedback.ts';
+import { offerFeedbackForm } from '../../flows/feedback.ts';
+import { revealGuide } from '../../flows/guide.ts';
 import { requireProblem } from '../../flows/start-design.ts';
 import { joinLobby } from '../../lobby/change.ts';
 import { isInterviewOver } from '../../rules/design.ts';
 import { MAX_OWN_QUESTION_LENGTH } from '../../rules/round-kinds.ts';
 import type { InterviewServices } from '../../services.ts';
 import { loadInterview, loadRound } from '../../store/rounds.ts';
-import { loadInterviewerGuide } from '../../views/guide.ts';
 import { loadInterviewDrawing } from '../../whiteboard/drawing.ts';
 import { describeSketchTask, finishSketch } from '../../whiteboard/sketch.ts';
 import { recordPress } from '../activity.ts';
@@ -35,16 +35,22 @@ import {
   lobbyReaderPolicy,
   roundRoomPolicy,
 } from '../policies.ts';
-import { loadInterviewSheet, loadLobbySheet } from '../sheet.ts';
+import { revealInterviewSheet, revealLobbySheet } from '../sheet.ts';
 import {
   describeProblem,
-  drawAnswerFigure,
   listProblems,
   listSketches,
-  loadProblemAnswer,
+  revealAnswerFigure,
+  revealProblemAnswer,
 } from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
-import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './room-list.ts';
+import {
+  chooseOwnProblem,
+  findRoomInThread,
+  listAttendedInterviews,
+  listInterviews,
+  listOwnLobbies,
+} from './room-list.ts';
 import {
   describeWaitingRoom,
   openInvitation,
@@ -87,13 +93,13 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
   'mock/model-answer': {
     input: problemInput,
     policy: allowAll,
-    run: ({ problem }, context) => loadProblemAnswer(requireProblem(problem), context),
+    run: ({ problem }, context) => revealProblemAnswer(requireProblem(problem), context),
   },
   'mock/answer-figure': {
     input: problemInput.extend({ path: z.string().max(200), theme: z.enum(['light', 'dark']) }),
     policy: allowAll,
     run: ({ problem, path, theme }, context) =>
-      drawAnswerFigure(requireProblem(problem), path, theme, context),
+      revealAnswerFigure(requireProblem(problem), path, theme, context),
   },
   'mock/sketch': {
     input: problemInput,
@@ -125,11 +131,12 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     policy: allowAll,
     run: openInvitation,
   },
+  'mock/own-lobbies': { input: noInput, policy: allowAll, run: (_input, context) => listOwnLobbies(context) },
   'mock/lobby': { input: lobbyInput, policy: reuseLobbyPolicy(lobbyReaderPolicy), run: describeWaitingRoom },
   'mock/lobby-sheet': {
     input: lobbyInput,
     policy: reuseLobbyPolicy(lobbyInterviewerPolicy),
-    run: async ({ lobbyId }, context) => ({ pages: await loadLobbySheet(lobbyId, context) }),
+    run: async ({ lobbyId }, context) => ({ pages: await revealLobbySheet(lobbyId, context) }),
   },
   'mock/lobby-join': {
     input: lobbyInput,
@@ -182,14 +189,14 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     policy: reuseButtonPolicy(interviewerGuidePolicy),
     async run({ interviewId }, context) {
       await recordPress({ interviewId }, context);
-      return { pages: await loadInterviewSheet(interviewId, context) };
+      return { pages: await revealInterviewSheet(interviewId, context) };
     },
   },
   'mock/guide': {
     input: interviewInput.extend({ topic: z.string().max(40).optional() }),
     policy: reuseButtonPolicy(interviewerGuidePolicy),
     run: async ({ interviewId, topic }, context) =>
-      loadInterviewerGuide(await loadInterview(interviewId, context), context, topic),
+      revealGuide(await loadInterview(interviewId, context), context, topic),
   },
   'mock/cue': {
     input: interviewInput.extend({ cueId: z.string().max(100) }),
@@ -208,8 +215,8 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     async run({ interviewId, ...tick }, context) {
       const { record } = await saveGuideMove(interviewId, { type: 'tick', ...tick }, context);
       // The feedback form opens from memory, and this refreshes the ticks that it lists.
-      if (isInterviewOver(record.state)) await buildFeedbackPrompt(record, context);
-      return loadInterviewerGuide(record, context, tick.topic);
+      if (isInterviewOver(record.state)) await offerFeedbackForm(record, context);
+      return revealGuide(record, context, tick.topic);
     },
   },
   'mock/save-ticks': {

@@ -68,7 +68,10 @@ function listRelatedLessons({ rubric }: Problem, context: InterviewContext): Pro
 }
 
 /** @throws UserError if the learner is in the middle of an interview on this problem. */
-export async function loadProblemAnswer(problem: Problem, context: InterviewContext): Promise<ProblemAnswer> {
+export async function revealProblemAnswer(
+  problem: Problem,
+  context: InterviewContext,
+): Promise<ProblemAnswer> {
   await revealModelAnswer(problem, context);
   return {
     points: listSketchPoints(problem),
@@ -77,7 +80,7 @@ export async function loadProblemAnswer(problem: Problem, context: InterviewCont
 }
 
 /** @throws UserError if the answer has no such figure, or the learner is being interviewed on this problem. */
-export async function drawAnswerFigure(
+export async function revealAnswerFigure(
   problem: Problem,
   path: string,
   theme: ColorTheme,

@@ -88,6 +88,17 @@ async function listLobbies(context: InterviewContext) {
   );
 }
 
+export async function listOwnLobbies({
+  store,
+  learner,
+  channelRef,
+}: InterviewContext): Promise<InterviewApi['mock/own-lobbies']['output']> {
+  const lobbies = (await store.lobbies.listOpen(learner.id))
+    .filter((lobby) => getWorkspaceScope(lobby.channelRef) === getWorkspaceScope(channelRef))
+    .map(({ id, card }) => ({ id, cardId: card?.message?.messageId }));
+  return { lobbies };
+}
+
 export async function chooseOwnProblem(
   input: InterviewApi['mock/choose-problem']['input'],
   context: InterviewContext,

@@ -19,7 +19,7 @@ import type { InterviewContext, InterviewServices } from '../../services.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 import { requireInterviewProblem } from '../../store/rounds.ts';
 import { buildReadbackButtons } from '../../views/design.ts';
-import { showEffects } from '../../views/effects.ts';
+import { buildEffectBlocks } from '../../views/effects.ts';
 import { createTranslationMove, loadTranslationSource } from '../../whiteboard/translation.ts';
 
 const input = z.object({
@@ -51,7 +51,7 @@ async function translateInInterview(
   const source = await loadTranslationSource(record, problem, context);
   const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
   const result = await saveMove(id, createTranslationMove(reviewed, context.eventKey), context);
-  const blocks = await showEffects(result, context);
+  const blocks = await buildEffectBlocks(result, context);
   return [...blocks, ...buildReadbackButtons(result.record), buildAssistantNote(reviewed)];
 }
 
