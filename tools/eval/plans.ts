@@ -5,7 +5,7 @@ import { UsageError, writeOutput } from '../../src/cli/command-line.ts';
 import { INTERVIEW_LEVELS } from '../../src/content/problems/index.ts';
 import { LEVEL_NAMES } from '../../src/features/interview/index.ts';
 import type { PlanDay, WholePlan } from '../../src/features/plan/api.ts';
-import { HOURS_PER_WEEK } from '../../src/features/plan/goal.ts';
+import { HOURS_PER_WEEK } from '../../src/features/plan/rules/goal.ts';
 
 const VARIED_GOALS = [
   '3,3,15',

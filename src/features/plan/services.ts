@@ -1,6 +1,8 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
-import type { TransactionalStore } from '../../infra/db/index.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
+import type { ChannelRef } from '../../chat/index.ts';
+import type { Learner, TransactionalStore } from '../../infra/db/index.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
 import type { DesignSubmissionRepository } from '../design/index.ts';
@@ -29,8 +31,18 @@ export interface PlanSources {
   readonly learning: LearningService;
 }
 
+/** A request for a learner's plan. A reminder has no channel, and so uses the season of any workspace that they belong to. */
+export interface StudyContext extends PlanSources {
+  readonly learner: Learner;
+  readonly channelRef?: ChannelRef;
+  now(): number;
+}
+
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export type PlanServices = PlanSources & CourseServices & DailyServices;
 
 /** What this feature's handlers receive: the request and the services. */
 export type PlanContext = RequestContext & PlanServices;
+
+export type PlanViewContext = ReadOnly<PlanContext>;
+export type StudyViewContext = ReadOnly<StudyContext>;

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { listExamAnswers, listMissedLessons } from '../../../../src/features/exam/answers.ts';
-import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
+import { updateStudyPlan } from '../../../../src/features/plan/flows/plan.ts';
+import { setTaskSkipped, tradeBasics } from '../../../../src/features/plan/flows/skip.ts';
+import { isProblemTask } from '../../../../src/features/plan/rules/task.ts';
 import type { PlanContext } from '../../../../src/features/plan/services.ts';
-import { setTaskSkipped, tradeBasics } from '../../../../src/features/plan/skip.ts';
-import { isProblemTask } from '../../../../src/features/plan/task.ts';
-import { describeTrade } from '../../../../src/features/plan/views.ts';
+import { describeTrade } from '../../../../src/features/plan/views/plan.ts';
 import { openExamGroup, takeExam } from '../../../support/exam/examinees.ts';
 
 it('names the lessons behind missed questions, and adds no reviews or points', async () => {
@@ -26,7 +26,7 @@ it('lets a plan trade its lessons and readings for problems, but only after a pa
   const getContext = async () =>
     ({ ...group.services, learner: await ana.loadLearner() }) as unknown as PlanContext;
   async function readPlan() {
-    const plan = (await loadStudyPlan(await getContext()))!;
+    const plan = (await updateStudyPlan(await getContext()))!;
     const tasks = plan.days.flatMap((day) => day.tasks);
     const basics = tasks.filter(({ kind }) => kind === 'lesson' || kind === 'reading').map(({ id }) => id);
     return { offer: describeTrade(plan), basics, problemCount: tasks.filter(isProblemTask).length };

@@ -11,9 +11,9 @@ import { listUnits } from '../../../../src/content/syllabus.ts';
 import { getCurriculum, listReadPages, startQuizOnLesson } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
 import type { PlanList, PlanOverview, WholePlan } from '../../../../src/features/plan/api.ts';
-import { listLessonQuestionIds } from '../../../../src/features/plan/lesson-tasks.ts';
-import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
-import { getTaskKey } from '../../../../src/features/plan/task.ts';
+import { updateStudyPlan } from '../../../../src/features/plan/flows/plan.ts';
+import { getTaskKey } from '../../../../src/features/plan/rules/task.ts';
+import { listLessonQuestionIds } from '../../../../src/features/plan/rules/tasks/lessons.ts';
 import { type Review, recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { getListedDesign, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
@@ -48,7 +48,7 @@ async function submitGoal(fields: Record<string, string | string[]> = {}, user =
 }
 
 const loadPlan = async (user: Member) =>
-  (await loadStudyPlan({ ...group.services, learner: await user.loadLearner() }))!;
+  (await updateStudyPlan({ ...group.services, learner: await user.loadLearner() }))!;
 const listTasks = async (user: Member) => (await loadPlan(user)).days.flatMap(({ tasks }) => tasks);
 const pressPrimary = (user: Member) =>
   user.press(user.buttons.find(({ style }) => style === 'primary')!.label);

@@ -11,11 +11,10 @@ import {
 } from '../../../../src/content/problems/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
-import { createPlanCutter } from '../../../../src/features/plan/cut.ts';
-import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
-import { buildStudyList } from '../../../../src/features/plan/list.ts';
-import { markUnits } from '../../../../src/features/plan/marks.ts';
-import { buildSchedule } from '../../../../src/features/plan/schedule.ts';
+import { createPlanCutter } from '../../../../src/features/plan/rules/cut.ts';
+import { buildStudyList } from '../../../../src/features/plan/rules/list.ts';
+import { markUnits } from '../../../../src/features/plan/rules/marks.ts';
+import { buildSchedule } from '../../../../src/features/plan/rules/schedule.ts';
 import {
   getTaskKey,
   isCompleted,
@@ -23,7 +22,9 @@ import {
   isProblemTask,
   type StudyTask,
   sumMinutes,
-} from '../../../../src/features/plan/task.ts';
+} from '../../../../src/features/plan/rules/task.ts';
+import { loadStudyHistory } from '../../../../src/features/plan/views/history.ts';
+import { listTutorials } from '../../../../src/features/plan/views/state.ts';
 import { addDays, getIsoWeekday } from '../../../../src/lib/time/index.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 import { IS_FULL_SWEEP } from '../../../support/runner/sweep.ts';
@@ -51,7 +52,7 @@ async function createPlan(
     learner: { id: 1, name: 'Ana', interviewDate: goal.interviewDate, preferences },
   });
   history.exposure = { ...history.exposure, reservedProblemIds: new Set(reservedProblemIds) };
-  let list = await buildStudyList(markUnits(history), history);
+  let list = buildStudyList(markUnits(history), history, await listTutorials());
   const getCutter = () => createPlanCutter(goal, list, history);
   const listTasks = (from = 0, bookings: { day: string; bookedAt: number }[] = []) =>
     buildSchedule(getCutter(), { today: addDays(START, from), bookings }, history).flatMap(

@@ -5,8 +5,8 @@ import { crossFeatureActions } from '../../../../src/bot/links.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
-import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
-import { trackLesson } from '../../../../src/features/plan/lesson-tasks.ts';
+import { trackLesson } from '../../../../src/features/plan/rules/tasks/lessons.ts';
+import { loadStudyHistory } from '../../../../src/features/plan/views/history.ts';
 import {
   allScenarios,
   fullBank,

@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import { buildExamItemPool } from '../../../../src/features/exam/items.ts';
-import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
-import { trackLesson } from '../../../../src/features/plan/lesson-tasks.ts';
+import { trackLesson } from '../../../../src/features/plan/rules/tasks/lessons.ts';
+import { loadStudyHistory } from '../../../../src/features/plan/views/history.ts';
 import {
   allScenarios,
   fullBank,

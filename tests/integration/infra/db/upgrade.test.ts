@@ -18,7 +18,7 @@ import { verifyCertificateFile } from '../../../../src/features/exam/certificate
 import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/cli.ts';
 import type { StoryInventory } from '../../../../src/features/interview/api.ts';
 import type { ProgressOverview, UnitCard } from '../../../../src/features/plan/api.ts';
-import { loadStudyState } from '../../../../src/features/plan/plan.ts';
+import { updateStudyState } from '../../../../src/features/plan/flows/plan.ts';
 import { loadExposure } from '../../../../src/features/season/index.ts';
 import { createBackup, restoreBackup } from '../../../../src/infra/backup/index.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
@@ -138,7 +138,7 @@ describe.each(['SQLite', 'Postgres'])('a 5.0 or 6.0 database on %s', (engine) =>
     expect(await loadShares('quorums-and-hashing')).toEqual([1, 0, 0]);
     expect(await loadShares('data-and-failover')).toEqual([1, 0, 0]);
     expect(await loadShares('sagas')).toEqual([0, 0, 0.2]);
-    const { list } = await loadStudyState({ ...group.services, learner: await ben.loadLearner() });
+    const { list } = await updateStudyState({ ...group.services, learner: await ben.loadLearner() });
     expect(list.completedTasks.map(({ kind, id }) => `${kind} ${id}`)).toEqual(
       expect.arrayContaining([
         'simulation quorums-and-hashing',

@@ -2,30 +2,48 @@
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
-import type { PlanApi } from '../../api.ts';
-import { parseHoursPerWeek, parseInterviewDate, parseTargetLevel, saveStudyGoal } from '../../goal.ts';
-import { chooseNextTask } from '../../next-task.ts';
-import { describeTask, loadPlanList, loadPlanOverview, loadUnitCard, loadWholePlan } from '../../overview.ts';
-import { loadStudyState } from '../../plan.ts';
-import type { PlanServices } from '../../services.ts';
-import { setTaskSkipped, tradeBasics } from '../../skip.ts';
-import { requireLesson, startLessonQuiz, startUnitQuiz } from './lesson-quiz.ts';
+import type { PlanApi, PlanOverview } from '../../api.ts';
+import { saveStudyGoal } from '../../flows/goal.ts';
+import { updateStudyPlan, updateStudyState } from '../../flows/plan.ts';
+import { startLessonQuiz, startUnitQuiz } from '../../flows/quizzes.ts';
+import { setTaskSkipped, tradeBasics } from '../../flows/skip.ts';
+import { parseHoursPerWeek, parseInterviewDate, parseTargetLevel } from '../../rules/goal.ts';
+import { chooseNextTask } from '../../rules/next-task.ts';
+import type { PlanContext, PlanServices } from '../../services.ts';
+import {
+  describePlanList,
+  describeTask,
+  describeUnitCard,
+  describeWholePlan,
+  loadPlanOverview,
+} from '../../views/web-app.ts';
 
 const unitInput = z.object({ unitId: z.string().max(100).optional() });
+
+const updateOverview = async (context: PlanContext): Promise<PlanOverview> =>
+  loadPlanOverview(await updateStudyPlan(context), context);
 
 export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
   'plan/today': {
     input: z.object({}),
     policy: allowAll,
-    run: (_input, context) => loadPlanOverview(context),
+    run: (_input, context) => updateOverview(context),
   },
-  'plan/all': { input: z.object({}), policy: allowAll, run: (_input, context) => loadWholePlan(context) },
-  'plan/list': { input: z.object({}), policy: allowAll, run: (_input, context) => loadPlanList(context) },
+  'plan/all': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, context) => describeWholePlan(await updateStudyPlan(context)),
+  },
+  'plan/list': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, context) => describePlanList(await updateStudyState(context)),
+  },
   'plan/skip': {
     input: z.object({ key: z.string().max(100), isSkipped: z.boolean().optional() }),
     policy: allowAll,
     run: async ({ key, isSkipped = true }, context) =>
-      loadPlanOverview(await setTaskSkipped(key, isSkipped, context)),
+      updateOverview(await setTaskSkipped(key, isSkipped, context)),
   },
   'plan/save': {
     input: z.object({ interviewDate: z.string().max(30), level: z.number(), hoursPerWeek: z.number() }),
@@ -38,18 +56,18 @@ export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
         hoursPerWeek: parseHoursPerWeek(String(input.hoursPerWeek)),
       };
       await saveStudyGoal(learner, goal, store, now());
-      return loadPlanOverview({ ...context, learner: (await store.learners.get(learner.id)) ?? learner });
+      return updateOverview({ ...context, learner: (await store.learners.get(learner.id)) ?? learner });
     },
   },
   'plan/trade': {
     input: z.object({}),
     policy: allowAll,
-    run: async (_input, context) => loadPlanOverview(await tradeBasics(context)),
+    run: async (_input, context) => updateOverview(await tradeBasics(context)),
   },
   'plan/card': {
     input: unitInput,
     policy: allowAll,
-    run: ({ unitId }, context) => loadUnitCard(unitId, context),
+    run: async ({ unitId }, context) => describeUnitCard(await updateStudyState(context), unitId),
   },
   'plan/next': {
     input: unitInput.extend({
@@ -61,7 +79,7 @@ export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
     }),
     policy: allowAll,
     async run({ unitId, afterStory }, context) {
-      const task = chooseNextTask(await loadStudyState(context), unitId, afterStory);
+      const task = chooseNextTask(await updateStudyState(context), unitId, afterStory);
       return { task: task && describeTask(task) };
     },
   },
@@ -72,7 +90,7 @@ export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
       const item =
         'unit' in input
           ? await startUnitQuiz(input.unit, context)
-          : await startLessonQuiz(requireLesson(input.lesson, context), context);
+          : await startLessonQuiz(input.lesson, context);
       if (!item) throw new UserError('There are no questions on that lesson yet.');
       return toQuizItemArgs(item);
     },

@@ -1,35 +1,32 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import { allowAll, type Command, defineCommandGroup, defineSubcommand } from '../../../../bot/command.ts';
-import { buildBrowserBlocks, createUnitButton } from '../../../../bot/links.ts';
-import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../../bot/timezone-prompt.ts';
-import { buttons, type MessageBlock, privateReply, type Reply, text } from '../../../../chat/index.ts';
-import { getUnitRound, listUnits } from '../../../../content/syllabus.ts';
-import { movePersonalScheduleToZone } from '../../../daily/index.ts';
-import { renderQuizItem } from '../../../practice/index.ts';
+import { createUnitButton } from '../../../../bot/links.ts';
+import { buttons, type MessageBlock, privateReply, type Reply } from '../../../../chat/index.ts';
+import type { Learner } from '../../../../infra/db/index.ts';
+import { type QuizItem, renderQuizItem } from '../../../practice/index.ts';
 import { buildPuzzleReply } from '../../../puzzles/index.ts';
 import { planActions } from '../../actions.ts';
-import { buildCardBlocks, buildNextTaskBlocks } from '../../card.ts';
-import { chooseNextTask } from '../../next-task.ts';
-import { loadStudyPlan, loadStudyState, type StudyPlan } from '../../plan.ts';
-import { buildSeasonSummary } from '../../progress-view.ts';
+import { changeTimezone, saveGoalForm } from '../../flows/goal.ts';
+import { updateStudyPlan, updateStudyState } from '../../flows/plan.ts';
+import { startLessonQuiz, startUnitQuiz } from '../../flows/quizzes.ts';
+import { passOverTask, setTaskSkipped, tradeBasics } from '../../flows/skip.ts';
+import { chooseNextTask } from '../../rules/next-task.ts';
+import type { StudyPlan } from '../../rules/plan.ts';
+import { getTaskKey } from '../../rules/task.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
-import { listSkippedTasks, passOverTask, setTaskSkipped, tradeBasics } from '../../skip.ts';
-import { getTaskKey } from '../../task.ts';
+import { buildBehavioralIntro, buildMockBlocks } from '../../views/booking.ts';
+import { buildCardBlocks } from '../../views/card.ts';
+import { buildGoalForm, formatPeriod } from '../../views/goal-form.ts';
+import { buildNextTaskBlocks } from '../../views/next-task.ts';
 import {
+  buildGoalBlocks,
   buildNoPlanBlocks,
-  buildRestoreMenu,
   buildTodayBlocks,
-  buildWeekBlocks,
-  createEditButton,
-  describeGoal,
-  findNextMock,
-  TODAY_BUTTON,
-} from '../../views.ts';
-import { buildBehavioralIntro, buildMockOptions, buildUnplannedMockIntro } from './booking.ts';
+  buildWholePlanBlocks,
+} from '../../views/plan.ts';
+import { buildSeasonSummary } from '../../views/progress.ts';
 import { planEndpoints } from './endpoints.ts';
-import { requireLesson, startLessonQuiz, startUnitQuiz } from './lesson-quiz.ts';
-import { buildGoalForm, formatPeriod, saveGoalForm } from './setup.ts';
 
 /**
  * The `/plan` command. Every handler acts on the requester's own plan, and no action id names a learner, so anyone may
@@ -49,21 +46,21 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => showToday(context),
+      run: (_input, context) => updateAndShowToday(context),
     }),
     all: defineSubcommand({
       summary: 'See the whole plan, one week at a time',
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => showWeek(0, context),
+      run: (_input, context) => updateAndShowWeek(0, context),
     }),
     setup: defineSubcommand({
       summary: 'Set or change your interview date, target level and hours per week',
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => showGoal(context),
+      run: (_input, context) => updateAndShowPlan(context, buildGoalBlocks),
     }),
   },
   endpoints: planEndpoints,
@@ -73,13 +70,13 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
       ackMode: 'form',
       form: ({ args: { daysUntilInterview: days, level } }) =>
         buildGoalForm({ interviewDate: days === undefined ? undefined : formatPeriod(days), level }),
-      run: (_interaction, context) => showGoal(context),
+      run: (_interaction, context) => updateAndShowPlan(context, buildGoalBlocks),
     },
     edit: {
       policy: allowAll,
       ackMode: 'form',
       form: ({ args }) => buildGoalForm(args),
-      run: (_interaction, context) => showGoal(context),
+      run: (_interaction, context) => updateAndShowPlan(context, buildGoalBlocks),
     },
     /** The form may have been opened from a public message, which must not be replaced with a personal plan. */
     save: {
@@ -87,18 +84,28 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
       ackMode: 'private',
       run: async (interaction, context) => privateReply(...(await saveGoalForm(interaction, context))),
     },
-    today: { policy: allowAll, ackMode: 'private', run: (_interaction, context) => showToday(context) },
-    refresh: { policy: allowAll, ackMode: 'update', run: (_interaction, context) => showToday(context) },
+    today: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: (_interaction, context) => updateAndShowToday(context),
+    },
+    refresh: {
+      policy: allowAll,
+      ackMode: 'update',
+      run: (_interaction, context) => updateAndShowToday(context),
+    },
     week: {
       policy: allowAll,
       ackMode: 'update',
-      run: ({ args }, context) => showWeek(args.index, context),
+      run: ({ args }, context) => updateAndShowWeek(args.index, context),
     },
     quiz: {
       policy: allowAll,
       ackMode: 'private',
-      run: async ({ args }, context) =>
-        showQuiz(await startLessonQuiz(requireLesson(args.lessonId, context), context), context),
+      async run({ args }, context) {
+        const item = await startLessonQuiz(args.lessonId, context);
+        return item ? showQuiz(item, context) : updateAndShowToday(context);
+      },
     },
     unit: {
       policy: allowAll,
@@ -108,33 +115,35 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
     card: {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ args, selectedValues: [unitId = args.unitId] }, context) => showCard(unitId, context),
+      run: async ({ args, selectedValues: [unitId = args.unitId] }, context) =>
+        privateReply(...buildCardBlocks(await updateStudyState(context), unitId, context)),
     },
     next: {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ args }, context) => showNextTask(args, context),
+      run: ({ args }, context) => updateAndContinue(args, context),
     },
     pass: {
       policy: allowAll,
       ackMode: 'update',
-      run: async ({ args }, context) => showNextTask(args, await passOverTask(args.key, context)),
+      run: async ({ args }, context) => updateAndContinue(args, await passOverTask(args.key, context)),
     },
     summary: {
       policy: allowAll,
       ackMode: 'private',
-      run: async ({ args }, context) => privateReply(...(await buildSeasonSummary(args, context))),
+      run: async ({ args }, context) =>
+        privateReply(...(await buildSeasonSummary(await updateStudyState(context), args, context))),
     },
     trade: {
       policy: allowAll,
       ackMode: 'update',
-      run: async (_interaction, context) => showToday(await tradeBasics(context)),
+      run: async (_interaction, context) => updateAndShowToday(await tradeBasics(context)),
     },
     skip: {
       policy: allowAll,
       ackMode: 'update',
       async run({ selectedValues: [key = ''] }, context) {
-        const { blocks } = await showToday(await setTaskSkipped(key, true, context));
+        const { blocks } = await updateAndShowToday(await setTaskSkipped(key, true, context));
         return privateReply(
           ...blocks,
           buttons({ action: planActions.restore.id({ key }), label: 'Undo skip' }),
@@ -145,12 +154,12 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'update',
       run: async ({ args, selectedValues: [key = args.key ?? ''] }, context) =>
-        showToday(await setTaskSkipped(key, false, context)),
+        updateAndShowToday(await setTaskSkipped(key, false, context)),
     },
     mock: {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ args }, context) => showMockOptions(context, args.problemId),
+      run: ({ args }, context) => updateAndShowMock(context, args.problemId),
     },
     behavioral: {
       policy: allowAll,
@@ -161,8 +170,8 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'update',
       async run({ args, selectedValues: [choice = ''] }, context) {
-        const show = args.next === 'mock' ? showMockOptions : showToday;
-        return show(await changeTimezone(choice, context));
+        const updated = await changeTimezone(choice, context);
+        return args.next === 'mock' ? updateAndShowMock(updated) : updateAndShowToday(updated);
       },
     },
   }),
@@ -170,21 +179,30 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
 
 export default planCommand;
 
-/** Replies with a view of the plan, or with an offer to create one. */
-async function showPlan(
+/** Brings the saved plan up to date, and replies with a view of it or with an offer to create one. */
+async function updateAndShowPlan(
   context: PlanContext,
-  buildBlocks: (plan: StudyPlan) => MessageBlock[] | Promise<MessageBlock[]>,
+  buildBlocks: (plan: StudyPlan, learner: Learner, now: number) => MessageBlock[],
 ): Promise<Reply> {
   const { learner, now } = context;
-  const plan = await loadStudyPlan(context);
-  return privateReply(...(plan ? await buildBlocks(plan) : buildNoPlanBlocks(learner, now())));
+  const plan = await updateStudyPlan(context);
+  return privateReply(...(plan ? buildBlocks(plan, learner, now()) : buildNoPlanBlocks(learner, now())));
 }
 
-async function showNextTask(
+const updateAndShowToday = (context: PlanContext): Promise<Reply> =>
+  updateAndShowPlan(context, buildTodayBlocks);
+
+const updateAndShowWeek = async (index: number, context: PlanContext): Promise<Reply> =>
+  privateReply(...buildWholePlanBlocks(await updateStudyState(context), index, context));
+
+const updateAndShowMock = async (context: PlanContext, problemId?: string): Promise<Reply> =>
+  privateReply(...buildMockBlocks(await updateStudyPlan(context), problemId, context));
+
+async function updateAndContinue(
   { unitId, afterStory }: { readonly unitId?: string; readonly afterStory?: string },
   context: PlanContext,
 ): Promise<Reply> {
-  const state = await loadStudyState(context);
+  const state = await updateStudyState(context);
   const task = chooseNextTask(state, unitId, afterStory);
   if (task?.kind !== 'puzzle' || state.plan)
     return privateReply(...buildNextTaskBlocks(task, context, createUnitButton(task?.unitId)));
@@ -194,53 +212,5 @@ async function showNextTask(
   return privateReply(...blocks, buttons(skip));
 }
 
-const showCard = async (unitId: string | undefined, context: PlanContext): Promise<Reply> =>
-  privateReply(...buildCardBlocks(await loadStudyState(context), unitId, context));
-
-async function showWeek(index: number, context: PlanContext): Promise<Reply> {
-  const state = await loadStudyState(context);
-  return privateReply(
-    ...(state.plan ? buildWeekBlocks(state.plan, index) : buildNoPlanBlocks(context.learner, context.now())),
-    ...buildRestoreMenu(listSkippedTasks(state)),
-    ...buildBrowserBlocks('plan', context),
-  );
-}
-
-const showToday = (context: PlanContext) =>
-  showPlan(context, (plan) => buildTodayBlocks(plan, context.learner, context.now()));
-
-async function showMockOptions(context: PlanContext, problemId?: string): Promise<Reply> {
-  const plan = await loadStudyPlan(context);
-  if (plan && (!problemId || findNextMock(plan, problemId)))
-    return privateReply(...buildMockOptions(plan, problemId, context));
-  const round = getUnitRound(listUnits().find(({ secondProblem }) => secondProblem === problemId));
-  return privateReply(
-    ...buildUnplannedMockIntro({ id: problemId, isAmazonRound: round === 'amazon' }, context),
-  );
-}
-
-const showGoal = (context: PlanContext) =>
-  showPlan(context, (plan) => [
-    text(`${describeGoal(plan.goal)}. To set days off or end the plan, use \`/settings\`.`),
-    buttons({ ...createEditButton(plan), style: 'primary' }, TODAY_BUTTON),
-  ]);
-
-/** Sets the learner's time zone, moves their reminder into it, and returns the context with the updated learner. */
-async function changeTimezone(choice: string, context: PlanContext): Promise<PlanContext> {
-  const timezone = parseTimezoneOrThrow(choice);
-  const updated = { ...context, learner: { ...context.learner, timezone } };
-  await context.store.transaction(async () => {
-    await setLearnerTimezone(context.learner, timezone, context.store);
-    for (const kind of ['reminder', 'personal'] as const)
-      await movePersonalScheduleToZone(kind, timezone, updated);
-  });
-  return updated;
-}
-
-async function showQuiz(
-  item: Awaited<ReturnType<typeof startLessonQuiz>>,
-  context: PlanContext,
-): Promise<Reply> {
-  if (!item) return showToday(context);
-  return privateReply(...(await renderQuizItem(item, context)));
-}
+const showQuiz = async (item: QuizItem, context: PlanContext): Promise<Reply> =>
+  privateReply(...(await renderQuizItem(item, context)));

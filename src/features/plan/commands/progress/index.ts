@@ -1,4 +1,3 @@
-import { formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { Command } from '../../../../bot/command.ts';
@@ -9,29 +8,23 @@ import {
   defineSubcommand,
   UserError,
 } from '../../../../bot/command.ts';
-import { createUnitButton, crossFeatureActions } from '../../../../bot/links.ts';
-import {
-  disambiguateName,
-  escapeDisplayName,
-  formatNameWithLearnerId,
-  getLookalikeNameKey,
-} from '../../../../chat/display-names.ts';
-import { buttons, heading, privateReply, type Reply, text } from '../../../../chat/index.ts';
-import { getWorkspaceScope, type Learner } from '../../../../infra/db/index.ts';
-import { showTurnout, TURNOUT_BUTTON } from '../../../daily/index.ts';
-import { type LearnerProgress, renderQuizItem, startWeakDrill } from '../../../practice/index.ts';
-import { progressActions, WEAK_SPOTS_BUTTON } from '../../actions.ts';
-import type { ProgressApi, WeakSpots } from '../../api.ts';
-import { buildNextTaskBlocks } from '../../card.ts';
-import { loadStudyHistory } from '../../history.ts';
-import { recordReread } from '../../last-week.ts';
-import { markUnits, measureMarks } from '../../marks.ts';
-import { chooseNextTask } from '../../next-task.ts';
-import { loadProgress } from '../../progress.ts';
-import { buildMarkGrid } from '../../progress-view.ts';
+import { privateReply, type Reply } from '../../../../chat/index.ts';
+import { showTurnout } from '../../../daily/index.ts';
+import { cacheFocusForm } from '../../../interview/index.ts';
+import { renderQuizItem, startWeakDrill } from '../../../practice/index.ts';
+import { progressActions } from '../../actions.ts';
+import type { ProgressApi } from '../../api.ts';
+import { recordReread, updateStudyState } from '../../flows/plan.ts';
+import { practiceProblem } from '../../flows/quizzes.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
-import { loadPriorities, loadWeakSpots, practiceProblem } from '../../weak-spots.ts';
-import { buildWeakSpotBlocks } from '../../weak-spots-view.ts';
+import {
+  buildMemberProgressReply,
+  buildOwnProgressReply,
+  findMember,
+  loadProgress,
+} from '../../views/progress.ts';
+import { buildWeakSpotBlocks, hasFocusButton } from '../../views/weak-spot-pages.ts';
+import { loadPriorities, loadWeakSpots } from '../../views/weak-spots.ts';
 
 const progressCommand: Command<PlanServices> = defineCommandGroup({
   name: 'progress',
@@ -45,7 +38,7 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
     'progress/overview': {
       input: z.object({}),
       policy: allowAll,
-      run: async (_input, context) => (await loadProgress(context)).overview,
+      run: async (_input, context) => (await loadProgress(await updateStudyState(context), context)).overview,
     },
     'progress/priorities': {
       input: z.object({}),
@@ -55,7 +48,10 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
     'progress/weak-spots': {
       input: z.object({}),
       policy: allowAll,
-      run: (_input, context) => readWeakSpots(context),
+      async run(_input, context) {
+        await recordReread(context);
+        return loadWeakSpots(context);
+      },
     },
     'progress/practice': {
       input: z.object({ problem: z.string().max(100) }),
@@ -66,11 +62,16 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
     },
   }),
   actions: bindActionHandlers(progressActions, {
-    weak: { policy: allowAll, ackMode: 'private', run: (_interaction, context) => showWeakSpots(context) },
+    weak: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: (_interaction, context) => recordAndShowWeakSpots(context),
+    },
     page: {
       policy: allowAll,
       ackMode: 'update',
-      run: ({ args, selectedValues: [pageId = args.pageId] }, context) => showWeakSpots(context, pageId),
+      run: ({ args, selectedValues: [pageId = args.pageId] }, context) =>
+        recordAndShowWeakSpots(context, pageId),
     },
     practice: {
       policy: allowAll,
@@ -101,8 +102,9 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
           .meta({ chat: 'member' }),
       }),
       async run({ member }, context) {
-        if (member === undefined || member === context.user.id) return showOwnProgress(context);
-        return showMemberProgress(await findMember(member, context), context);
+        if (member === undefined || member === context.user.id)
+          return buildOwnProgressReply(await updateStudyState(context), context);
+        return buildMemberProgressReply(await findMember(member, context), context);
       },
     }),
     weak: defineSubcommand({
@@ -110,7 +112,7 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => showWeakSpots(context),
+      run: (_input, context) => recordAndShowWeakSpots(context),
     }),
     group: defineSubcommand({
       summary: 'See how many members played, wrote and interviewed in the last four weeks',
@@ -124,101 +126,9 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
 
 export default progressCommand;
 
-async function showOwnProgress(context: PlanContext): Promise<Reply> {
-  const { state, memory, overview } = await loadProgress(context);
-  const { percent, caption, units, due } = overview;
-  const task = chooseNextTask(state);
-  const otherButtons = [
-    createUnitButton(),
-    ...(due > 0 && task?.kind !== 'review'
-      ? [{ action: crossFeatureActions.review.start.id(), label: `Review ${due} due` }]
-      : []),
-    WEAK_SPOTS_BUTTON,
-    ...(context.channelRef.isDirect ? [] : [TURNOUT_BUTTON]),
-  ];
-  return privateReply(
-    heading(`${percent}% ${caption}`),
-    ...buildMarkGrid(units),
-    ...buildNextTaskBlocks(task, context),
-    text(
-      [
-        formatPointsAndStreak(memory),
-        ...(context.learner.hidden ? ['You’re hidden from the leaderboards.'] : []),
-      ].join('\n'),
-    ),
-    buttons(...otherButtons),
-  );
-}
-
-async function readWeakSpots(context: PlanContext): Promise<WeakSpots> {
+async function recordAndShowWeakSpots(context: PlanContext, pageId?: string): Promise<Reply> {
   await recordReread(context);
-  return loadWeakSpots(context);
-}
-
-const showWeakSpots = async (context: PlanContext, pageId?: string): Promise<Reply> =>
-  privateReply(...(await buildWeakSpotBlocks(await readWeakSpots(context), pageId, context)));
-
-function formatPointsAndStreak({
-  points,
-  streak: { lengthDays, remainingFreezes },
-}: LearnerProgress): string {
-  const freezes =
-    remainingFreezes > 0 ? `, ${formatCountWithNoun(remainingFreezes, 'streak freeze')} left` : '';
-  return `Points: **${points.week}** this week, **${formatThousands(points.all)}** total · ${lengthDays > 0 ? `${lengthDays}-day streak${freezes}` : 'no streak'}`;
-}
-
-/** Resolves a member given as an id, a mention or, on platforms without ids to type, a name. */
-async function findMember(member: string, context: PlanContext): Promise<Learner> {
-  const { store, user } = context;
-  const id = /^<@!?([^>|]+)(?:\|[^>]*)?>$/.exec(member.trim())?.[1] ?? member.trim();
-  const other =
-    (await store.learners.find({ platform: user.platform, workspaceId: user.workspaceId, id })) ??
-    (await findMemberByName(id.replace(/^@/, ''), context));
-  // A Discord account has the same id in every server, so the member must also be on this server's
-  // leaderboard.
-  const board = { scope: getWorkspaceScope(context.channelRef) };
-  if (other === undefined || other.hidden || (await store.leaderboards.sumPoints(board, other.id)) === 0)
-    throw new UserError(
-      'That member has no points here yet or keeps their progress private. Use `/leaderboard` to see who has points.',
-    );
-  return other;
-}
-
-/**
- * Finds a member of this leaderboard by name or number.
- * @throws UserError if the name is ambiguous.
- */
-async function findMemberByName(name: string, context: PlanContext): Promise<Learner | undefined> {
-  const scope = getWorkspaceScope(context.channelRef);
-  const rows = await context.store.leaderboards.list({ scope });
-  const [, number] = /#(\d+)$/.exec(name) ?? [];
-  const nameSkeleton = getLookalikeNameKey(name);
-  const matches = rows.filter((row) =>
-    number ? row.learner === Number(number) : getLookalikeNameKey(row.name) === nameSkeleton,
-  );
-  if (matches.length > 1)
-    throw new UserError(
-      `${matches.length} members have that name: ${matches
-        .slice(0, 10)
-        .map((row) => escapeDisplayName(formatNameWithLearnerId(row)))
-        .join(
-          ', ',
-        )}. Use a member number instead, as in \`/progress member=#${getElementOrThrow(matches, 0).learner}\`.`,
-    );
-  return matches[0] && context.store.learners.get(matches[0].learner);
-}
-
-/** Shows how far another member has come, but not what they get wrong or whether they have an interview ahead. */
-async function showMemberProgress(other: Learner, context: PlanContext): Promise<Reply> {
-  const units = markUnits(await loadStudyHistory({ ...context, learner: other }));
-  const memory = await context.learning.getProgress(
-    other,
-    getWorkspaceScope(context.channelRef),
-    context.now(),
-  );
-  return privateReply(
-    heading(`${disambiguateName(other)}’s progress: ${measureMarks(units)}% of the ${units.length} units`),
-    ...buildMarkGrid(units),
-    text(formatPointsAndStreak(memory)),
-  );
+  const spots = await loadWeakSpots(context);
+  if (hasFocusButton(spots, context)) await cacheFocusForm(context.learner, context);
+  return privateReply(...buildWeakSpotBlocks(spots, pageId, context));
 }

@@ -1,9 +1,9 @@
 import * as z from 'zod';
 import { allowAll, type Command, defineCommand } from '../../../../bot/command.ts';
 import { privateReply, reply } from '../../../../chat/index.ts';
-import { buildCardBlocks, buildPublicCardBlocks } from '../../card.ts';
-import { loadStudyState } from '../../plan.ts';
+import { updateStudyState } from '../../flows/plan.ts';
 import type { PlanServices } from '../../services.ts';
+import { buildCardBlocks, buildPublicCardBlocks } from '../../views/card.ts';
 
 const seasonCommand: Command<PlanServices> = defineCommand({
   name: 'season',
@@ -16,7 +16,7 @@ const seasonCommand: Command<PlanServices> = defineCommand({
   examples: ['/season'],
   async run(_input, context) {
     const { chatEvent, channelRef } = context;
-    const state = await loadStudyState(context);
+    const state = await updateStudyState(context);
     return chatEvent.kind === 'message' && !channelRef.isDirect
       ? reply(...buildPublicCardBlocks(state, context))
       : privateReply(...buildCardBlocks(state, undefined, context));

@@ -1,16 +1,16 @@
 /** A unit's five questions, the stories that ask its predictions, and the stand-ins that a plan asks while the group's season has yet to post them. */
 
 import { minBy } from 'es-toolkit/array';
-import { crossFeatureActions } from '../../bot/links.ts';
-import type { Question, QuestionBank } from '../../content/questions/index.ts';
-import { isGradedByCode, listUnits, type SimulationRef, type Unit } from '../../content/syllabus.ts';
-import { getCurriculum, getLessonQuestions } from '../course/index.ts';
-import { dailyActions } from '../daily/index.ts';
-import { listUnitsAhead } from '../season/index.ts';
-import { planActions } from './actions.ts';
-import type { StudyHistory } from './history.ts';
-import { planPreferences } from './rules/preferences.ts';
-import { findCompletionTime, type StudyTask } from './task.ts';
+import { crossFeatureActions } from '../../../../bot/links.ts';
+import type { Question, QuestionBank } from '../../../../content/questions/index.ts';
+import { isGradedByCode, listUnits, type SimulationRef, type Unit } from '../../../../content/syllabus.ts';
+import { getCurriculum, getLessonQuestions } from '../../../course/index.ts';
+import { dailyActions } from '../../../daily/index.ts';
+import { listUnitsAhead } from '../../../season/index.ts';
+import { planActions } from '../../actions.ts';
+import type { StudyHistory } from '../history.ts';
+import { planPreferences } from '../preferences.ts';
+import { findCompletionTime, type StudyTask } from '../task.ts';
 
 const SIMULATION_MINUTES = 5;
 

@@ -1,28 +1,30 @@
-/** Loads everything that the card, progress and the plan show. */
+/** Puts the cut, the schedule and the reviews together as a plan. */
 
 import { formatCountWithNoun } from '@quorum/util';
 import { difference, differenceBy, sortBy } from 'es-toolkit/array';
-import { isRestDay } from '../../bot/learner-days.ts';
-import { crossFeatureActions } from '../../bot/links.ts';
-import { addDays } from '../../lib/time/index.ts';
-import { interviewPreferences } from '../interview/index.ts';
-import { streakPreferences } from '../leaderboard/index.ts';
+import { isRestDay } from '../../../bot/learner-days.ts';
+import { crossFeatureActions } from '../../../bot/links.ts';
+import { addDays } from '../../../lib/time/index.ts';
+import { interviewPreferences } from '../../interview/index.ts';
+import { streakPreferences } from '../../leaderboard/index.ts';
 import {
   estimateReviewMinutes,
   practicePreferences,
   type ReviewTally,
   tallyReviews,
-} from '../practice/index.ts';
-import { BEHAVIORAL_ROUND } from './behavioral-tasks.ts';
+} from '../../practice/index.ts';
+import type { ProgressOverview } from '../api.ts';
 import { createPlanCutter, type PlanCutter } from './cut.ts';
-import { type ActiveGoal, findActiveGoal } from './goal.ts';
-import { loadStudyHistory, type StudyHistory, type StudyRequest } from './history.ts';
-import { chooseRepeats, createRereadTask } from './last-week.ts';
-import { buildStudyList, OPENING_LESSONS, type StudyList } from './list.ts';
-import { type MarkedUnit, markUnits } from './marks.ts';
-import { planPreferences } from './rules/preferences.ts';
+import type { ActiveGoal } from './goal.ts';
+import type { StudyHistory } from './history.ts';
+import { createRereadTask } from './last-week.ts';
+import { OPENING_LESSONS, type StudyList } from './list.ts';
+import type { MarkedUnit } from './marks.ts';
+import { measureMarks } from './marks.ts';
+import { planPreferences } from './preferences.ts';
 import { buildSchedule, type ScheduledDay } from './schedule.ts';
 import { type CompletedStudyTask, getTaskKey, isCompleted, type StudyTask } from './task.ts';
+import { BEHAVIORAL_ROUND } from './tasks/behavioral.ts';
 
 export interface StudyPlan {
   readonly goal: ActiveGoal;
@@ -52,32 +54,23 @@ export interface StudyState {
   readonly plan?: StudyPlan;
 }
 
-/** With a plan, this also saves its rest days and, once a day, that day's list, so that results change only later days. */
-export async function loadStudyState(request: StudyRequest): Promise<StudyState> {
-  const history = await chooseRepeats(await loadStudyHistory(request), request);
-  const units = markUnits(history);
-  const list = await buildStudyList(units, history);
-  const goal = findActiveGoal(request.learner, history.now);
-  return { history, units, list, plan: goal && (await buildPlan(goal, list, history, request)) };
+/** What the learner has to do regardless of the plan. */
+export interface Commitments {
+  readonly dueToday: ReviewTally;
+  readonly dueTodayCount: number;
+  /** The mock interviews that they have booked, soonest first. One with a partner has its own title. */
+  readonly bookings: readonly { readonly bookedAt: number; readonly title?: string }[];
 }
 
-/** Like `loadStudyState`, but it reads nothing for a learner who has no plan. */
-export const loadStudyPlan = async (request: StudyRequest): Promise<StudyPlan | undefined> =>
-  findActiveGoal(request.learner, request.now()) && (await loadStudyState(request)).plan;
-
-async function buildPlan(
+export function buildPlan(
   goal: ActiveGoal,
   list: StudyList,
   history: StudyHistory,
-  request: StudyRequest,
-): Promise<StudyPlan> {
-  const { learner, now, today, skippedKeys } = history;
+  { dueToday, dueTodayCount: dueCount, bookings }: Commitments,
+): StudyPlan {
+  const { learner, today, skippedKeys } = history;
   const { dayPlan } = planPreferences.of(learner);
   const { daysOffSchedules } = streakPreferences.of(learner);
-  const [{ dueToday, dueTodayCount: dueCount }, bookings] = await Promise.all([
-    request.learning.getReviewLoad(learner, now),
-    loadBookings(request),
-  ]);
   // A change of time zone can move today to before the recorded start.
   const startedOn = goal.startedOn < today ? goal.startedOn : today;
   const cutter = createPlanCutter({ ...goal, startedOn }, list, history);
@@ -104,7 +97,6 @@ async function buildPlan(
   const days = schedule.map((one) =>
     one === schedule.at(-1) ? { ...one, tasks: [...one.tasks, ...closing] } : one,
   );
-  await saveDays(days, today, request);
   const reviewedIds = history.answers
     .filter(({ day, mode }) => day === today && mode === 'review')
     .map(({ question }) => question);
@@ -124,7 +116,7 @@ async function buildPlan(
     completedToday: [
       ...completedTasks.filter(({ day }) => day === today),
       ...(reviewedIds.length > 0 && !isReviewDue
-        ? [createReviewTask(tallyReviews(reviewedIds, request.learning.bank), today)]
+        ? [createReviewTask(tallyReviews(reviewedIds, history.learning.bank), today)]
         : []),
       ...(isReread ? [reread] : []),
     ],
@@ -136,43 +128,6 @@ async function buildPlan(
     tradableTasks: history.hasPassedExam ? cutter.openTasks.filter(isBasic) : [],
     absence,
   };
-}
-
-async function loadBookings({ store, learner }: StudyRequest) {
-  const bookings = (await store.lobbies.listOpen(learner.id)).flatMap(
-    ({ learner: candidate, setup, startsAt, interviewers }) =>
-      // An interviewer gets a turn as the candidate only on a mutual card.
-      startsAt !== null && setup.round !== 'behavioral' && (candidate === learner.id || setup.isMutual)
-        ? {
-            bookedAt: startsAt,
-            ...(interviewers.length > 0 && { title: 'Mock interview with your partner' }),
-          }
-        : [],
-  );
-  return bookings.sort((a, b) => a.bookedAt - b.bookedAt);
-}
-
-/** Only future rest days are replaced, so a change of plan neither repairs nor breaks a streak. */
-async function saveDays(
-  [first, ...later]: readonly ScheduledDay[],
-  today: string,
-  { store, learner }: StudyRequest,
-): Promise<void> {
-  const { dayPlan } = planPreferences.of(learner);
-  const { planRestDays: savedDays = [] } = streakPreferences.of(learner);
-  // A booking is left out, because it is saved by itself and can be canceled.
-  const keys = first?.tasks.filter(({ bookedAt }) => bookedAt === undefined).map(getTaskKey) ?? [];
-  const planRestDays = [
-    ...savedDays.filter((day) => day <= today),
-    ...later.filter(({ tasks }) => tasks.length === 0).map(({ day }) => day),
-  ];
-  const changes = [
-    ...(dayPlan?.day !== today && keys.length > 0
-      ? [planPreferences.change({ dayPlan: { day: today, keys } })]
-      : []),
-    ...(planRestDays.join() !== savedDays.join() ? [streakPreferences.change({ planRestDays })] : []),
-  ];
-  if (changes.length > 0) await store.learners.updatePreferences(learner.id, ...changes);
 }
 
 const createReviewTask = (reviews: ReviewTally, day: string): StudyTask => ({
@@ -207,4 +162,27 @@ function findAbsence(
     ...differenceBy(before.rounds, after.rounds, ({ key }) => key).map(() => BEHAVIORAL_ROUND),
   ];
   return missedDays === 0 ? undefined : { missedDays, droppedTasks };
+}
+
+/**
+ * A plan's figure is taken as of the learner's last finished task or change of plan. As of today, it would rise whenever a
+ * missed day dropped a task. The measure depends only on the date, so finishing a task never switches it.
+ */
+export function measureProgress({
+  units,
+  list,
+  history,
+}: StudyState): Pick<ProgressOverview, 'percent' | 'caption'> {
+  const { interviewDate = '' } = history.learner;
+  const { goal } = practicePreferences.of(history.learner);
+  const day = [goal?.startedOn ?? '', goal?.changedOn ?? '', ...list.completedTasks.map((task) => task.day)]
+    .filter((one) => one < interviewDate)
+    .sort()
+    .at(-1);
+  return goal && day && history.today <= interviewDate
+    ? {
+        percent: createPlanCutter({ ...goal, interviewDate }, list, history).measure(day),
+        caption: 'of your plan',
+      }
+    : { percent: measureMarks(units), caption: `of the ${units.length} units` };
 }

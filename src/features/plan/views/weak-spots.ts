@@ -1,14 +1,15 @@
 /** Gathers what a learner should reread before their interview. It is all derived from what the activities recorded. */
 
+import { CAUSE_KINDS, findBug, getBug } from '@quorum/judge/bugs';
 import { formatCountWithNoun, joinWithAnd, stripMarkdown } from '@quorum/util';
-import { compact, partition, sortBy, uniq } from 'es-toolkit/array';
+import { compact, orderBy, partition, sortBy, uniq } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
-import { canSender } from '../../bot/assistant-policy.ts';
-import { UserError } from '../../bot/command.ts';
-import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
-import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { getSketchDraftName } from '../../lib/drafts.ts';
-import { createLessonFinder } from '../course/index.ts';
+import { canSender } from '../../../bot/assistant-policy.ts';
+import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
+import { findPuzzle } from '../../../content/puzzles.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { getSketchDraftName } from '../../../lib/drafts.ts';
+import { createLessonFinder } from '../../course/index.ts';
 import {
   buildStoryInventory,
   interviewPreferences,
@@ -16,14 +17,14 @@ import {
   loadProblemResults,
   type ProblemResult,
   toExcerpt,
-} from '../interview/index.ts';
-import type { LearnerProgress, QuizItem } from '../practice/index.ts';
-import type { WeakProblem, WeakSpot, WeakSpots } from './api.ts';
-import { describeWeakBugs } from './bugs.ts';
-import { loadStudyHistory, type StudyHistory } from './history.ts';
-import { isWeak } from './last-week.ts';
-import { trackProblem } from './problem-tasks.ts';
-import type { PlanContext } from './services.ts';
+} from '../../interview/index.ts';
+import type { LearnerProgress } from '../../practice/index.ts';
+import type { WeakProblem, WeakSpot, WeakSpots } from '../api.ts';
+import type { StudyHistory } from '../rules/history.ts';
+import { isWeak } from '../rules/last-week.ts';
+import { trackProblem } from '../rules/tasks/problems.ts';
+import type { PlanViewContext } from '../services.ts';
+import { loadStudyHistory } from './history.ts';
 
 /** A topic is weak if the learner would recall less than this share of what they were asked about it. */
 const WEAK_RECALL = 0.7;
@@ -41,9 +42,9 @@ function formatNames(names: readonly string[]): string {
 }
 
 /** A problem that the learner is being interviewed on is left out, because its points would give the answer away. */
-async function loadTriedProblems(
+export async function loadTriedProblems(
   history: StudyHistory,
-  { store, learner }: PlanContext,
+  { store, learner }: PlanViewContext,
 ): Promise<ProblemResult[]> {
   const [results, running] = await Promise.all([
     loadProblemResults(history, store),
@@ -69,7 +70,7 @@ function describeResult({ missed, assessedCount }: ProblemResult): string {
 async function describeProblem(
   result: ProblemResult,
   history: StudyHistory,
-  { store, learner }: PlanContext,
+  { store, learner }: PlanViewContext,
 ): Promise<WeakProblem> {
   const { id, title, modelAnswer } = result.problem;
   const [draft] = await store.drafts.listVersions(learner.id, getSketchDraftName(id));
@@ -98,7 +99,7 @@ function listWeakTopics({ topics }: LearnerProgress): WeakSpots['topics'] {
 }
 
 /** There are none during an exam, which could ask the same questions. */
-async function loadTakeaways({ weakestQuestions }: LearnerProgress, context: PlanContext) {
+async function loadTakeaways({ weakestQuestions }: LearnerProgress, context: PlanViewContext) {
   if (await context.store.exams.isTakingExam(context.learner.id, context.now())) return [];
   const findLesson = createLessonFinder(context);
   return weakestQuestions
@@ -158,7 +159,7 @@ function choosePriorities(
 }
 
 /** Loads all but the takeaways and each problem's notes and summary, which Today doesn't show. */
-async function loadOutline(history: StudyHistory, context: PlanContext) {
+async function loadOutline(history: StudyHistory, context: PlanViewContext) {
   const { learner, learning, channelRef, now } = context;
   const [progress, results, latestAdvice] = await Promise.all([
     learning.getProgress(learner, getWorkspaceScope(channelRef), now()),
@@ -176,10 +177,10 @@ async function loadOutline(history: StudyHistory, context: PlanContext) {
   return { ...rest, results, progress, priorities: choosePriorities(rest, results) };
 }
 
-export const loadPriorities = async (context: PlanContext): Promise<WeakSpot[]> =>
+export const loadPriorities = async (context: PlanViewContext): Promise<WeakSpot[]> =>
   (await loadOutline(await loadStudyHistory(context), context)).priorities;
 
-export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
+export async function loadWeakSpots(context: PlanViewContext): Promise<WeakSpots> {
   const history = await loadStudyHistory(context);
   const { results, progress, ...outline } = await loadOutline(history, context);
   return {
@@ -190,18 +191,29 @@ export async function loadWeakSpots(context: PlanContext): Promise<WeakSpots> {
 }
 
 /**
- * Asks the questions whose points the learner still misses in a problem.
- *
- * @throws UserError if there are none.
+ * Lists the kinds of bug that the learner has missed or written, weakest first. They spot one when their first attempt at
+ * a puzzle makes the right call and breaks the design, and write one when the judge rejects their design for it.
  */
-export async function practiceProblem(problemId: string, context: PlanContext): Promise<QuizItem> {
-  const results = await loadTriedProblems(await loadStudyHistory(context), context);
-  const missed = results.find(({ problem }) => problem.id === problemId)?.missed ?? [];
-  const questionIds = uniq(missed.map(({ questionId }) => questionId));
-  const item = await context.learning.startDrill(context.learner, questionIds, context.now());
-  if (!item)
-    throw new UserError(
-      'That problem has no missed points to practice right now. Open Weak spots again with `/progress weak`.',
-    );
-  return item;
+function describeWeakBugs({ puzzlePlays, unacceptedDesigns }: StudyHistory): WeakSpots['bugs'] {
+  // An unfinished puzzle is left out, because its kind would give the answer away.
+  const attempts = puzzlePlays.flatMap(({ puzzle, score }) => {
+    const kind = score && findPuzzle(puzzle)?.kind;
+    return kind ? { kind, isSpotted: score.isCalled && score.movesOverPar !== null } : [];
+  });
+  // The catalog has no tutorials, in which a rejection is part of the lesson.
+  const rejections = unacceptedDesigns.filter(({ problem }) => getProblemCatalog().find(problem));
+  const rows = CAUSE_KINDS.map(getBug).map(({ id, name, lesson, section }) => {
+    const played = attempts.filter(({ kind }) => kind.id === id);
+    const missedCount = played.filter(({ isSpotted }) => !isSpotted).length;
+    const writtenCount = uniq(
+      rejections.filter(({ verdict }) => findBug(verdict)?.id === id).map(({ problem }) => problem),
+    ).length;
+    const detail = compact([
+      missedCount > 0 &&
+        `You missed it in ${missedCount} of ${formatCountWithNoun(played.length, 'puzzle')}.`,
+      writtenCount > 0 && `You wrote it in ${formatCountWithNoun(writtenCount, 'problem')}.`,
+    ]).join(' ');
+    return { count: missedCount + writtenCount, bug: { name, detail, path: `/learn/${lesson}#${section}` } };
+  });
+  return orderBy(rows, ['count'], ['desc']).flatMap(({ count, bug }) => (count > 0 ? bug : []));
 }

@@ -1,21 +1,20 @@
-/** Describes the plan for the web app. */
+/** Describes the plan and a unit's card for the web app. */
 
 import { stripMarkdown } from '@quorum/util';
 import { chunk } from 'es-toolkit/array';
-import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
-import { addDays, countDaysBetween } from '../../lib/time/index.ts';
-import { describeReminder } from '../daily/index.ts';
-import { getTargetLevel, LEVEL_NAMES } from '../interview/index.ts';
-import { countDaysUntil } from '../practice/index.ts';
-import type { PlanList, PlanOverview, PlanTask, UnitCard, WholePlan } from './api.ts';
+import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
+import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { addDays, countDaysBetween } from '../../../lib/time/index.ts';
+import { describeReminder } from '../../daily/index.ts';
+import { getTargetLevel, LEVEL_NAMES } from '../../interview/index.ts';
+import { countDaysUntil } from '../../practice/index.ts';
+import type { PlanList, PlanOverview, PlanTask, UnitCard, WholePlan } from '../api.ts';
+import { DEFAULT_GOAL, HOURS_PER_WEEK } from '../rules/goal.ts';
+import { findCurrentUnit, listSkippedTasks } from '../rules/next-task.ts';
+import type { StudyPlan, StudyState } from '../rules/plan.ts';
+import { getTaskKey, isCompleted, type StudyTask } from '../rules/task.ts';
+import type { PlanViewContext } from '../services.ts';
 import { buildCard } from './card.ts';
-import { DEFAULT_GOAL, HOURS_PER_WEEK } from './goal.ts';
-import { findCurrentUnit } from './next-task.ts';
-import { loadStudyPlan, loadStudyState } from './plan.ts';
-import type { PlanContext } from './services.ts';
-import { listSkippedTasks } from './skip.ts';
-import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
 import {
   describeChanges,
   describeGoal,
@@ -23,14 +22,16 @@ import {
   describeTrade,
   formatDay,
   WELCOME_BACK_TEXT,
-} from './views.ts';
+} from './plan.ts';
 
 const SUGGESTED_PLAN_DAYS = 28;
 
-export async function loadPlanOverview(context: PlanContext): Promise<PlanOverview> {
+export async function loadPlanOverview(
+  plan: StudyPlan | undefined,
+  context: PlanViewContext,
+): Promise<PlanOverview> {
   const { learner } = context;
   const now = context.now();
-  const plan = await loadStudyPlan(context);
   const reminder = await context.store.schedules.findByOwner(learner.id, 'reminder');
   const { interviewDate, level, hoursPerWeek } = plan?.goal ?? {
     ...DEFAULT_GOAL,
@@ -55,8 +56,7 @@ export async function loadPlanOverview(context: PlanContext): Promise<PlanOvervi
   };
 }
 
-export async function loadWholePlan(context: PlanContext): Promise<WholePlan> {
-  const plan = await loadStudyPlan(context);
+export function describeWholePlan(plan: StudyPlan | undefined): WholePlan {
   if (!plan) return { weeks: [] };
   const { today, goal, completedTasks, completedToday, openToday } = plan;
   const pastDays = Array.from({ length: countDaysBetween(goal.startedOn, today) }, (_, offset) => ({
@@ -77,13 +77,11 @@ export async function loadWholePlan(context: PlanContext): Promise<WholePlan> {
   return { weeks: chunk(days, 7), footnote: stripMarkdown(describeTimeBudget(plan)) };
 }
 
-export async function loadPlanList(context: PlanContext): Promise<PlanList> {
-  const state = await loadStudyState(context);
-  return { skipped: listSkippedTasks(state).map(describeTask) };
-}
+export const describePlanList = (state: StudyState): PlanList => ({
+  skipped: listSkippedTasks(state).map(describeTask),
+});
 
-export async function loadUnitCard(unitId: string | undefined, context: PlanContext): Promise<UnitCard> {
-  const state = await loadStudyState(context);
+export function describeUnitCard(state: StudyState, unitId: string | undefined): UnitCard {
   const { unit, extras, seasonNote, next } = buildCard(state, unitId);
   return {
     id: unit.id,

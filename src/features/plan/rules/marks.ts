@@ -2,15 +2,15 @@
 
 import { capitalize } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { listUnits, type Unit } from '../../content/syllabus.ts';
-import { getSeasonStatus } from '../season/index.ts';
-import type { MarkKind, UnitMark } from './api.ts';
+import { listUnits, type Unit } from '../../../content/syllabus.ts';
+import { getSeasonStatus } from '../../season/index.ts';
+import type { MarkKind, UnitMark } from '../api.ts';
 import type { StudyHistory } from './history.ts';
-import { trackReading } from './lesson-tasks.ts';
-import { createUnitInterview, getLobbyActionId, getProblemTitle, trackProblem } from './problem-tasks.ts';
-import { planPreferences } from './rules/preferences.ts';
+import { planPreferences } from './preferences.ts';
 import { isCompleted, type StudyTask } from './task.ts';
-import { findPostedQuestionId, trackQuestions, trackSimulation } from './unit-questions.ts';
+import { trackReading } from './tasks/lessons.ts';
+import { createUnitInterview, getLobbyActionId, getProblemTitle, trackProblem } from './tasks/problems.ts';
+import { findPostedQuestionId, trackQuestions, trackSimulation } from './tasks/questions.ts';
 
 interface Mark extends UnitMark {
   /** Plain text. */

@@ -1,15 +1,15 @@
 /** The plan's behavioral rounds: which principles each will ask about, and how to prepare for it. */
-import type { InterviewLevel } from '../../content/problems/index.ts';
+import type { InterviewLevel } from '../../../../content/problems/index.ts';
 import {
   type BehavioralRoundState,
   choosePrinciples,
   EXPECTED_SCOPE,
   listToldStories,
   RETELLING_DAYS,
-} from '../interview/index.ts';
-import { planActions } from './actions.ts';
-import type { StudyHistory } from './history.ts';
-import type { StudyTask } from './task.ts';
+} from '../../../interview/index.ts';
+import { planActions } from '../../actions.ts';
+import type { StudyHistory } from '../history.ts';
+import type { StudyTask } from '../task.ts';
 
 export const BEHAVIORAL_ROUND: StudyTask = {
   kind: 'behavioral',

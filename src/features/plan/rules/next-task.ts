@@ -1,15 +1,18 @@
 /** Chooses what a learner should do next. Every Continue leads here, so no two pages or messages disagree. */
 import { getElementOrThrow } from '@quorum/util';
-import { createSubcommandButton } from '../../bot/command-buttons.ts';
-import { crossFeatureActions } from '../../bot/links.ts';
-import type { Question } from '../../content/questions/index.ts';
-import { parseSimulation } from '../../content/syllabus.ts';
+import { sortBy, uniqBy } from 'es-toolkit/array';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
+import { crossFeatureActions } from '../../../bot/links.ts';
+import type { Question } from '../../../content/questions/index.ts';
+import { listUnits, parseSimulation, type Unit } from '../../../content/syllabus.ts';
+import { listRoundKeys } from './cut.ts';
+import { createRereadTask } from './last-week.ts';
 import type { MarkedUnit } from './marks.ts';
 import type { StudyState } from './plan.ts';
-import { createAnswerTask } from './problem-tasks.ts';
-import { listReviewPuzzles } from './review-puzzle.ts';
 import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
-import { listSeasonWeeks, trackQuestions } from './unit-questions.ts';
+import { BEHAVIORAL_ROUND } from './tasks/behavioral.ts';
+import { createAnswerTask, createFinalRound, trackPuzzle } from './tasks/problems.ts';
+import { listSeasonWeeks, trackQuestions } from './tasks/questions.ts';
 
 const EXAM: StudyTask = {
   kind: 'quiz',
@@ -59,6 +62,28 @@ export function listNextUnitQuestions(state: StudyState): Question[] {
 const listOpenMarkTasks = (unit: MarkedUnit | undefined): StudyTask[] =>
   unit?.marks.flatMap(({ task, isWaiting }) => (isWaiting || isCompleted(task) ? [] : task)) ?? [];
 
+export const REVIEW_PUZZLE_LABEL = 'Break one yourself';
+
+export const getReviewId = ({ questions }: Unit): string => questions.at(-1)?.id ?? '';
+
+/**
+ * Without a plan, a unit's design review leads to its puzzle, until that is finished or skipped. A plan keeps its own order.
+ * This lists the puzzles of the reviews that were answered, the latest first. Some may be finished or skipped.
+ */
+function listReviewPuzzles({ plan, history }: StudyState): StudyTask[] {
+  const reviewed = listUnits().flatMap((unit) => {
+    const answer = history.firstAnswers.get(getReviewId(unit));
+    return answer && !plan ? { unit, at: answer.at } : [];
+  });
+  return sortBy(reviewed, ['at'])
+    .toReversed()
+    .map(({ unit }) => ({
+      ...trackPuzzle(unit.puzzle, history),
+      unitId: unit.id,
+      label: REVIEW_PUZZLE_LABEL,
+    }));
+}
+
 /** Lists everything that Continue may lead to, in order of preference, including what was skipped. */
 export function listSuggestions(state: StudyState, unitId?: string): StudyTask[] {
   const { units, list, history } = state;
@@ -103,3 +128,26 @@ export function chooseNextTask(
     (task) => !skippedKeys.has(getTaskKey(task)) && task.actionId !== endedActionId,
   );
 }
+
+export function listSkippableTasks(state: StudyState): StudyTask[] {
+  const goal = state.plan?.goal;
+  const planned = goal
+    ? [
+        ...listRoundKeys(goal).map((key, index) => ({
+          ...BEHAVIORAL_ROUND,
+          key,
+          title: `Behavioral round ${index + 1}`,
+        })),
+        createFinalRound(goal.interviewDate, goal.level),
+        createRereadTask(goal),
+        ...state.list.repeats.filter((task) => !isCompleted(task)),
+      ]
+    : [];
+  return uniqBy(
+    [...listSuggestions(state), ...planned, ...state.list.tasks.filter((task) => !isCompleted(task))],
+    getTaskKey,
+  );
+}
+
+export const listSkippedTasks = (state: StudyState): StudyTask[] =>
+  listSkippableTasks(state).filter((task) => state.history.skippedKeys.has(getTaskKey(task)));

@@ -1,16 +1,13 @@
-import { uniqBy } from 'es-toolkit/array';
-import { UserError } from '../../bot/command.ts';
-import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { practicePreferences } from '../practice/index.ts';
-import { BEHAVIORAL_ROUND } from './behavioral-tasks.ts';
-import { listRoundKeys } from './cut.ts';
-import { createRereadTask } from './last-week.ts';
-import { listSuggestions } from './next-task.ts';
-import { loadStudyPlan, loadStudyState, type StudyState } from './plan.ts';
-import { createFinalRound } from './problem-tasks.ts';
-import { planPreferences } from './rules/preferences.ts';
-import type { PlanContext } from './services.ts';
-import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
+/** Takes tasks off a learner's list, and brings them back. */
+
+import { UserError } from '../../../bot/command.ts';
+import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
+import { practicePreferences } from '../../practice/index.ts';
+import { listSkippableTasks, listSuggestions } from '../rules/next-task.ts';
+import { planPreferences } from '../rules/preferences.ts';
+import { getTaskKey } from '../rules/task.ts';
+import type { PlanContext } from '../services.ts';
+import { updateStudyPlan, updateStudyState } from './plan.ts';
 
 /**
  * Skips a task or brings it back, and fills today's list again. Doing either twice changes nothing.
@@ -24,7 +21,7 @@ export async function setTaskSkipped(
   context: PlanContext,
 ): Promise<PlanContext> {
   const { learner } = context;
-  const tasks = isSkipped ? listSkippableTasks(await loadStudyState(context)) : [];
+  const tasks = isSkipped ? listSkippableTasks(await updateStudyState(context)) : [];
   const task = tasks.find((one) => getTaskKey(one) === key);
   if (task?.bookedAt !== undefined)
     throw new UserError(
@@ -40,7 +37,7 @@ export async function setTaskSkipped(
 
 /** Like `setTaskSkipped`, but a task that has been finished since it was offered needs no skipping, and is no error. */
 export async function passOverTask(key: string, context: PlanContext): Promise<PlanContext> {
-  const isOpen = listSuggestions(await loadStudyState(context)).some((task) => getTaskKey(task) === key);
+  const isOpen = listSuggestions(await updateStudyState(context)).some((task) => getTaskKey(task) === key);
   return isOpen ? saveSkips([key], true, context) : context;
 }
 
@@ -49,7 +46,7 @@ export async function passOverTask(key: string, context: PlanContext): Promise<P
  * else, it changes nothing.
  */
 export async function tradeBasics(context: PlanContext): Promise<PlanContext> {
-  const tasks = (await loadStudyPlan(context))?.tradableTasks ?? [];
+  const tasks = (await updateStudyPlan(context))?.tradableTasks ?? [];
   return tasks.length === 0 ? context : saveSkips(tasks.map(getTaskKey), true, context);
 }
 
@@ -78,26 +75,3 @@ async function saveSkips(
   });
   return { ...context, learner: updated ?? learner };
 }
-
-function listSkippableTasks(state: StudyState): StudyTask[] {
-  const goal = state.plan?.goal;
-  const planned = goal
-    ? [
-        ...listRoundKeys(goal).map((key, index) => ({
-          ...BEHAVIORAL_ROUND,
-          key,
-          title: `Behavioral round ${index + 1}`,
-        })),
-        createFinalRound(goal.interviewDate, goal.level),
-        createRereadTask(goal),
-        ...state.list.repeats.filter((task) => !isCompleted(task)),
-      ]
-    : [];
-  return uniqBy(
-    [...listSuggestions(state), ...planned, ...state.list.tasks.filter((task) => !isCompleted(task))],
-    getTaskKey,
-  );
-}
-
-export const listSkippedTasks = (state: StudyState): StudyTask[] =>
-  listSkippableTasks(state).filter((task) => state.history.skippedKeys.has(getTaskKey(task)));

@@ -2,8 +2,13 @@
 
 import { formatCountWithNoun, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
-import { createUnitButton, fitButtonLabel, SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
-import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
+import {
+  buildBrowserBlocks,
+  createUnitButton,
+  fitButtonLabel,
+  SET_UP_PLAN_BUTTON,
+} from '../../../bot/links.ts';
+import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import {
   type Button,
   buttons,
@@ -12,25 +17,19 @@ import {
   heading,
   type MessageBlock,
   text,
-} from '../../chat/index.ts';
-import type { Learner } from '../../infra/db/index.ts';
-import { formatLongDate } from '../../lib/time/parse-and-format.ts';
-import { describeQuizOutcome } from '../course/index.ts';
-import type { ReminderPlanSource, UnitQuestionSource } from '../daily/index.ts';
-import type { InterviewUnitSource } from '../interview/index.ts';
-import { interviewPreferences, LEVEL_NAMES } from '../interview/index.ts';
-import { countDaysUntil, practicePreferences, type StudyPlanAdvisor } from '../practice/index.ts';
-import { planActions, WEAK_SPOTS_BUTTON } from './actions.ts';
-import { getWeeklyTaskMinutes, isCramPlan } from './calendar.ts';
-import { loadStudyHistory } from './history.ts';
-import { chooseInterviewUnit } from './interview-unit.ts';
-import { listNextUnitQuestions } from './next-task.ts';
-import { loadStudyPlan, loadStudyState, type StudyPlan } from './plan.ts';
-import { getProblemTitle } from './problem-tasks.ts';
-import { findReviewPuzzleButton } from './review-puzzle.ts';
-import type { ScheduledDay } from './schedule.ts';
-import type { PlanSources } from './services.ts';
-import { getTaskKey, isInterview, isProblemTask, type StudyTask, sumMinutes } from './task.ts';
+} from '../../../chat/index.ts';
+import type { Learner } from '../../../infra/db/index.ts';
+import { formatLongDate } from '../../../lib/time/parse-and-format.ts';
+import { interviewPreferences, LEVEL_NAMES } from '../../interview/index.ts';
+import { countDaysUntil, practicePreferences } from '../../practice/index.ts';
+import { planActions, WEAK_SPOTS_BUTTON } from '../actions.ts';
+import { getWeeklyTaskMinutes, isCramPlan } from '../rules/calendar.ts';
+import { listSkippedTasks } from '../rules/next-task.ts';
+import type { StudyPlan, StudyState } from '../rules/plan.ts';
+import type { ScheduledDay } from '../rules/schedule.ts';
+import { getTaskKey, isInterview, isProblemTask, type StudyTask, sumMinutes } from '../rules/task.ts';
+import { getProblemTitle } from '../rules/tasks/problems.ts';
+import type { PlanViewContext } from '../services.ts';
 
 /** The longest select menu that every platform can show. */
 export const MAX_MENU_OPTIONS = 25;
@@ -52,9 +51,9 @@ export const formatDay = (day: string): string => DAY_FORMAT.format(new Date(day
 
 export const WELCOME_BACK_TEXT = 'Welcome back. There’s nothing to catch up on.';
 
-export const TODAY_BUTTON: Button = { action: planActions.refresh.id(), label: 'Today’s plan' };
+const TODAY_BUTTON: Button = { action: planActions.refresh.id(), label: 'Today’s plan' };
 
-export const createEditButton = ({ goal }: Pick<StudyPlan, 'goal'>): Button => ({
+const createEditButton = ({ goal }: Pick<StudyPlan, 'goal'>): Button => ({
   action: planActions.edit.id(goal),
   label: 'Change plan',
 });
@@ -71,7 +70,7 @@ export function findNextMock(
     .find(({ kind, id }) => kind === 'mock' && id === (problemId ?? id));
 }
 
-const formatTask = ({ title, durationMinutes, bookedAt }: StudyTask): string =>
+export const formatTask = ({ title, durationMinutes, bookedAt }: StudyTask): string =>
   `${title} (${bookedAt === undefined ? `${durationMinutes} min` : `booked for ${formatTimeTag(bookedAt)}`})`;
 
 function formatTitles(tasks: readonly StudyTask[], limit: number): string {
@@ -120,8 +119,10 @@ const toChoice = (task: StudyTask) => ({ value: getTaskKey(task), label: task.ti
 const buildSkipMenu = (tasks: readonly StudyTask[]) =>
   buildMenu(planActions.skip.id(), 'Skip a task', tasks.map(toChoice));
 
-export const buildRestoreMenu = (skippedTasks: readonly StudyTask[]): MessageBlock[] =>
-  buildMenu(planActions.restore.id(), 'Bring back a skipped task', skippedTasks.map(toChoice));
+export const buildGoalBlocks = (plan: StudyPlan): MessageBlock[] => [
+  text(`${describeGoal(plan.goal)}. To set days off or end the plan, use \`/settings\`.`),
+  buttons({ ...createEditButton(plan), style: 'primary' }, TODAY_BUTTON),
+];
 
 export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number): MessageBlock[] {
   const { goal, days, completedToday, openToday } = plan;
@@ -268,8 +269,18 @@ function formatDayLine({ day, tasks }: ScheduledDay, limit: number): string {
   return `- **${formatDay(day)}** (${sumMinutes(tasks)} min): ${formatTitles(listed, limit)}`;
 }
 
-/** Shows seven days of the plan. The week that starts today has index 0. */
-export function buildWeekBlocks(plan: StudyPlan, requestedIndex: number): MessageBlock[] {
+/** Shows seven days of the plan, and the skipped tasks. The week that starts today has index 0. */
+export const buildWholePlanBlocks = (
+  state: StudyState,
+  index: number,
+  context: PlanViewContext,
+): MessageBlock[] => [
+  ...(state.plan ? buildWeekBlocks(state.plan, index) : buildNoPlanBlocks(context.learner, context.now())),
+  ...buildMenu(planActions.restore.id(), 'Bring back a skipped task', listSkippedTasks(state).map(toChoice)),
+  ...buildBrowserBlocks('plan', context),
+];
+
+function buildWeekBlocks(plan: StudyPlan, requestedIndex: number): MessageBlock[] {
   const weekCount = Math.ceil(plan.days.length / 7);
   const index = Math.min(requestedIndex, weekCount - 1);
   const week = plan.days.slice(7 * index, 7 * index + 7);
@@ -324,27 +335,3 @@ const countByKind = (tasks: readonly StudyTask[]): string =>
       return length === 0 ? [] : formatCountWithNoun(length, noun, plural);
     }),
   );
-
-/** Serves quizzes and the daily reminder, which can't depend on this feature. */
-export const createStudyPlanAdvisor = (
-  sources: PlanSources,
-): StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource => ({
-  getQuizOutcome: (answers) => describeQuizOutcome(answers, sources),
-  findReviewPuzzleButton: (questionId, learner, now) =>
-    findReviewPuzzleButton(questionId, learner, now, sources),
-  async findInterviewUnit(learner, round) {
-    const history = await loadStudyHistory({ ...sources, learner, now: () => round.at });
-    return chooseInterviewUnit(round, { ...history, interviews: [...history.interviews, round] });
-  },
-  savePlanAndListQuestions: async (learner, now) =>
-    listNextUnitQuestions(await loadStudyState({ ...sources, learner, now: () => now })),
-  async savePlanAndListTasks(learner, now) {
-    const plan = await loadStudyPlan({ ...sources, learner, now: () => now });
-    return (
-      plan && {
-        daysLeft: countDaysUntil(learner, plan.goal.interviewDate, now),
-        tasks: plan.openToday.map((task) => ({ ...task, description: formatTask(task) })),
-      }
-    );
-  },
-});

@@ -1,7 +1,9 @@
+/** A task, which is anything that a plan or a unit's card asks a learner to do. */
+
 import { uniq } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
-import { getProblemCatalog } from '../../content/problems/index.ts';
-import type { PlanTask } from './api.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import type { PlanTask } from '../api.ts';
 
 export interface StudyTask {
   readonly kind: PlanTask['kind'];

@@ -1,15 +1,13 @@
 /** Works out how far a learner is with sketches, judged designs, puzzles and interviews. */
 
 import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
-import { once } from 'es-toolkit/function';
-import { crossFeatureActions } from '../../bot/links.ts';
-import { findInterviewProblem, type InterviewLevel } from '../../content/problems/index.ts';
-import { listJudgedTitles } from '../../content/problems/judged-targets.ts';
-import { getUnitRound, type Unit } from '../../content/syllabus.ts';
-import { AMAZON_ROUND, INTERVIEW_DURATION_MS } from '../interview/index.ts';
-import { planActions } from './actions.ts';
-import type { StudyHistory } from './history.ts';
-import { findCompletionTime, type StudyTask } from './task.ts';
+import { crossFeatureActions } from '../../../../bot/links.ts';
+import { findInterviewProblem, type InterviewLevel } from '../../../../content/problems/index.ts';
+import { getUnitRound, type Unit } from '../../../../content/syllabus.ts';
+import { AMAZON_ROUND, INTERVIEW_DURATION_MS } from '../../../interview/index.ts';
+import { planActions } from '../../actions.ts';
+import type { StudyHistory } from '../history.ts';
+import { findCompletionTime, type StudyTask } from '../task.ts';
 
 export const MOCK_MINUTES = INTERVIEW_DURATION_MS / MINUTE_MS;
 /** A sketch is 10 minutes of notes, 15 to read an answer of about 2,900 words, and 5 for its figures and points. */
@@ -24,18 +22,20 @@ const MOCK_ADVICE = {
 
 const { judge } = crossFeatureActions;
 
-const listTutorials = once(async () => (await listJudgedTitles()).filter(({ isTutorial }) => isTutorial));
+export type Tutorials = readonly { readonly id: string; readonly title: string }[];
 
 export const getProblemTitle = (id: string): string => findInterviewProblem({ problem: id })?.title ?? id;
 
-export const trackNotation = async (history: StudyHistory): Promise<StudyTask[]> => [
+export const trackNotation = (history: StudyHistory, tutorials: Tutorials): StudyTask[] => [
   trackFirstPuzzles(history),
-  await trackTutorials(history),
+  trackTutorials(history, tutorials),
 ];
 
 /** The tutorials are one task, which opens the first that is unsolved. */
-async function trackTutorials({ acceptedDesigns, hasVersion1Solution }: StudyHistory): Promise<StudyTask> {
-  const tutorials = await listTutorials();
+function trackTutorials(
+  { acceptedDesigns, hasVersion1Solution }: StudyHistory,
+  tutorials: Tutorials,
+): StudyTask {
   const ids = tutorials.map(({ id }) => id);
   // A tutorial that was added later must not reopen the task for a learner who began with version 1.0.
   const assignedIds = hasVersion1Solution ? ids.slice(0, VERSION_1_TUTORIAL_COUNT) : ids;

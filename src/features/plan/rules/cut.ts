@@ -18,15 +18,14 @@ import {
   unionBy,
 } from 'es-toolkit/array';
 import { clamp, range, sumBy } from 'es-toolkit/math';
-import { isRestDay } from '../../bot/learner-days.ts';
-import { addDays, countDaysBetween, getIsoWeekday } from '../../lib/time/index.ts';
-import { interviewPreferences } from '../interview/index.ts';
-import { streakPreferences } from '../leaderboard/index.ts';
+import { isRestDay } from '../../../bot/learner-days.ts';
+import { addDays, countDaysBetween, getIsoWeekday } from '../../../lib/time/index.ts';
+import { interviewPreferences } from '../../interview/index.ts';
+import { streakPreferences } from '../../leaderboard/index.ts';
 import { buildCalendar, getWeeklyTaskMinutes } from './calendar.ts';
 import type { ActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
 import { OPENING_LESSONS, type StudyList, sortByUnit } from './list.ts';
-import { createFinalRound } from './problem-tasks.ts';
 import {
   getTaskKey,
   isCompleted,
@@ -35,6 +34,7 @@ import {
   prependReading,
   type StudyTask,
 } from './task.ts';
+import { createFinalRound } from './tasks/problems.ts';
 
 /** The time that is set aside for a behavioral round. It is fixed, so that the stories told can't move the cut. */
 const ROUND_MINUTES = { first: 80, later: 45 };

@@ -1,28 +1,27 @@
-/** The plan's quizzes on a lesson and on a unit. */
-import { partition } from 'es-toolkit/array';
-import { UserError } from '../../../../bot/command.ts';
-import { createContinueButton } from '../../../../bot/links.ts';
-import { getCurriculum, type Lesson, startQuizOnLesson } from '../../../course/index.ts';
-import { requireUnit } from '../../card.ts';
-import { loadStudyHistory } from '../../history.ts';
-import { listLessonQuestionIds } from '../../lesson-tasks.ts';
-import type { PlanContext } from '../../services.ts';
-import { trackQuestions } from '../../unit-questions.ts';
+/** Starts the quizzes on a lesson, on a unit and on a problem's missed points. */
+
+import { partition, uniq } from 'es-toolkit/array';
+import { UserError } from '../../../bot/command.ts';
+import { createContinueButton } from '../../../bot/links.ts';
+import { getCurriculum, startQuizOnLesson } from '../../course/index.ts';
+import type { QuizItem } from '../../practice/index.ts';
+import { listLessonQuestionIds } from '../rules/tasks/lessons.ts';
+import { trackQuestions } from '../rules/tasks/questions.ts';
+import type { PlanContext } from '../services.ts';
+import { requireUnit } from '../views/card.ts';
+import { loadStudyHistory } from '../views/history.ts';
+import { loadTriedProblems } from '../views/weak-spots.ts';
 
 const QUIZ_LENGTH = 5;
-
-/** @throws UserError if there is no such lesson. */
-export function requireLesson(lessonId: string, context: PlanContext): Lesson {
-  const lesson = getCurriculum(context).get(lessonId);
-  if (!lesson) throw new UserError('That lesson no longer exists. Use `/plan` to see your current tasks.');
-  return lesson;
-}
 
 /**
  * Starts a quiz of the lesson's unseen questions, or of generated and seen ones if none is left.
  * @returns Its first item, or `undefined` if there are no questions.
+ * @throws UserError if there is no such lesson.
  */
-export async function startLessonQuiz(lesson: Lesson, context: PlanContext) {
+export async function startLessonQuiz(lessonId: string, context: PlanContext) {
+  const lesson = getCurriculum(context).get(lessonId);
+  if (!lesson) throw new UserError('That lesson no longer exists. Use `/plan` to see your current tasks.');
   const { exposure, hiddenQuestionIds, firstAnswers } = await loadStudyHistory(context);
   const [seen, unseen] = partition(
     listLessonQuestionIds(lesson, hiddenQuestionIds, context).filter(
@@ -58,3 +57,20 @@ export async function startUnitQuiz(unitId: string, context: PlanContext) {
 
 const openQuiz = (questionIds: readonly string[], { learning, learner, now }: PlanContext) =>
   learning.openSession(learner, 'plan', questionIds, { nextButton: createContinueButton() }, now());
+
+/**
+ * Asks the questions whose points the learner still misses in a problem.
+ *
+ * @throws UserError if there are none.
+ */
+export async function practiceProblem(problemId: string, context: PlanContext): Promise<QuizItem> {
+  const results = await loadTriedProblems(await loadStudyHistory(context), context);
+  const missed = results.find(({ problem }) => problem.id === problemId)?.missed ?? [];
+  const questionIds = uniq(missed.map(({ questionId }) => questionId));
+  const item = await context.learning.startDrill(context.learner, questionIds, context.now());
+  if (!item)
+    throw new UserError(
+      'That problem has no missed points to practice right now. Open Weak spots again with `/progress weak`.',
+    );
+  return item;
+}

@@ -1,23 +1,20 @@
 /** A learner's goal: the interview date, the target level and the hours per week. */
 
 import { getUnitSeconds, SECONDS_PER_DAY, stripMarkdown } from '@quorum/util';
-import { UserError } from '../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import {
   getLearnerStudyDate,
   getLearnerTimezone,
   getLocalDate,
-  getStudyDayStart,
   type ZonedLearner,
-} from '../../bot/learner-days.ts';
-import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
-import type { Learner, LearnerRepository, TransactionalStore } from '../../infra/db/index.ts';
-import { addDays, countDaysBetween } from '../../lib/time/index.ts';
-import { formatLongDate, parseIsoDate } from '../../lib/time/parse-and-format.ts';
-import { DEFAULT_LEVEL, getTargetLevel, interviewPreferences, LEVEL_NAMES } from '../interview/index.ts';
-import { streakPreferences } from '../leaderboard/index.ts';
-import type { StudyGoal } from '../practice/index.ts';
-import { type CardRepository, countDaysUntil, practicePreferences } from '../practice/index.ts';
-import { planPreferences } from './rules/preferences.ts';
+} from '../../../bot/learner-days.ts';
+import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import type { Learner } from '../../../infra/db/index.ts';
+import { addDays, countDaysBetween } from '../../../lib/time/index.ts';
+import { formatLongDate, parseIsoDate } from '../../../lib/time/parse-and-format.ts';
+import { DEFAULT_LEVEL, getTargetLevel, LEVEL_NAMES } from '../../interview/index.ts';
+import type { StudyGoal } from '../../practice/index.ts';
+import { countDaysUntil, practicePreferences } from '../../practice/index.ts';
 
 /** These apply to a learner who has set only a date, in `/settings`. */
 export const DEFAULT_GOAL = { level: DEFAULT_LEVEL, hoursPerWeek: 6 } as const;
@@ -49,47 +46,6 @@ export function findActiveGoal(learner: Learner, now: number): ActiveGoal | unde
 
 export const isInLastWeek = (day: string, interviewDate: string): boolean =>
   countDaysBetween(day, interviewDate) <= 7;
-
-/**
- * Starts or changes the plan, or ends it if the date is `null`. A plan that is under way keeps its start date, so
- * the work done so far still counts.
- */
-export async function saveStudyGoal(
-  learner: Learner,
-  { interviewDate, ...changes }: { readonly interviewDate: string | null } & Partial<StudyGoal>,
-  store: TransactionalStore & { readonly learners: LearnerRepository; readonly cards: CardRepository },
-  now: number,
-): Promise<void> {
-  const today = getLearnerStudyDate(learner, now);
-  const active = findActiveGoal(learner, now);
-  const { goal } = practicePreferences.of(learner);
-  const level = getTargetLevel(learner);
-  const startedOn = active?.startedOn ?? today;
-  await store.transaction(async () => {
-    await store.learners.updatePreferences(
-      learner.id,
-      practicePreferences.change({
-        goal:
-          interviewDate === null
-            ? null
-            : { ...DEFAULT_GOAL, level, ...goal, ...changes, startedOn, changedOn: today },
-      }),
-      interviewPreferences.change({
-        // The level that they chose outlasts the plan.
-        ...(interviewDate === null && goal && { interviewLevel: level }),
-        // A new plan, or a date more than a week away, has another last week.
-        ...(!(active && interviewDate && isInLastWeek(today, interviewDate)) && { repeats: null }),
-      }),
-      planPreferences.change({ dayPlan: null }),
-      streakPreferences.change({
-        planRestDays: streakPreferences.of(learner).planRestDays?.filter((day) => day <= today) ?? null,
-      }),
-    );
-    await store.learners.setStudyPlan(learner.id, { interviewDate });
-    if (interviewDate !== null)
-      await store.cards.capDueDates(learner.id, getStudyDayStart(getLearnerTimezone(learner), interviewDate));
-  });
-}
 
 /**
  * Parses `2027-03-14`, `March 14`, `tomorrow` or `in 4 weeks` in the learner's time zone. Dates such as `3/4` are

@@ -1,14 +1,22 @@
 /** Deals the tasks that made the cut to the days before the interview. */
-import { intersection, minBy, pull, union, uniqBy } from 'es-toolkit/array';
+import { intersection, minBy, pull, union, uniq, uniqBy } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
-import { countDaysBetween } from '../../lib/time/index.ts';
-import { createBehavioralRounds } from './behavioral-tasks.ts';
+import { countDaysBetween } from '../../../lib/time/index.ts';
 import { getWholeMinutes, type PlanCutter } from './cut.ts';
-import { canCatchUp, findFirstMockDay, listOpeningTasks } from './first-mock.ts';
 import type { StudyHistory } from './history.ts';
-import { sortByUnit } from './list.ts';
-import { createMock } from './problem-tasks.ts';
-import { getTaskKey, isCompleted, listReading, prependReading, type StudyTask } from './task.ts';
+import { OPENING_LESSONS, sortByUnit } from './list.ts';
+import {
+  type CompletedStudyTask,
+  getTaskKey,
+  isCompleted,
+  isProblemTask,
+  listReading,
+  prependReading,
+  type StudyTask,
+  sumMinutes,
+} from './task.ts';
+import { createBehavioralRounds } from './tasks/behavioral.ts';
+import { createMock } from './tasks/problems.ts';
 
 export interface ScheduledDay {
   readonly day: string;
@@ -138,3 +146,42 @@ function describeRounds(
     day,
   }));
 }
+
+/** A plan's first mock interview is brought forward, because its debrief shows what the other days should work on. */
+const FIRST_MOCK_STUDY_DAY = 4;
+/** Someone who has more than this left on that day has fallen behind, and gets the interview as soon as their hours allow. */
+const MAX_CATCH_UP_MINUTES = 135;
+
+/**
+ * Lists the first mock interview with what leads up to it, in order: the opening lessons, a first problem, and the
+ * interview's own simulation and reading. The list is empty if the plan has no mock, or the learner has taken one.
+ *
+ * @param queue The open tasks, in the order of the units.
+ */
+function listOpeningTasks(queue: readonly StudyTask[], completed: readonly StudyTask[]): StudyTask[] {
+  const mock = queue.find(({ kind }) => kind === 'mock');
+  if (!mock || completed.some(({ kind }) => kind === 'mock')) return [];
+  const firstProblemIndex = completed.some(isProblemTask) ? -1 : queue.findIndex(isProblemTask);
+  const tasks = queue.filter((task, index) =>
+    task.kind === 'lesson'
+      ? OPENING_LESSONS.includes(task.id)
+      : index <= firstProblemIndex || (task.kind === 'simulation' && task.unitId === mock.unitId),
+  );
+  return prependReading([...tasks, mock], queue);
+}
+
+/**
+ * Returns the learner's fourth study day, or `undefined` if it has passed. A day that they missed doesn't count.
+ *
+ * @param sessions The days that have time for tasks, from today on.
+ */
+function findFirstMockDay(
+  sessions: readonly string[],
+  completed: readonly CompletedStudyTask[],
+  today: string,
+): string | undefined {
+  const studiedDays = uniq(completed.map(({ day }) => day)).filter((day) => day < today);
+  return sessions[FIRST_MOCK_STUDY_DAY - 1 - studiedDays.length];
+}
+
+const canCatchUp = (tasks: readonly StudyTask[]): boolean => sumMinutes(tasks) <= MAX_CATCH_UP_MINUTES;

@@ -3,10 +3,10 @@
 import { findBug } from '@quorum/judge/bugs';
 import { DAY_MS, formatCountWithNoun } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
-import { crossFeatureActions } from '../../bot/links.ts';
-import { getProblemCatalog } from '../../content/problems/index.ts';
-import type { Unit } from '../../content/syllabus.ts';
-import { listExerciseMetadata } from '../../grader/library.ts';
+import { crossFeatureActions } from '../../../../bot/links.ts';
+import { getProblemCatalog } from '../../../../content/problems/index.ts';
+import type { Unit } from '../../../../content/syllabus.ts';
+import { listExerciseMetadata } from '../../../../grader/library.ts';
 import {
   buildReadLessonActionId,
   buildReadUnitActionId,
@@ -14,12 +14,11 @@ import {
   getCurriculum,
   getLessonQuestions,
   type Lesson,
-} from '../course/index.ts';
-import { planActions } from './actions.ts';
-import type { StudyHistory } from './history.ts';
-import { planPreferences } from './rules/preferences.ts';
-import type { PlanSources } from './services.ts';
-import { findCompletionTime, type StudyTask } from './task.ts';
+} from '../../../course/index.ts';
+import { planActions } from '../../actions.ts';
+import type { StudyHistory } from '../history.ts';
+import { planPreferences } from '../preferences.ts';
+import { findCompletionTime, type StudyTask } from '../task.ts';
 
 const MINUTES = { quiz: 5, easyExercise: 45, exercise: 60, hardExercise: 90 };
 /** This is fewer than a whole quiz, because a quiz that was started elsewhere may stray to related lessons. */
@@ -83,7 +82,7 @@ function trackMistake(
 export const listLessonQuestionIds = (
   lesson: Lesson,
   hiddenIds: ReadonlySet<string>,
-  content: Omit<PlanSources, 'store'>,
+  content: Pick<StudyHistory, 'scenarios' | 'learning'>,
 ): string[] =>
   (getLessonQuestions(content).get(lesson) ?? [])
     .filter(({ id, topic }) => topic === lesson.topic.id && !hiddenIds.has(id))

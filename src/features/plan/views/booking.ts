@@ -5,24 +5,18 @@ import {
   createStartInterviewButton,
   crossFeatureActions,
   SET_UP_PLAN_BUTTON,
-} from '../../../../bot/links.ts';
-import {
-  buttons,
-  footnote,
-  formatTimeTag,
-  heading,
-  type MessageBlock,
-  text,
-} from '../../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { AMAZON_ROUND, getTargetLevel, MY_STORIES_BUTTON } from '../../../interview/index.ts';
-import type { StudyPlan } from '../../plan.ts';
-import { MOCK_MINUTES } from '../../problem-tasks.ts';
-import type { PlanContext } from '../../services.ts';
-import type { StudyTask } from '../../task.ts';
-import { findNextMock, formatDay } from '../../views.ts';
+} from '../../../bot/links.ts';
+import { buttons, footnote, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { getUnitRound, listUnits } from '../../../content/syllabus.ts';
+import { AMAZON_ROUND, getTargetLevel, MY_STORIES_BUTTON } from '../../interview/index.ts';
+import type { StudyPlan } from '../rules/plan.ts';
+import type { StudyTask } from '../rules/task.ts';
+import { MOCK_MINUTES } from '../rules/tasks/problems.ts';
+import type { PlanViewContext } from '../services.ts';
+import { findNextMock, formatDay } from './plan.ts';
 
-export const buildBehavioralIntro = ({ learner, channelRef }: PlanContext): MessageBlock[] => [
+export const buildBehavioralIntro = ({ learner, channelRef }: PlanViewContext): MessageBlock[] => [
   heading('Behavioral round'),
   text(
     `I’ll ask for stories about Amazon’s Leadership Principles and follow up as an interviewer would.${channelRef.isDirect ? '' : ' To keep your stories private, open `/plan` in a direct message and start there.'}`,
@@ -46,9 +40,9 @@ const buildStartActionId = (level: number, { id, isAmazonRound }: MockChoice = {
   crossFeatureActions.mock[isAmazonRound ? 'amazon' : 'solo'].id({ problemId: id || undefined, level });
 
 /** Without a plan there is no day to book, so the interview can only start now. */
-export const buildUnplannedMockIntro = (
+const buildUnplannedMockIntro = (
   mock: MockChoice,
-  { learner, channelRef }: PlanContext,
+  { learner, channelRef }: PlanViewContext,
 ): MessageBlock[] => [
   heading('Mock interview'),
   text(describeLength(mock)),
@@ -58,10 +52,22 @@ export const buildUnplannedMockIntro = (
   ),
 ];
 
-export function buildMockOptions(
+/** Offers the mock interview on this problem, or else the plan's next one. */
+export function buildMockBlocks(
+  plan: StudyPlan | undefined,
+  problemId: string | undefined,
+  context: PlanViewContext,
+): MessageBlock[] {
+  if (plan && (!problemId || findNextMock(plan, problemId)))
+    return buildMockOptions(plan, problemId, context);
+  const round = getUnitRound(listUnits().find(({ secondProblem }) => secondProblem === problemId));
+  return buildUnplannedMockIntro({ id: problemId, isAmazonRound: round === 'amazon' }, context);
+}
+
+function buildMockOptions(
   plan: StudyPlan,
   requestedId: string | undefined,
-  { channelRef }: PlanContext,
+  { channelRef }: PlanViewContext,
 ): MessageBlock[] {
   const mock = findNextMock(plan, requestedId);
   const { level } = plan.goal;

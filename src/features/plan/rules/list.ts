@@ -2,8 +2,8 @@
 
 import { requireDefined } from '@quorum/util';
 import { sortBy, uniqBy } from 'es-toolkit/array';
-import { createUnitButton } from '../../bot/links.ts';
-import { getProblemCatalog } from '../../content/problems/index.ts';
+import { createUnitButton } from '../../../bot/links.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
 import {
   findUnitOfPriority,
   listPriorities,
@@ -11,25 +11,14 @@ import {
   type Priority,
   parseSimulation,
   type Unit,
-} from '../../content/syllabus.ts';
-import { countDaysBetween } from '../../lib/time/index.ts';
-import { getCurriculum, type Lesson } from '../course/index.ts';
-import { practicePreferences } from '../practice/index.ts';
-import { trackBehavioralRounds } from './behavioral-tasks.ts';
+} from '../../../content/syllabus.ts';
+import { countDaysBetween } from '../../../lib/time/index.ts';
+import { getCurriculum, type Lesson } from '../../course/index.ts';
+import { practicePreferences } from '../../practice/index.ts';
 import { findActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
 import { trackRepeats } from './last-week.ts';
-import { trackBugLessons, trackExercises, trackLesson, trackReading } from './lesson-tasks.ts';
 import type { MarkedUnit } from './marks.ts';
-import {
-  createMock,
-  createUnitInterview,
-  trackDesign,
-  trackLaterPuzzles,
-  trackNotation,
-  trackProblem,
-  trackPuzzle,
-} from './problem-tasks.ts';
 import {
   type CompletedStudyTask,
   findCompletionTime,
@@ -39,7 +28,19 @@ import {
   prependReading,
   type StudyTask,
 } from './task.ts';
-import { trackQuestions, trackSimulation } from './unit-questions.ts';
+import { trackBehavioralRounds } from './tasks/behavioral.ts';
+import { trackBugLessons, trackExercises, trackLesson, trackReading } from './tasks/lessons.ts';
+import {
+  createMock,
+  createUnitInterview,
+  type Tutorials,
+  trackDesign,
+  trackLaterPuzzles,
+  trackNotation,
+  trackProblem,
+  trackPuzzle,
+} from './tasks/problems.ts';
+import { trackQuestions, trackSimulation } from './tasks/questions.ts';
 
 export interface StudyList {
   /** The most important first, including those that are completed or skipped. */
@@ -69,10 +70,11 @@ const ORDER_IN_UNIT = [
   'exercise',
 ];
 
-export async function buildStudyList(
+export function buildStudyList(
   units: readonly MarkedUnit[],
   history: StudyHistory,
-): Promise<StudyList> {
+  tutorials: Tutorials,
+): StudyList {
   const { acceptedDesigns, skippedKeys, toDay } = history;
   const isBeforePlan = ({ completedAt }: StudyTask) =>
     completedAt !== undefined &&
@@ -91,7 +93,7 @@ export async function buildStudyList(
       : [];
   });
 
-  const notation = await trackNotation(history);
+  const notation = trackNotation(history, tutorials);
   const designs = acceptedDesigns.filter(
     ({ problem, followUp }) => followUp <= 1 && getProblemCatalog().find(problem),
   );

@@ -1,36 +1,30 @@
 /** A unit's card. Chat and the web app both show what `buildCard` returns. */
-import { formatCountWithNoun } from '@quorum/util';
 import { chunk } from 'es-toolkit/array';
-import { isRequestFromChannel } from '../../bot/access.ts';
-import { UserError } from '../../bot/command.ts';
-import {
-  createBrowserButtons,
-  createContinueButton,
-  createUnitButton,
-  fitButtonLabel,
-} from '../../bot/links.ts';
-import { type Button, buttons, heading, type MessageBlock, text } from '../../chat/index.ts';
-import { listJudgedProblemIds } from '../../content/problems/judged.ts';
-import { findUnit, type Unit } from '../../content/syllabus.ts';
-import { buildResumeButton } from '../daily/index.ts';
-import { getSeasonStatus } from '../season/index.ts';
-import { planActions } from './actions.ts';
-import type { StudyHistory } from './history.ts';
-import { trackExercises } from './lesson-tasks.ts';
-import { chooseNextTask, findCurrentUnit } from './next-task.ts';
-import type { StudyState } from './plan.ts';
+import { isRequestFromChannel } from '../../../bot/access.ts';
+import { UserError } from '../../../bot/command.ts';
+import { createBrowserButtons, createContinueButton, createUnitButton } from '../../../bot/links.ts';
+import { type Button, buttons, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
+import { findUnit, type Unit } from '../../../content/syllabus.ts';
+import { buildResumeButton } from '../../daily/index.ts';
+import { getSeasonStatus } from '../../season/index.ts';
+import { planActions } from '../actions.ts';
+import type { StudyHistory } from '../rules/history.ts';
+import { chooseNextTask, findCurrentUnit } from '../rules/next-task.ts';
+import type { StudyState } from '../rules/plan.ts';
+import { isCompleted } from '../rules/task.ts';
+import { trackExercises } from '../rules/tasks/lessons.ts';
 import {
   createAnswerTask,
-  getLobbyActionId,
   getProblemTitle,
   trackDesign,
   trackProblem,
   trackPuzzle,
-} from './problem-tasks.ts';
-import type { PlanContext } from './services.ts';
-import { isCompleted, type StudyTask } from './task.ts';
-import { listSeasonWeeks, trackSimulation } from './unit-questions.ts';
-import { buildMenu, formatDay } from './views.ts';
+} from '../rules/tasks/problems.ts';
+import { listSeasonWeeks, trackSimulation } from '../rules/tasks/questions.ts';
+import type { PlanViewContext } from '../services.ts';
+import { createTaskButton } from './next-task.ts';
+import { buildMenu, formatDay } from './plan.ts';
 
 const BUTTONS_PER_ROW = 5;
 
@@ -74,44 +68,15 @@ function describeSeason(history: StudyHistory): string | undefined {
 }
 
 /** Only the season's own channel can end an automatic pause. */
-const offerResume = ({ exposure: { season } }: StudyHistory, context: PlanContext): MessageBlock[] =>
+const offerResume = ({ exposure: { season } }: StudyHistory, context: PlanViewContext): MessageBlock[] =>
   season?.isAutoPaused && isRequestFromChannel(season.channelRef, context)
     ? [buttons({ ...buildResumeButton({ id: season.schedule }), style: undefined })]
     : [];
 
-/** Outside a direct message, the channel sees an interview's lobby, so its button says so. */
-function createTaskButton(task: StudyTask, label: string, { channelRef }: PlanContext): Button {
-  const isPublic = !channelRef.isDirect && task.actionId === getLobbyActionId(task);
-  return { action: task.actionId, label: isPublic ? 'Interview in this channel' : fitButtonLabel(label) };
-}
-
-/** Names a task and gives its button, followed by any others that lead elsewhere. */
-export function buildNextTaskBlocks(
-  task: StudyTask | undefined,
-  context: PlanContext,
-  ...others: Button[]
-): MessageBlock[] {
-  if (!task) return [text('**You’ve done everything for now.** Use `/review` to keep it fresh.')];
-  return [
-    text(
-      `**Next: ${task.title}.** ${task.note ?? `It takes about ${formatCountWithNoun(task.durationMinutes, 'minute')}.`}`,
-    ),
-    buttons(
-      {
-        ...(task.label
-          ? { action: createContinueButton(task.unitId).action, label: task.label }
-          : createTaskButton(task, fitButtonLabel(task.title, 'Start the next task'), context)),
-        style: 'primary',
-      },
-      ...others.filter(({ action }) => action !== task.actionId),
-    ),
-  ];
-}
-
 export function buildCardBlocks(
   state: StudyState,
   unitId: string | undefined,
-  context: PlanContext,
+  context: PlanViewContext,
 ): MessageBlock[] {
   const { unit, extras, seasonNote, next } = buildCard(state, unitId);
   const markButtons = unit.marks.flatMap(({ kind, label, task, isWaiting }) =>
@@ -149,7 +114,7 @@ export function buildCardBlocks(
 }
 
 /** Shows the group's unit to a whole channel, and so says nothing about the learner who asked. */
-export function buildPublicCardBlocks({ history }: StudyState, context: PlanContext): MessageBlock[] {
+export function buildPublicCardBlocks({ history }: StudyState, context: PlanViewContext): MessageBlock[] {
   if (history.isSeasonElsewhere)
     return [
       text('This group has no season yet, but you can study the units on your own.'),

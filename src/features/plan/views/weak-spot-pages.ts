@@ -3,23 +3,25 @@
 import { truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit/array';
 import { upperFirst } from 'es-toolkit/string';
-import { canSender } from '../../bot/assistant-policy.ts';
-import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
-import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
-import { type Button, buttons, code, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
-import { adaptMarkdownForChat } from '../../content/markdown.ts';
+import { canSender } from '../../../bot/assistant-policy.ts';
+import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
+import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import {
-  cacheFocusForm,
-  createFocusButton,
-  formatAdvice,
-  formatFocus,
-  MY_STORIES_BUTTON,
-} from '../interview/index.ts';
-import { escapeMemberText } from '../practice/index.ts';
-import { progressActions } from './actions.ts';
-import type { WeakProblem, WeakSpot, WeakSpots } from './api.ts';
-import type { PlanContext } from './services.ts';
-import { buildMenu, MAX_MENU_OPTIONS } from './views.ts';
+  type Button,
+  buttons,
+  code,
+  footnote,
+  heading,
+  type MessageBlock,
+  text,
+} from '../../../chat/index.ts';
+import { adaptMarkdownForChat } from '../../../content/markdown.ts';
+import { createFocusButton, formatAdvice, formatFocus, MY_STORIES_BUTTON } from '../../interview/index.ts';
+import { escapeMemberText } from '../../practice/index.ts';
+import { progressActions } from '../actions.ts';
+import type { WeakProblem, WeakSpot, WeakSpots } from '../api.ts';
+import type { PlanViewContext } from '../services.ts';
+import { buildMenu, MAX_MENU_OPTIONS } from './plan.ts';
 
 /** In characters. The browser shows all of a longer text. */
 const MAX_LENGTHS = { advice: 3000, notes: 1500 };
@@ -68,13 +70,13 @@ function buildFirstPage({ priorities, problems, memory }: WeakSpots): Page {
   };
 }
 
-async function buildAdvicePage(
-  { focus, latestAdvice }: WeakSpots,
-  context: PlanContext,
-): Promise<Page | undefined> {
+/** The button's form has to be cached before it is shown. */
+export const hasFocusButton = ({ focus, latestAdvice }: WeakSpots, context: PlanViewContext): boolean =>
+  Boolean(focus || latestAdvice) && canSender('use-focus', context);
+
+function buildAdvicePage(spots: WeakSpots, context: PlanViewContext): Page | undefined {
+  const { focus, latestAdvice } = spots;
   if (!focus && !latestAdvice) return undefined;
-  const canUseFocus = canSender('use-focus', context);
-  if (canUseFocus) await cacheFocusForm(context.learner, context);
   return {
     id: 'advice',
     title: 'Focus and advice',
@@ -82,7 +84,7 @@ async function buildAdvicePage(
       focus && text(formatFocus(focus)),
       latestAdvice && text(formatAdvice(latestAdvice, MAX_LENGTHS.advice)),
     ]),
-    actions: canUseFocus ? [createFocusButton(context.learner)] : [],
+    actions: hasFocusButton(spots, context) ? [createFocusButton(context.learner)] : [],
   };
 }
 
@@ -114,7 +116,10 @@ const buildQuestionPages = ({ takeaways }: WeakSpots): Page[] =>
     actions: [TOPICS_BUTTON],
   }));
 
-function buildLastPage({ topics, bugs, memory, principles }: WeakSpots, { learner, now }: PlanContext): Page {
+function buildLastPage(
+  { topics, bugs, memory, principles }: WeakSpots,
+  { learner, now }: PlanViewContext,
+): Page {
   const buildList = (title: string, rows: WeakSpots['topics']) =>
     rows.length > 0 &&
     text([`**${title}**`, ...rows.map(({ name, detail }) => `- **${name}:** ${detail}`)].join('\n'));
@@ -137,14 +142,14 @@ function buildLastPage({ topics, bugs, memory, principles }: WeakSpots, { learne
 }
 
 /** Shows the page with this ID, or the first one if there is none. */
-export async function buildWeakSpotBlocks(
+export function buildWeakSpotBlocks(
   spots: WeakSpots,
   pageId: string | undefined,
-  context: PlanContext,
-): Promise<MessageBlock[]> {
+  context: PlanViewContext,
+): MessageBlock[] {
   const [first, last] = [buildFirstPage(spots), buildLastPage(spots, context)];
   const middle = compact([
-    await buildAdvicePage(spots, context),
+    buildAdvicePage(spots, context),
     ...buildQuestionPages(spots),
     ...spots.problems.map(buildProblemPage),
   ]);

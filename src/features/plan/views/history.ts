@@ -1,33 +1,26 @@
 /** Reads, once each, the records from which the marks, the plan and progress are derived. */
 
 import { memoize } from 'es-toolkit/function';
-import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import type { ChannelRef } from '../../chat/index.ts';
-import { findFlawedDesign } from '../../content/problems/judged-targets.ts';
-import { isGeneratedQuestionId } from '../../content/questions/generated.ts';
-import { PREDICTION_SLOT } from '../../content/syllabus.ts';
-import { getWorkspaceScope, type Learner } from '../../infra/db/index.ts';
-import { createLessonFinder, listReadPages } from '../course/index.ts';
-import { hasPassedKnowledgeExam } from '../exam/index.ts';
-import { getTargetLevel } from '../interview/index.ts';
-import { type Exposure, loadExposure } from '../season/index.ts';
-import { planPreferences } from './rules/preferences.ts';
-import type { PlanSources } from './services.ts';
+import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
+import { findFlawedDesign } from '../../../content/problems/judged-targets.ts';
+import { isGeneratedQuestionId } from '../../../content/questions/generated.ts';
+import { PREDICTION_SLOT } from '../../../content/syllabus.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { createLessonFinder, listReadPages } from '../../course/index.ts';
+import { hasPassedKnowledgeExam } from '../../exam/index.ts';
+import { getTargetLevel } from '../../interview/index.ts';
+import { type Exposure, loadExposure } from '../../season/index.ts';
+import type { StudyHistory } from '../rules/history.ts';
+import { planPreferences } from '../rules/preferences.ts';
+import type { StudyViewContext } from '../services.ts';
 
 const MAX_BEHAVIORAL_ROUNDS = 200;
 const MAX_REJECTED_DESIGNS = 100;
 
-/** A reminder has no channel, and so uses the season of any workspace that the learner belongs to. */
-export interface StudyRequest extends PlanSources {
-  readonly learner: Learner;
-  readonly channelRef?: ChannelRef;
-  now(): number;
-}
-
-export async function loadStudyHistory(request: StudyRequest) {
-  const { store, learning, scenarios, learner, channelRef } = request;
+export async function loadStudyHistory(context: StudyViewContext): Promise<StudyHistory> {
+  const { store, learning, scenarios, learner, channelRef } = context;
   const { id } = learner;
-  const now = request.now();
+  const now = context.now();
   const workspace = channelRef && (await store.answers.findCreditedWorkspace(id, channelRef));
   const [
     exposure,
@@ -46,7 +39,7 @@ export async function loadStudyHistory(request: StudyRequest) {
     sketches,
     exams,
   ] = await Promise.all([
-    loadExposure({ learner, scope: workspace && getWorkspaceScope(workspace) }, request, now),
+    loadExposure({ learner, scope: workspace && getWorkspaceScope(workspace) }, context, now),
     store.pageViews.listByLearner(id),
     store.answers.listSummaries(id),
     store.questionReports.listSetAside(id),
@@ -79,10 +72,10 @@ export async function loadStudyHistory(request: StudyRequest) {
     finishedPuzzles,
     sketches,
   };
-  const readPages = listReadPages(pageViews, answers, request);
+  const readPages = listReadPages(pageViews, answers, context);
   const firstReadings = indexEarliest(readPages, ({ lesson, page }) => `${lesson}#${page}`);
   const firstAnswers = indexEarliest(answers, ({ question }) => question);
-  const findLesson = createLessonFinder(request);
+  const findLesson = createLessonFinder(context);
   const toDay = memoize((at: number) => getLearnerStudyDate(learner, at));
   return {
     ...logs,
@@ -95,19 +88,16 @@ export async function loadStudyHistory(request: StudyRequest) {
     today: toDay(now),
     toDay,
     exposure,
-    predictionPost: await findPredictionPost(exposure, request),
-    /** Whether the request comes from a group without a season, so that `exposure.season` is another group's. */
+    predictionPost: await findPredictionPost(exposure, context),
     isSeasonElsewhere:
       channelRef !== undefined &&
       !channelRef.isDirect &&
       exposure.season?.scope !== getWorkspaceScope(channelRef),
     seenProblems: await exposure.listSeenProblems(),
     answers,
-    /** By question. The log has a twin's answer under the ID of its pair. */
     firstAnswers,
-    /** The first answers to generated and retired questions, which no lesson lists, by their lesson. */
     unlistedAnswers: Map.groupBy(firstAnswers.values(), ({ question }) =>
-      isGeneratedQuestionId(question) || request.learning.isRetiredQuestion(question)
+      isGeneratedQuestionId(question) || context.learning.isRetiredQuestion(question)
         ? findLesson(question)
         : undefined,
     ),
@@ -126,10 +116,7 @@ export async function loadStudyHistory(request: StudyRequest) {
   };
 }
 
-export type StudyHistory = Awaited<ReturnType<typeof loadStudyHistory>>;
-
-/** Returns the season's latest post, if that asked a prediction. It may have closed. */
-async function findPredictionPost({ season }: Exposure, { store }: PlanSources) {
+async function findPredictionPost({ season }: Exposure, { store }: StudyViewContext) {
   return season?.lastPostedOn && season.nextSlot === PREDICTION_SLOT + 1
     ? store.dailyPosts.findByDay(season.schedule, season.lastPostedOn)
     : undefined;
