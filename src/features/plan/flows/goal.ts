@@ -7,7 +7,7 @@ import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-
 import type { MessageBlock } from '../../../chat/index.ts';
 import type { Learner, LearnerRepository, TransactionalStore } from '../../../infra/db/index.ts';
 import { parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
-import { movePersonalScheduleToZone, preparePersonalSchedule } from '../../daily/index.ts';
+import { movePersonalScheduleToZone, beginSavingPersonalSchedule } from '../../daily/index.ts';
 import { getTargetLevel, interviewPreferences } from '../../interview/index.ts';
 import { streakPreferences } from '../../leaderboard/index.ts';
 import { type CardRepository, practicePreferences, type StudyGoal } from '../../practice/index.ts';
@@ -86,7 +86,7 @@ export async function saveGoalForm(
   const saveReminder =
     minuteOfDay === undefined
       ? undefined
-      : await preparePersonalSchedule('reminder', { minuteOfDay }, context, context);
+      : await beginSavingPersonalSchedule('reminder', { minuteOfDay }, context, context);
   const reminder = await store.transaction(async () => {
     await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);
     return saveReminder?.();

@@ -5,7 +5,6 @@ import { createUnitButton } from '../../../../bot/links.ts';
 import { buttons, type MessageBlock, privateReply, type Reply } from '../../../../chat/index.ts';
 import type { Learner } from '../../../../infra/db/index.ts';
 import { type QuizItem, renderQuizItem } from '../../../practice/index.ts';
-import { buildPuzzleReply } from '../../../puzzles/index.ts';
 import { planActions } from '../../actions.ts';
 import { changeTimezone, saveGoalForm } from '../../flows/goal.ts';
 import { updateStudyPlan, updateStudyState } from '../../flows/plan.ts';
@@ -19,14 +18,10 @@ import { buildBehavioralIntro, buildMockBlocks } from '../../views/booking.ts';
 import { buildCardBlocks } from '../../views/card.ts';
 import { buildGoalForm, formatPeriod } from '../../views/goal-form.ts';
 import { buildNextTaskBlocks } from '../../views/next-task.ts';
-import {
-  buildGoalBlocks,
-  buildNoPlanBlocks,
-  buildTodayBlocks,
-  buildWholePlanBlocks,
-} from '../../views/plan.ts';
+import { buildGoalBlocks, buildNoPlanBlocks, buildTodayBlocks, buildWholePlanBlocks } from '../../views/plan.ts';
 import { buildSeasonSummary } from '../../views/progress.ts';
 import { planEndpoints } from './endpoints.ts';
+import { resumePuzzleInChat } from '../../../puzzles/index.ts';
 
 /**
  * The `/plan` command. Every handler acts on the requester's own plan, and no action id names a learner, so anyone may
@@ -102,15 +97,12 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
     quiz: {
       policy: allowAll,
       ackMode: 'private',
-      async run({ args }, context) {
-        const item = await startLessonQuiz(args.lessonId, context);
-        return item ? showQuiz(item, context) : updateAndShowToday(context);
-      },
+      run: async ({ args }, context) => askOrUpdateToday(await startLessonQuiz(args.lessonId, context), context),
     },
     unit: {
       policy: allowAll,
       ackMode: 'private',
-      run: async ({ args }, context) => showQuiz(await startUnitQuiz(args.unitId, context), context),
+      run: async ({ args }, context) => askOrUpdateToday(await startUnitQuiz(args.unitId, context), context),
     },
     card: {
       policy: allowAll,
@@ -207,10 +199,12 @@ async function updateAndContinue(
   if (task?.kind !== 'puzzle' || state.plan)
     return privateReply(...buildNextTaskBlocks(task, context, createUnitButton(task?.unitId)));
   // A review's puzzle opens at once, as **Break one yourself** promises. Without a plan, chat has no other way to skip it.
-  const { blocks } = await buildPuzzleReply({ puzzleId: task.id }, context);
+  const { blocks } = await resumePuzzleInChat({ puzzleId: task.id }, context);
   const skip = { action: planActions.pass.id({ key: getTaskKey(task), unitId }), label: 'Skip this puzzle' };
   return privateReply(...blocks, buttons(skip));
 }
 
-const showQuiz = async (item: QuizItem, context: PlanContext): Promise<Reply> =>
-  privateReply(...(await renderQuizItem(item, context)));
+
+/** Asks a quiz's first question, or falls back to today's tasks if it has none. */
+const askOrUpdateToday = async (item: QuizItem | undefined, context: PlanContext): Promise<Reply> =>
+  item ? privateReply(...(await renderQuizItem(item, context))) : updateAndShowToday(context);
