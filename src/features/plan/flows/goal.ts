@@ -7,7 +7,7 @@ import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-
 import type { MessageBlock } from '../../../chat/index.ts';
 import type { Learner, LearnerRepository, TransactionalStore } from '../../../infra/db/index.ts';
 import { parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
-import { movePersonalScheduleToZone, beginSavingPersonalSchedule } from '../../daily/index.ts';
+import { beginSavingPersonalSchedule, movePersonalScheduleToZone } from '../../daily/index.ts';
 import { getTargetLevel, interviewPreferences } from '../../interview/index.ts';
 import { streakPreferences } from '../../leaderboard/index.ts';
 import { type CardRepository, practicePreferences, type StudyGoal } from '../../practice/index.ts';

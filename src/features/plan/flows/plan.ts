@@ -1,4 +1,4 @@
-/** Saves what a plan must not change its mind about: today's list, the rest days and the last week's repeats. */
+/** Saves what later visits must not recompute: today's list, the rest days and the last week's repeats. */
 
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import type { Learner } from '../../../infra/db/index.ts';

@@ -2,7 +2,7 @@
 import { chunk } from 'es-toolkit/array';
 import { clamp, range, sumBy } from 'es-toolkit/math';
 
-export interface StudyDay {
+interface StudyDay {
   readonly index: number;
   /** The day's share of the time for tasks. It is 0 on a rest day. */
   readonly minutes: number;

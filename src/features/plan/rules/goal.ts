@@ -13,8 +13,7 @@ import type { Learner } from '../../../infra/db/index.ts';
 import { addDays, countDaysBetween } from '../../../lib/time/index.ts';
 import { formatLongDate, parseIsoDate } from '../../../lib/time/parse-and-format.ts';
 import { DEFAULT_LEVEL, getTargetLevel, LEVEL_NAMES } from '../../interview/index.ts';
-import type { StudyGoal } from '../../practice/index.ts';
-import { countDaysUntil, practicePreferences } from '../../practice/index.ts';
+import { countDaysUntil, practicePreferences, type StudyGoal } from '../../practice/index.ts';
 
 /** These apply to a learner who has set only a date, in `/settings`. */
 export const DEFAULT_GOAL = { level: DEFAULT_LEVEL, hoursPerWeek: 6 } as const;

@@ -10,9 +10,8 @@ import type { StudyHistory } from './history.ts';
 export function chooseInterviewUnit(
   { problem, at }: { readonly problem: string | null; readonly at: number },
   history: StudyHistory,
-  units = listUnits(),
 ): string | undefined {
-  const unfilled = units.filter(({ id }) => !history.interviews.some(({ unitId }) => unitId === id));
+  const unfilled = listUnits().filter(({ id }) => !history.interviews.some(({ unitId }) => unitId === id));
   const unit =
     unfilled.find(({ secondProblem }) => secondProblem === problem) ??
     maxBy(unfilled, (one) => findLastWorkTime(one, at, history));

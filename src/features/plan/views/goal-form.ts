@@ -2,8 +2,7 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { crossFeatureActions } from '../../../bot/links.ts';
-import type { Form } from '../../../chat/index.ts';
-import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { buttons, type Form, type MessageBlock, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { type DailySchedule, describeReminder } from '../../daily/index.ts';
 import { LEVEL_NAMES } from '../../interview/index.ts';

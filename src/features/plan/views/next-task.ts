@@ -2,15 +2,13 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { createContinueButton, fitButtonLabel } from '../../../bot/links.ts';
-import type { Button } from '../../../chat/index.ts';
-import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { type Button, buttons, type MessageBlock, text } from '../../../chat/index.ts';
 import { listUnits } from '../../../content/syllabus.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { findActiveGoal } from '../rules/goal.ts';
 import { getReviewId, REVIEW_PUZZLE_LABEL } from '../rules/next-task.ts';
 import { planPreferences } from '../rules/preferences.ts';
-import type { StudyTask } from '../rules/task.ts';
-import { getTaskKey } from '../rules/task.ts';
+import { getTaskKey, type StudyTask } from '../rules/task.ts';
 import { getLobbyActionId } from '../rules/tasks/problems.ts';
 import type { PlanViewContext, StudyViewContext } from '../services.ts';
 

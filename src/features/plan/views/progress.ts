@@ -18,8 +18,7 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import type { Learner } from '../../../infra/db/index.ts';
-import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { TURNOUT_BUTTON } from '../../daily/index.ts';
 import { describeStanding } from '../../leaderboard/index.ts';
 import type { LearnerProgress } from '../../practice/index.ts';
@@ -27,8 +26,7 @@ import { WEAK_SPOTS_BUTTON } from '../actions.ts';
 import type { ProgressOverview, UnitProgress } from '../api.ts';
 import { markUnits, measureMarks } from '../rules/marks.ts';
 import { chooseNextTask, findCurrentUnit } from '../rules/next-task.ts';
-import type { StudyState } from '../rules/plan.ts';
-import { measureProgress } from '../rules/plan.ts';
+import { measureProgress, type StudyState } from '../rules/plan.ts';
 import type { PlanViewContext } from '../services.ts';
 import { loadStudyHistory } from './history.ts';
 import { buildNextTaskBlocks } from './next-task.ts';

@@ -5,6 +5,7 @@ import { createUnitButton } from '../../../../bot/links.ts';
 import { buttons, type MessageBlock, privateReply, type Reply } from '../../../../chat/index.ts';
 import type { Learner } from '../../../../infra/db/index.ts';
 import { type QuizItem, renderQuizItem } from '../../../practice/index.ts';
+import { resumePuzzleInChat } from '../../../puzzles/index.ts';
 import { planActions } from '../../actions.ts';
 import { changeTimezone, saveGoalForm } from '../../flows/goal.ts';
 import { updateStudyPlan, updateStudyState } from '../../flows/plan.ts';
@@ -18,10 +19,14 @@ import { buildBehavioralIntro, buildMockBlocks } from '../../views/booking.ts';
 import { buildCardBlocks } from '../../views/card.ts';
 import { buildGoalForm, formatPeriod } from '../../views/goal-form.ts';
 import { buildNextTaskBlocks } from '../../views/next-task.ts';
-import { buildGoalBlocks, buildNoPlanBlocks, buildTodayBlocks, buildWholePlanBlocks } from '../../views/plan.ts';
+import {
+  buildGoalBlocks,
+  buildNoPlanBlocks,
+  buildTodayBlocks,
+  buildWholePlanBlocks,
+} from '../../views/plan.ts';
 import { buildSeasonSummary } from '../../views/progress.ts';
 import { planEndpoints } from './endpoints.ts';
-import { resumePuzzleInChat } from '../../../puzzles/index.ts';
 
 /**
  * The `/plan` command. Every handler acts on the requester's own plan, and no action id names a learner, so anyone may
@@ -97,7 +102,8 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
     quiz: {
       policy: allowAll,
       ackMode: 'private',
-      run: async ({ args }, context) => askOrUpdateToday(await startLessonQuiz(args.lessonId, context), context),
+      run: async ({ args }, context) =>
+        askOrUpdateToday(await startLessonQuiz(args.lessonId, context), context),
     },
     unit: {
       policy: allowAll,
@@ -203,7 +209,6 @@ async function updateAndContinue(
   const skip = { action: planActions.pass.id({ key: getTaskKey(task), unitId }), label: 'Skip this puzzle' };
   return privateReply(...blocks, buttons(skip));
 }
-
 
 /** Asks a quiz's first question, or falls back to today's tasks if it has none. */
 const askOrUpdateToday = async (item: QuizItem | undefined, context: PlanContext): Promise<Reply> =>

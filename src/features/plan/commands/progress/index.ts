@@ -1,7 +1,15 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
-import { type Command, allowAll, defineCommandGroup, defineEndpoints, defineSubcommand, UserError } from '../../../../bot/command.ts';
+import {
+  allowAll,
+  type Command,
+  defineCommandGroup,
+  defineEndpoints,
+  defineSubcommand,
+  UserError,
+} from '../../../../bot/command.ts';
 import { privateReply, type Reply } from '../../../../chat/index.ts';
+import { buildTurnoutReply } from '../../../daily/index.ts';
 import { cacheFocusForm } from '../../../interview/index.ts';
 import { renderQuizItem, startWeakDrill } from '../../../practice/index.ts';
 import { progressActions } from '../../actions.ts';
@@ -9,10 +17,14 @@ import type { ProgressApi } from '../../api.ts';
 import { recordReread, updateStudyState } from '../../flows/plan.ts';
 import { practiceProblem } from '../../flows/quizzes.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
-import { buildMemberProgressReply, buildOwnProgressReply, findMember, loadProgress } from '../../views/progress.ts';
+import {
+  buildMemberProgressReply,
+  buildOwnProgressReply,
+  findMember,
+  loadProgress,
+} from '../../views/progress.ts';
 import { buildWeakSpotBlocks, hasFocusButton } from '../../views/weak-spot-pages.ts';
 import { loadPriorities, loadWeakSpots } from '../../views/weak-spots.ts';
-import { buildTurnoutReply } from '../../../daily/index.ts';
 
 const progressCommand: Command<PlanServices> = defineCommandGroup({
   name: 'progress',
