@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listExamAnswers, listMissedLessons } from '../../../../src/features/exam/answers.ts';
+import { listExamAnswers, listMissedLessons } from '../../../../src/features/exam/views/answers.ts';
 import { updateStudyPlan } from '../../../../src/features/plan/flows/plan.ts';
 import { setTaskSkipped, tradeBasics } from '../../../../src/features/plan/flows/skip.ts';
 import { isProblemTask } from '../../../../src/features/plan/rules/task.ts';

@@ -1,16 +1,10 @@
 import { beforeEach, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
-import { buildExamItemPool } from '../../../../src/features/exam/items.ts';
+import { buildExamItemPool } from '../../../../src/features/exam/rules/items.ts';
 import { trackLesson } from '../../../../src/features/plan/rules/tasks/lessons.ts';
 import { loadStudyHistory } from '../../../../src/features/plan/views/history.ts';
-import {
-  allScenarios,
-  fullBank,
-  type Member,
-  openSampleGroup,
-  type TestGroup,
-} from '../../../support/group/index.ts';
+import { allScenarios, fullBank, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion } from '../../../support/group/steps.ts';
 
 /** Before the upgrade, the bank has only questions that are now retired, at another level. */
