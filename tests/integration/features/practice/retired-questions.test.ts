@@ -4,7 +4,13 @@ import { getCurriculum } from '../../../../src/features/course/index.ts';
 import { buildExamItemPool } from '../../../../src/features/exam/rules/items.ts';
 import { trackLesson } from '../../../../src/features/plan/rules/tasks/lessons.ts';
 import { loadStudyHistory } from '../../../../src/features/plan/views/history.ts';
-import { allScenarios, fullBank, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import {
+  allScenarios,
+  fullBank,
+  type Member,
+  openSampleGroup,
+  type TestGroup,
+} from '../../../support/group/index.ts';
 import { answerPost, answerQuestion } from '../../../support/group/steps.ts';
 
 /** Before the upgrade, the bank has only questions that are now retired, at another level. */
