@@ -14,7 +14,7 @@ import { Toasts } from './components/Toasts.tsx';
 import { ignoreSecondClicks } from './lib/double-click.ts';
 import { ignoreHeldEnter } from './lib/keyboard.ts';
 import { applyThemePreference } from './lib/theme.ts';
-import { SessionGate } from './shell/SessionGate.tsx';
+import { SessionGate } from './SessionGate.tsx';
 import { SignInPage } from './shell/SignInPage.tsx';
 
 const root = document.getElementById('app');

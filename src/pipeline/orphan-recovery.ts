@@ -97,7 +97,7 @@ export async function startOrphanedEventRecovery(
   /** The first scan also retries dead-lettered jobs and those that an in-memory queue lost. */
   let isFirstScan = true;
   const scan = async () => {
-    const { rows, dropped } = await deliveries.listPending(platform, now());
+    const { rows, dropped } = await deliveries.pruneAndListPending(platform, now());
     if (dropped > 0) log.warn({ events: dropped }, 'dropped unhandled events older than one day');
     // Liveness is checked after the rows are read, so a process that has just joined is not mistaken for a
     // dead one.

@@ -10,7 +10,8 @@ import {
   VAGUE_ANSWER,
 } from '../support/app/interviews.ts';
 import { createSampleCore, type TestCore } from '../support/app/test-app.ts';
-import type { AdapterUnderTest, TestChat, VisibleMessage } from './adapter.ts';
+import type { TestChat, VisibleMessage } from '../support/platforms/test-chat.ts';
+import type { AdapterUnderTest } from './adapter.ts';
 
 /** Defines the adapter tests for a complete mock interview, conducted through messages, buttons and forms. */
 export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {

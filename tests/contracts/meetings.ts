@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
 import { createSampleCore, type TestCore } from '../support/app/test-app.ts';
-import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
+import type { TestChat, TestChatUser, VisibleMessage } from '../support/platforms/test-chat.ts';
+import type { AdapterUnderTest } from './adapter.ts';
 
 /**
  * Defines the adapter tests in which two users agree on a time and meet in a thread at the agreed

@@ -2,7 +2,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
 import { confirmEnd, getRequirement, startFromLobby } from '../support/app/interviews.ts';
 import { createSampleCore, type TestCore } from '../support/app/test-app.ts';
-import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
+import type { TestChat, TestChatUser, VisibleMessage } from '../support/platforms/test-chat.ts';
+import type { AdapterUnderTest } from './adapter.ts';
 
 /**
  * Defines the adapter tests for a panel interview, from joining to the feedback, as each participant sees it.

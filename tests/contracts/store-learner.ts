@@ -227,7 +227,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       expect(await reopened.learners.exportData(ana)).toEqual({});
       expect(await reopened.learners.find(createChatUser('Ana'))).toBeUndefined();
       expect(await reopened.learners.exportData(ben)).toEqual(exported);
-      expect((await reopened.deliveries.listPending('page', TEST_NOON_MS)).rows).toHaveLength(1);
+      expect((await reopened.deliveries.pruneAndListPending('page', TEST_NOON_MS)).rows).toHaveLength(1);
       expect(await reopened.leaderboards.list(board)).toMatchObject([{ learner: ben, rank: 1 }]);
     });
   });

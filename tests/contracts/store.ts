@@ -176,9 +176,12 @@ export function describeStoreContract(subject: StoreUnderTest): void {
           if (start === 2) await deliveries.recordCleanShutdown('process 2');
           expect(await deliveries.getStoredReply('page:first')).toBe('ready');
           expect(await deliveries.getStoredReply('page:answered')).toBeUndefined();
-          const { rows, dropped } = await deliveries.listPending('page', TEST_NOON_MS);
+          const { rows, dropped } = await deliveries.pruneAndListPending('page', TEST_NOON_MS);
           expect(dropped).toBe(crashedAttemptCount === 1 ? 1 : 0);
-          expect(await deliveries.listPending('discord', TEST_NOON_MS)).toEqual({ rows: [], dropped: 0 });
+          expect(await deliveries.pruneAndListPending('discord', TEST_NOON_MS)).toEqual({
+            rows: [],
+            dropped: 0,
+          });
           const owner = `process ${start + 1}`;
           const transfers = rows.map((row) =>
             deliveries.transferOwnership(row.key, row.owner, owner, 'ended'),

@@ -5,11 +5,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageFlags } from 'discord.js';
 import type { ChatUser } from '../../src/chat/index.ts';
-import type { TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
 import { toVisibleDiscordMessage as toDiscordMessage } from '../support/discord/client.ts';
 import type { OpenInteraction } from '../support/discord/entities.ts';
 import type { FakeDiscordServer } from '../support/discord/index.ts';
 import { createDiscordTestUser } from '../support/discord/users.ts';
+import type { TestChatUser, VisibleMessage } from '../support/platforms/test-chat.ts';
 import { toVisibleSlackMessage as toSlackMessage } from '../support/slack/client.ts';
 import { UnacknowledgedError } from '../support/slack/delivery.ts';
 import { createSlackTestUser } from '../support/slack/driver.ts';

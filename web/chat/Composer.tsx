@@ -13,10 +13,10 @@ import { flushSync } from 'react-dom';
 import type { ConversationRef } from '../../adapters/web/wire.ts';
 import { CHAT_DRAWING_FILES } from '../../src/drawings/formats.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { useDraft } from '../lib/drafts.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useSession } from '../lib/session.ts';
+import { showToast } from '../lib/toasts.ts';
 import { AttachedFile, readAttachment, takeChosenFiles } from './attachments.tsx';
 import {
   type CommandUsage,

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ConversationRef, SignedForm, WebChatMessage } from '../../adapters/web/wire.ts';
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
-import { showToast } from '../components/Toasts.tsx';
+import { showToast } from '../lib/toasts.ts';
 import { useFileDrop } from './attachments.tsx';
 import { Composer, type ComposerHandle, type SendAction } from './Composer.tsx';
 import { Confirmation, findConfirmButton } from './Confirmation.tsx';

@@ -4,10 +4,10 @@ import type { DraftVersion } from '../../src/lib/drafts.ts';
 import { STORAGE_FAILURE } from '../lib/drafts.ts';
 import { isTransientError } from '../lib/http.ts';
 import type { SyncedDraft } from '../lib/synced-drafts.ts';
+import { showToast } from '../lib/toasts.ts';
 import { ConfirmDialog } from './ConfirmDialog.tsx';
 import { ErrorMessage, getErrorText } from './ErrorMessage.tsx';
 import { LocalTime } from './RichText.tsx';
-import { showToast } from './Toasts.tsx';
 
 export const announceBrowserSave = (isStored: boolean): void =>
   showToast(isStored ? 'Your draft is saved in this browser.' : STORAGE_FAILURE);

@@ -3,11 +3,11 @@ import { CircleCheck, Search } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { useSearchParams } from 'wouter';
 import type { LessonSummary } from '../../src/features/course/api.ts';
+import { courseApi, useReadingProgress } from '../api/course.ts';
+import { LearnTabs } from '../components/LearnTabs.tsx';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { Loading, PendingPage } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
-import { courseApi, useReadingProgress } from './course-api.ts';
-import { LearnTabs } from './LearnTabs.tsx';
 
 const SearchResults = lazy(() => import('./SearchResults.tsx'));
 

@@ -1,12 +1,12 @@
 import { ChartGantt, Play } from 'lucide-react';
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
+import { courseApi } from '../api/course.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useTheme } from '../lib/theme.ts';
-import { courseApi } from './course-api.ts';
 
 const EmbeddedSimulation = lazy(async () => ({
   default: (await import('../simulator/EmbeddedSimulation.tsx')).EmbeddedSimulation,

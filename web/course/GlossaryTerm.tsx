@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { ArticleTerm } from '../../src/features/course/api.ts';
-import { getLessonPath } from './course-api.ts';
+import { getLessonPath } from '../api/course.ts';
 
 const WINDOW_MARGIN_PX = 12;
 

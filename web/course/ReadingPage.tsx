@@ -4,12 +4,12 @@ import { Fragment, useId, useRef, useState } from 'react';
 import useSWR from 'swr';
 import { Link, useParams } from 'wouter';
 import type { CourseApi, LessonExcerpt } from '../../src/features/course/api.ts';
+import { courseApi } from '../api/course.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { isTransientError } from '../lib/http.ts';
-import { courseApi } from './course-api.ts';
 import { useRecordReading, useVisibleSections } from './reading.ts';
 import { Sections } from './Sections.tsx';
 

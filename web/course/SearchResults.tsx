@@ -2,11 +2,11 @@ import './lesson.css';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import type { LessonSearchResult } from '../../src/features/course/api.ts';
+import { courseApi, getLessonPath } from '../api/course.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
-import { courseApi, getLessonPath } from './course-api.ts';
 import { Figure } from './Figure.tsx';
 
 /** Shows the answer if one is clear, and the titles of the others, which open in place. */

@@ -1,9 +1,9 @@
 /** Follows the reader through an article. */
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { retry } from '../../src/lib/retry.ts';
+import { courseApi, useReadingProgress } from '../api/course.ts';
 import { reloadNextTask } from '../components/NextTask.tsx';
 import { isTransientError } from '../lib/http.ts';
-import { courseApi, useReadingProgress } from './course-api.ts';
 
 /** Scrolling past a section doesn't count as reading it. */
 const MIN_READING_TIME_MS = 2000;

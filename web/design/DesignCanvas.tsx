@@ -23,11 +23,11 @@ import { type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from 
 import type { DiagramPoint } from '../../src/infra/render/architecture/place/index.ts';
 import { formatPath, getCenter, measureBounds } from '../../src/infra/render/drawing/geometry.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
-import { showToast } from '../components/Toasts.tsx';
 import { useClipboard } from '../lib/clipboard.ts';
 import { useElementSize } from '../lib/element-size.ts';
 import { createRequestId } from '../lib/http.ts';
 import type { ArrangementBinding } from '../lib/synced-drafts.ts';
+import { showToast } from '../lib/toasts.ts';
 import { findFreePlace, measureRoutes, routeCalls, toBox } from './arrangement.ts';
 import { CanvasControls } from './CanvasControls.tsx';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { showToast } from '../components/Toasts.tsx';
+import { showToast } from '../lib/toasts.ts';
 import { exportImage, type ImageFormat, type Picture } from './export-image.ts';
 
 interface ExportButtonProps {

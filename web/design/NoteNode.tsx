@@ -5,7 +5,7 @@ import type { DiagramRect } from '../../src/infra/render/architecture/place/inde
 import { layOutNote } from '../../src/infra/render/drawing/layout.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import type { WhiteboardNote } from '../../src/lib/drawing.ts';
-import { showToast } from '../components/Toasts.tsx';
+import { showToast } from '../lib/toasts.ts';
 import { wrapText } from './text-wrap.ts';
 
 export type NoteNodeType = Node<{ text: string; isEditing: boolean }, 'note'>;

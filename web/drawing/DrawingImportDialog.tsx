@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent } from 'react';
 import { addDrawing, readDrawing } from '../../src/drawings/board.ts';
 import type { Drawing } from '../../src/lib/drawing.ts';
-import { showToast } from '../components/Toasts.tsx';
 import type { ImportOpening } from '../import/ImportButton.tsx';
 import { SourceDialog, useImportSource } from '../import/SourceDialog.tsx';
+import { showToast } from '../lib/toasts.ts';
 
 interface DrawingImportDialogProps extends ImportOpening {
   readonly drawing: Drawing;

@@ -4,7 +4,7 @@ import type { DiagramRect } from '../../src/infra/render/architecture/place/inde
 import { getCenter } from '../../src/infra/render/drawing/geometry.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { DRAWING_LIMITS } from '../../src/lib/drawing.ts';
-import { showToast } from '../components/Toasts.tsx';
+import { showToast } from '../lib/toasts.ts';
 import { type DrawingItem, getText } from './useDrawingEditor.ts';
 
 const FIELDS = {

@@ -2,7 +2,7 @@ import { isEqual } from 'es-toolkit';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { chooseShapeByName } from '../../src/drawings/boxes.ts';
 import { DRAWING_LIMITS, type Drawing } from '../../src/lib/drawing.ts';
-import { showToast } from '../components/Toasts.tsx';
+import { showToast } from '../lib/toasts.ts';
 
 const MAX_UNDO_STEPS = 100;
 

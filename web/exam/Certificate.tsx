@@ -1,13 +1,13 @@
 import { Download } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import type { IssuedCertificate } from '../../src/features/exam/api.ts';
+import { examApi } from '../api/exam.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useDraft } from '../lib/drafts.ts';
-import { examApi } from './api.ts';
 
 /** Shows the learner's certificate, or asks for the name to put on it. */
 export function Certificate({ onRevoked }: { onRevoked(): void }) {

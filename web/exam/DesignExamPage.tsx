@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import type { DesignExam } from '../../src/features/exam/api.ts';
 import { DESIGN_EXAM_DRAFT_NAME } from '../../src/lib/drafts.ts';
+import { examApi } from '../api/exam.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
@@ -20,7 +21,6 @@ import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
-import { examApi } from './api.ts';
 
 type DesignExamTask = NonNullable<DesignExam['task']>;
 

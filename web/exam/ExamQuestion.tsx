@@ -2,6 +2,7 @@ import '../quiz/quiz.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { ExamQuestionRef, RunningExam } from '../../src/features/exam/api.ts';
 import type { QuizResponse } from '../../src/features/practice/api.ts';
+import { examApi } from '../api/exam.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
@@ -10,7 +11,6 @@ import { useTheme } from '../lib/theme.ts';
 import { AnswerInput } from '../quiz/AnswerInput.tsx';
 import { SkipButton } from '../quiz/SkipButton.tsx';
 import { useKeyboardShortcuts } from '../quiz/shortcuts.ts';
-import { examApi } from './api.ts';
 
 interface ExamQuestionProps {
   readonly exam: RunningExam;

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { Link } from 'wouter';
 import type { KnowledgeExam } from '../../src/features/exam/api.ts';
+import { examApi } from '../api/exam.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { examApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 
 type Report = NonNullable<KnowledgeExam['report']>;
 

@@ -1,10 +1,10 @@
 import { Users } from 'lucide-react';
 import { use } from 'react';
 import type { WebBootstrapResponse } from '../../adapters/web/wire.ts';
+import { openExample } from '../api/example.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { SessionContext } from '../lib/session.ts';
-import { openExample } from './api.ts';
 import './example-offer.css';
 
 /**

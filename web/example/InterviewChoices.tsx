@@ -1,9 +1,9 @@
 import type { ExampleStatus } from '../../adapters/web/wire.ts';
+import { getMemberUrl, postToExample } from '../api/example.ts';
 import { getConversationPath } from '../chat/store.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { usePendingAction } from '../lib/pending-action.ts';
-import { getMemberUrl, postToExample } from './api.ts';
 
 interface InterviewChoicesProps {
   readonly finished: ExampleStatus['finishedInterview'];

@@ -1,5 +1,5 @@
 import type { ExerciseDetails } from '../../src/features/exercises/api.ts';
-import { exerciseApi } from './api.ts';
+import { exerciseApi } from '../api/exercises.ts';
 import type { SavedSubmissionResult } from './useSubmission.ts';
 
 /** A replay occupies the grader, and always gives the same result. */

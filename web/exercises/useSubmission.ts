@@ -10,10 +10,10 @@ import type {
   SubmissionProgress,
   SubmissionResult,
 } from '../../src/features/exercises/api.ts';
+import { exerciseApi } from '../api/exercises.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { ConnectionError } from '../lib/http.ts';
-import { exerciseApi } from './api.ts';
 
 export interface SavedSubmissionResult extends SubmissionResult {
   readonly solution: ExerciseSolution;

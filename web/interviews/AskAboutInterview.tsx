@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import useSWR from 'swr';
 import type { DebriefRef, Passage } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
-import { interviewApi } from './api.ts';
 
 /** Lets a candidate ask the language model about their finished round. It renders nothing if there is no model to ask. */
 export function AskAboutInterview({ round }: { readonly round: DebriefRef }) {

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { QuizMove } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
-import { interviewApi } from './api.ts';
 
 /** Asks the rubric's checks, and what-ifs about the candidate's own design. `/quiz` has neither, and nothing is recorded. */
 export function DebriefQuiz({ interviewId }: { readonly interviewId: number }) {

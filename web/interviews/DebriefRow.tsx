@@ -2,13 +2,13 @@
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import type { DebriefPoint, DebriefRef, DebriefRow as Row } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { SaveStoryButton } from '../stories/SaveStoryButton.tsx';
-import { interviewApi } from './api.ts';
 
 const OUTCOMES = {
   made: { label: 'Made', mark: '✓', tone: 'success' },

@@ -2,11 +2,11 @@
 import { type ReactNode, useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import type { Debrief, DebriefLink, DebriefRef, Opinion, Passage } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { Markdown } from '../components/Markdown.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { AskAboutInterview } from './AskAboutInterview.tsx';
-import { interviewApi } from './api.ts';
 import { openRow } from './DebriefRow.tsx';
 import { FocusButton } from './FocusButton.tsx';
 

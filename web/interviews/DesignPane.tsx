@@ -9,6 +9,7 @@ import { useSearchParams } from 'wouter';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { getInterviewDraftName } from '../../src/lib/drafts.ts';
 import type { Drawing } from '../../src/lib/drawing.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
@@ -23,7 +24,6 @@ import { useSequenceDiagram } from '../judge/useSequenceDiagram.ts';
 import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useStableValue } from '../lib/stable-value.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
-import { interviewApi } from './api.ts';
 import { useInterviewDrawing } from './InterviewDrawing.tsx';
 
 interface DesignPaneProps {

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import type { FocusSource } from '../../src/features/interview/api.ts';
 import { FOCUS_HINT, FOCUS_LABEL, MAX_FOCUS_LENGTH } from '../../src/features/interview/browser.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { TextForm } from '../components/TextForm.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { interviewApi } from './api.ts';
 
 interface FocusButtonProps {
   /** The debrief whose advice the form shows. By default, it shows the latest. */

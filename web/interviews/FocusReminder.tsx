@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import type { DebriefRef } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { Markdown } from '../components/Markdown.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { pollEvery } from '../lib/api.ts';
-import { interviewApi } from './api.ts';
 import { FocusButton } from './FocusButton.tsx';
 
 /** An interviewer may join, who then hasn't been given the focus. */

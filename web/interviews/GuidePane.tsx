@@ -3,13 +3,13 @@ import { partition } from 'es-toolkit';
 import { Lock } from 'lucide-react';
 import { useState } from 'react';
 import type { GuideCue, InterviewerGuide, InterviewRoom } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { ActionButton } from '../chat/MessageBlock.tsx';
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { pollEvery } from '../lib/api.ts';
-import { interviewApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 import { MoveButton } from './MoveButton.tsx';
 import { PrepSheet } from './PrepSheet.tsx';
 

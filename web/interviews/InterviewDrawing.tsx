@@ -3,13 +3,13 @@ import useSWR from 'swr';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { getInterviewDraftName } from '../../src/lib/drafts.ts';
 import { type Drawing, isDrawingEmpty, mergeDrawings } from '../../src/lib/drawing.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { DraftNotices } from '../components/DraftStatus.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { DrawingComparison } from '../drawing/DrawingComparison.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
-import { interviewApi } from './api.ts';
+import { DrawingComparison } from '../problems/DrawingComparison.tsx';
 
 /**
  * Loads the candidate's drawing, live or as it was at the end, whenever the room reports another version.

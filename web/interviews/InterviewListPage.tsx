@@ -2,12 +2,12 @@ import './lobby.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { InterviewSummary } from '../../src/features/interview/api.ts';
+import { FORMAT_NAMES, interviewApi } from '../api/interviews.ts';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { PendingPage } from '../components/Page.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { ALWAYS_RELOAD, pollEvery } from '../lib/api.ts';
 import { Uncached } from '../stories/Uncached.tsx';
-import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { StartForm } from './StartForm.tsx';
 
 const POLL_INTERVAL_MS = 4000;

@@ -2,8 +2,8 @@ import { type PropsWithChildren, useEffect, useState } from 'react';
 import type { WebVenue } from '../../src/features/interview/api.ts';
 import { useOutbox } from '../chat/outbox.ts';
 import { listMessages, useChatStore } from '../chat/store.ts';
-import { showToast } from '../components/Toasts.tsx';
 import { useDraft } from '../lib/drafts.ts';
+import { showToast } from '../lib/toasts.ts';
 import { getRoomDraftName } from './room-draft.ts';
 
 interface LeftOutTextProps {

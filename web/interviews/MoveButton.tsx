@@ -1,11 +1,11 @@
 import { type ReactNode, use, useState } from 'react';
 import type { InterviewApi } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { ActionButton, MessageActionsContext } from '../chat/MessageBlock.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { flushDrafts } from '../lib/draft-sync.ts';
-import { interviewApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 import { END_COMMAND } from './messages.ts';
 
 type Move = InterviewApi['mock/move']['input'];

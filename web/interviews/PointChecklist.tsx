@@ -9,12 +9,12 @@ import type {
   WebMessageBlock,
 } from '../../adapters/web/wire.ts';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { ActionButton, type BlockOf, MessageActionsContext } from '../chat/MessageBlock.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { RichText } from '../components/RichText.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { interviewApi } from './api.ts';
 
 interface Checklist {
   readonly menu: BlockOf<'select'>;

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import { interviewApi } from '../api/interviews.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
-import { interviewApi } from './api.ts';
 
 /** The sheet loads only once it is unfolded, because that counts as seeing the problem. */
 export function PrepSheet(source: { readonly interviewId: number } | { readonly lobbyId: number }) {

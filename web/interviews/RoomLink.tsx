@@ -4,10 +4,10 @@ import { useEffect } from 'react';
 import { Link, useSearchParams } from 'wouter';
 import type { ConversationRef } from '../../adapters/web/wire.ts';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { ActionButton, listButtons } from '../chat/MessageBlock.tsx';
 import { sendControlEvent } from '../chat/outbox.ts';
 import { useMessages } from '../chat/useMessages.ts';
-import { interviewApi } from './api.ts';
 
 /** Returns the room of the thread's latest interview. One that starts later, as a booked one does, posts a message. */
 function useThreadRoomId(conversation: ConversationRef): string | undefined {

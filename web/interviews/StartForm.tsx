@@ -8,6 +8,8 @@ import {
   ROUND_KINDS,
   ROUNDS,
 } from '../../src/features/interview/browser.ts';
+import { interviewApi } from '../api/interviews.ts';
+import { todayApi } from '../api/today.ts';
 import { sendEvent } from '../chat/outbox.ts';
 import { useChatStore } from '../chat/store.ts';
 import { useMessages } from '../chat/useMessages.ts';
@@ -18,8 +20,6 @@ import { useDraft } from '../lib/drafts.ts';
 import { createRequestId } from '../lib/http.ts';
 import { refuseExcessLength } from '../lib/length-limit.ts';
 import { useSession } from '../lib/session.ts';
-import { todayApi } from '../today/api.ts';
-import { interviewApi } from './api.ts';
 
 const ROOM_POLL_INTERVAL_MS = 250;
 

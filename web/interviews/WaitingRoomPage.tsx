@@ -2,6 +2,7 @@ import './lobby.css';
 import { useState } from 'react';
 import { Link, useLocation, useParams } from 'wouter';
 import type { WaitingRoom } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { getConversationPath, isPrivateChannel } from '../chat/store.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { CopyField } from '../components/CopyField.tsx';
@@ -12,7 +13,6 @@ import { LocalTime } from '../components/RichText.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { isTransientError } from '../lib/http.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
-import { interviewApi } from './api.ts';
 import { PrepSheet } from './PrepSheet.tsx';
 
 const POLL_INTERVAL_MS = 1000;

@@ -3,9 +3,9 @@ import { useEffect, useRef } from 'react';
 import { useLocation } from 'wouter';
 import { useShallow } from 'zustand/react/shallow';
 import type { WebChatMessage } from '../../adapters/web/wire.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { listButtons } from '../chat/MessageBlock.tsx';
 import { useChatStore } from '../chat/store.ts';
-import { interviewApi } from './api.ts';
 
 /** A card has More for as long as its lobby is open. A private copy of it isn't kept up to date. */
 const listOpenLobbyIds = (messages: readonly WebChatMessage[]): number[] =>

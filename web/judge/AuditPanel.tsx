@@ -4,9 +4,9 @@ import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { useState } from 'react';
 import useSWR from 'swr';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
+import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
-import { designApi } from '../design/api.ts';
 import { type EditorBinding, Finding, Steps } from './VerdictView.tsx';
 
 const LABEL = 'Audit the problem';

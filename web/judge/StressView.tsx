@@ -16,10 +16,10 @@ import {
 import { xor } from 'es-toolkit';
 import { useEffect, useId, useState } from 'react';
 import type { JudgeTarget, StressRequest } from '../../src/features/design/api.ts';
+import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
-import { designApi } from '../design/api.ts';
 import { KillSwitch, KillSwitchContext } from '../design/ComponentNode.tsx';
 import FlowDiagram from './FlowDiagram.tsx';
 

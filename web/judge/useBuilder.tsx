@@ -1,8 +1,8 @@
 import { type Entry, listEntries, removeEntry } from '@quorum/judge/forms';
 import type { Brief, FlowDesign } from '@quorum/judge/notation';
 import { useMemo, useState } from 'react';
-import { showToast } from '../components/Toasts.tsx';
 import type { CanvasEdit } from '../design/DesignCanvas.tsx';
+import { showToast } from '../lib/toasts.ts';
 import { BuilderDialog, type BuilderTask } from './BuilderDialog.tsx';
 
 export type Builder = ReturnType<typeof useBuilder>;

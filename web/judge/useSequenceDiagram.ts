@@ -1,5 +1,5 @@
 import type { DesignSubmission, SubmissionDetails } from '../../src/features/design/api.ts';
-import { designApi } from '../design/api.ts';
+import { designApi } from '../api/design.ts';
 import { LOAD_ONCE } from '../lib/api.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { MINUTE_MS } from '@quorum/util';
 import { throttle } from 'es-toolkit';
 import { useCallback, useMemo } from 'react';
-import { showToast } from '../components/Toasts.tsx';
 import { useSession } from './session.ts';
 import { useStoredText } from './storage.ts';
+import { showToast } from './toasts.ts';
 
 export const STORAGE_FAILURE = 'This browser can’t store your draft, so copy the text before you leave.';
 

@@ -4,10 +4,10 @@ import type { parseProblem } from '@quorum/judge/problem-text';
 import { memo, useState } from 'react';
 import { parseArticleToRichText } from '../../adapters/web/rich-text.ts';
 import reference from '../../docs/reference/problem-format.md';
+import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
 import { RichText, WithoutLinks } from '../components/RichText.tsx';
-import { designApi } from '../design/api.ts';
 import { BriefSections } from '../judge/BriefSections.tsx';
 
 export const BriefPreview = memo(({ problem }: Pick<ReturnType<typeof parseProblem>, 'problem'>) => (

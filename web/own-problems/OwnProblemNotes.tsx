@@ -2,7 +2,7 @@ import { Pencil } from 'lucide-react';
 import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
 import { UNPROVEN_EXPLANATION } from '../../src/features/design/browser.ts';
-import { OwnProblemBadge } from '../problems/Badges.tsx';
+import { OwnProblemBadge } from '../components/Badges.tsx';
 import { getEditorPath } from './paths.ts';
 import { useProblemDraft } from './useProblemDraft.ts';
 

@@ -13,17 +13,17 @@ import type { ExerciseSummary } from '../../src/features/exercises/api.ts';
 import type { ProblemSummary } from '../../src/features/interview/api.ts';
 import type { ProgressOverview } from '../../src/features/plan/api.ts';
 import type { PuzzleSummary } from '../../src/features/puzzles/api.ts';
+import { designApi } from '../api/design.ts';
+import { exerciseApi } from '../api/exercises.ts';
+import { interviewApi } from '../api/interviews.ts';
+import { puzzlesApi } from '../api/puzzles.ts';
+import { quizApi } from '../api/quiz.ts';
+import { getDifficulty as getProblemDifficulty } from '../components/Badges.tsx';
 import type { Difficulty } from '../components/DifficultyBadge.tsx';
-import { designApi } from '../design/api.ts';
-import { exerciseApi } from '../exercises/api.ts';
 import { formatPassedStages, getDifficulty as getExerciseDifficulty } from '../exercises/labels.tsx';
-import { interviewApi } from '../interviews/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { getEditorPath } from '../own-problems/paths.ts';
-import { getDifficulty as getProblemDifficulty } from '../problems/Badges.tsx';
 import { useRecheck } from '../problems/useRecheck.ts';
-import { puzzlesApi } from '../puzzles/api.ts';
-import { quizApi } from '../quiz/api.ts';
 
 export const PRACTICE_KINDS = {
   problem: {

@@ -2,9 +2,9 @@ import { kebabCase } from 'es-toolkit';
 import { BookOpen } from 'lucide-react';
 import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
+import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
-import { designApi } from '../design/api.ts';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { ReservedAnswerGate } from './ReservedAnswerGate.tsx';
 

@@ -1,6 +1,6 @@
 import '../course/lesson.css';
+import { interviewApi } from '../api/interviews.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { interviewApi } from '../interviews/api.ts';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useTheme } from '../lib/theme.ts';
 

@@ -3,10 +3,10 @@ import type { AttackView, PuzzleAction } from '@quorum/judge/puzzle-play';
 import { Hammer } from 'lucide-react';
 import { lazy, Suspense, useState } from 'react';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
+import { designApi } from '../api/design.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
-import { designApi } from '../design/api.ts';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
 

@@ -12,12 +12,12 @@ import {
   READBACK_TITLES,
   TRANSLATION_QUESTIONS_TITLE,
 } from '../../src/features/design/browser.ts';
+import { designApi } from '../api/design.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
-import { designApi } from '../design/api.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { refuseExcessLength } from '../lib/length-limit.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';

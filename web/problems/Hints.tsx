@@ -3,9 +3,9 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { Lightbulb } from 'lucide-react';
 import { useState } from 'react';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
+import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { designApi } from '../design/api.ts';
 
 interface HintsProps {
   readonly judged: JudgedProblemDetails;

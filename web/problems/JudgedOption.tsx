@@ -1,10 +1,10 @@
 import { summarizeVerdict } from '@quorum/judge/report';
 import { PencilRuler } from 'lucide-react';
 import { Link } from 'wouter';
+import { designApi } from '../api/design.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
-import { designApi } from '../design/api.ts';
 import { VERDICT_STYLES } from '../judge/VerdictView.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 

@@ -26,13 +26,13 @@ import {
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { getProblemDraftName } from '../../src/lib/drafts.ts';
 import type { Drawing } from '../../src/lib/drawing.ts';
+import { designApi } from '../api/design.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { useDocumentTitle } from '../components/Page.tsx';
 import { SplitPanes } from '../components/SplitPanes.tsx';
 import { Tabs } from '../components/Tabs.tsx';
-import { designApi } from '../design/api.ts';
 import { HelpTopics } from '../design/HelpTopics.tsx';
 import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
 import { LazyImportDialog } from '../import/ImportButton.tsx';

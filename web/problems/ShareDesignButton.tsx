@@ -5,13 +5,13 @@ import { useState } from 'react';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
 import { formatTargetTitle } from '../../src/features/design/browser.ts';
 import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
+import { designApi } from '../api/design.ts';
 import { CopyField } from '../components/CopyField.tsx';
 import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { designApi } from '../design/api.ts';
 import { downloadFile } from '../lib/download.ts';
+import { showToast } from '../lib/toasts.ts';
 import { encodeDesignLink } from './design-link.ts';
 
 interface ShareDesignProps {

@@ -5,9 +5,9 @@ import { Link } from 'wouter';
 import { useLocationProperty } from 'wouter/use-browser-location';
 import type { JudgeApi, JudgedProblemSummary, SharedDesign } from '../../src/features/design/api.ts';
 import { formatTargetTitle, getTargetPath, isSolved } from '../../src/features/design/browser.ts';
+import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, Page, PendingPage, RedirectPage } from '../components/Page.tsx';
-import { designApi } from '../design/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { decodeDesignLink } from './design-link.ts';
 

@@ -3,15 +3,15 @@ import { isEqual } from 'es-toolkit/predicate';
 import { upperFirst } from 'es-toolkit/string';
 import { type Ref, useState } from 'react';
 import type { SketchPoint } from '../../src/features/interview/api.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { Loading } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { interviewApi } from '../interviews/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useJsonDraft } from '../lib/drafts.ts';
+import { showToast } from '../lib/toasts.ts';
 
 interface SketchCheckProps {
   readonly problem: string;

@@ -3,11 +3,11 @@ import { useId } from 'react';
 import { Link, useParams } from 'wouter';
 import type { SketchTask } from '../../src/features/interview/api.ts';
 import { getSketchDraftName } from '../../src/lib/drafts.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { DraftBoard } from '../drawing/DraftBoard.tsx';
-import { interviewApi } from '../interviews/api.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Prose } from './Prose.tsx';
 

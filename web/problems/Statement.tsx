@@ -9,10 +9,10 @@ import {
   isSolved,
 } from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
+import { ProblemDifficulty, StatusBadge } from '../components/Badges.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { BriefSection, BriefSummary } from '../judge/BriefSections.tsx';
 import { OwnProblemNotes } from '../own-problems/OwnProblemNotes.tsx';
-import { ProblemDifficulty, StatusBadge } from './Badges.tsx';
 
 interface StatementProps {
   /** It is absent for a tutorial and for a user's own problem. */

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { JudgeTarget } from '../../src/features/design/api.ts';
-import { designApi } from '../design/api.ts';
+import { designApi } from '../api/design.ts';
 
 /**
  * Has the judge look at solutions that an earlier version accepted, while the page is already in use.

@@ -5,7 +5,7 @@ import type {
   JudgedProblemDetails,
   SubmissionPage,
 } from '../../src/features/design/api.ts';
-import { designApi } from '../design/api.ts';
+import { designApi } from '../api/design.ts';
 
 export type SubmissionHistory = ReturnType<typeof useSubmissionHistory>;
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
+import { puzzlesApi } from '../api/puzzles.ts';
 import { PendingPage, RedirectPage } from '../components/Page.tsx';
-import { puzzlesApi } from './api.ts';
 
 /** Opens whichever puzzle is next when the link is followed. A cached list could name the one that was just played. */
 export default function NextPuzzlePage() {

@@ -4,6 +4,7 @@ import './pages.css';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useParams } from 'wouter';
 import type { SignedForm, WebChatMessage, WebMessageBlock } from '../../adapters/web/wire.ts';
+import { puzzlesApi } from '../api/puzzles.ts';
 import { openConversations } from '../chat/event-stream.ts';
 import { FormDialog } from '../chat/FormDialog.tsx';
 import { MessageActionsContext, MessageBlock } from '../chat/MessageBlock.tsx';
@@ -15,7 +16,6 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { Loading, Page, PendingPage } from '../components/Page.tsx';
 import { useSession } from '../lib/session.ts';
-import { puzzlesApi } from './api.ts';
 
 /** The page has its own link in place of the button that lists the puzzles in chat. */
 const LIST_ACTION = 'exercise:break';

@@ -4,15 +4,15 @@ import { BookOpen } from 'lucide-react';
 import { Link, useParams } from 'wouter';
 import type { PuzzleRequest, PuzzleState } from '../../src/features/puzzles/api.ts';
 import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
+import { puzzlesApi } from '../api/puzzles.ts';
 import { CopyField } from '../components/CopyField.tsx';
 import { DifficultyBadge } from '../components/DifficultyBadge.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
-import { puzzlesApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 import { PuzzleBoard } from './PuzzleBoard.tsx';
 
 export default function PuzzlePage() {

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import useSWR from 'swr';
 import type { QuestionSolution, QuizItemRef } from '../../src/features/practice/api.ts';
+import { quizApi } from '../api/quiz.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { getOptionLetter } from './AnswerInput.tsx';
-import { quizApi } from './api.ts';
 import { StrongAnswer } from './StrongAnswer.tsx';
 
 /** The second step of a design review. Nothing is recorded, so the learner may try every fix. */

@@ -1,9 +1,9 @@
 import { useState } from 'react';
+import { quizApi } from '../api/quiz.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError } from '../lib/http.ts';
-import { quizApi } from './api.ts';
 import { QuestionCard } from './QuestionCard.tsx';
 import { QuizResults } from './QuizResults.tsx';
 

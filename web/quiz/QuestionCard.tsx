@@ -8,6 +8,7 @@ import type {
   QuizResponse,
   RecallGrade,
 } from '../../src/features/practice/api.ts';
+import { quizApi } from '../api/quiz.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
@@ -16,7 +17,6 @@ import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { AnswerInput } from './AnswerInput.tsx';
-import { quizApi } from './api.ts';
 import { ReportDialog } from './ReportDialog.tsx';
 import { SkipButton } from './SkipButton.tsx';
 import { AnswerResult, OUTCOME_STYLES, Solution } from './Solution.tsx';

@@ -6,10 +6,10 @@
 import { useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'wouter';
 import type { QuizApi } from '../../src/features/practice/api.ts';
+import { startQuiz } from '../api/quiz.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { Loading, Page, RedirectPage } from '../components/Page.tsx';
-import { startQuiz } from './api.ts';
 import { QuestionCard } from './QuestionCard.tsx';
 import { QuizResults } from './QuizResults.tsx';
 

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import { quizApi } from '../api/quiz.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { PointsBadge } from '../components/PointsBadge.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { quizApi } from './api.ts';
 import { revealTop } from './QuestionCard.tsx';
 import { OUTCOME_STYLES } from './Solution.tsx';
 

@@ -1,13 +1,13 @@
 import type { SubmitEvent } from 'react';
 import type { QuizItemRef } from '../../src/features/practice/api.ts';
 import { MAX_REPORT_NOTE_LENGTH, REPORT_REASONS } from '../../src/features/practice/browser.ts';
+import { quizApi } from '../api/quiz.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { useJsonDraft } from '../lib/drafts.ts';
 import { refuseExcessLength } from '../lib/length-limit.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
-import { quizApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 
 interface ReportDialogProps {
   readonly item: QuizItemRef;

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { QuizItemRef } from '../../src/features/practice/api.ts';
+import { quizApi } from '../api/quiz.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
-import { quizApi } from './api.ts';
 
 /** It starts closed, so that the learner can try the follow-up first. */
 export function StrongAnswer({ item, fixKey }: { readonly item: QuizItemRef; readonly fixKey?: string }) {

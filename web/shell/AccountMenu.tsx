@@ -7,10 +7,10 @@ import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { ManageDraftsButton } from '../components/ManageDraftsButton.tsx';
 import { TextForm } from '../components/TextForm.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { deleteAllDrafts } from '../lib/draft-sync.ts';
 import { requestJsonWithRetry } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
+import { showToast } from '../lib/toasts.ts';
 import { AssistantDialog } from './AssistantDialog.tsx';
 import { LinkDialog } from './LinkDialog.tsx';
 

@@ -1,10 +1,10 @@
 import { BookmarkCheck, BookmarkPlus } from 'lucide-react';
 import { Link } from 'wouter';
 import type { TellingRef } from '../../src/features/interview/api.ts';
+import { storyApi } from '../api/stories.ts';
 import { RequestButton } from '../components/RequestButton.tsx';
-import { showToast } from '../components/Toasts.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { storyApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 
 /** Saves a story that the user told in a round, and from then on links to the saved copy. */
 export function SaveStoryButton({ roundId, page }: TellingRef) {

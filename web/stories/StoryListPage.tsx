@@ -3,12 +3,12 @@ import { BookmarkPlus, Pencil, Play, Plus } from 'lucide-react';
 import { Link, useLocation } from 'wouter';
 import type { StoryInventory } from '../../src/features/interview/api.ts';
 import { FIRST_STORY_ADVICE } from '../../src/features/interview/browser.ts';
+import { FOLLOW_CHANGES, storyApi } from '../api/stories.ts';
+import { todayApi } from '../api/today.ts';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
 import { PendingPage } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { todayApi } from '../today/api.ts';
-import { FOLLOW_CHANGES, storyApi } from './api.ts';
 import { formatAssessment, PrivacyNotice } from './StoryParts.tsx';
 import { Uncached } from './Uncached.tsx';
 

@@ -1,15 +1,15 @@
 /** A story can be deleted in chat or on another device, so this browser asks the server which of its drafts to drop. */
 import { useEffect } from 'react';
+import { interviewApi } from '../api/interviews.ts';
+import { storyApi } from '../api/stories.ts';
 import { removeFromOutbox } from '../chat/outbox.ts';
 import { isPrivateChannel, useChatStore } from '../chat/store.ts';
 import { deleteUnsentMessage, readUnsentMessages } from '../chat/unsent-messages.ts';
-import { interviewApi } from '../interviews/api.ts';
 import { isRefusal } from '../lib/api.ts';
 import { getDraftKey } from '../lib/drafts.ts';
 import { ApiResponseError, requestJson } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { listStoredKeys, writeStoredText } from '../lib/storage.ts';
-import { storyApi } from './api.ts';
 
 const loadThread = (channel: string, thread: string) =>
   requestJson(`api/history?${new URLSearchParams({ channel, thread })}`);

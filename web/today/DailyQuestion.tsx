@@ -3,6 +3,8 @@ import useSWR from 'swr';
 import { useLocation } from 'wouter';
 import type { DailyView, GroupPost, PostedPuzzle, UnansweredPost } from '../../src/features/daily/api.ts';
 import type { QuestionView, QuizItemRef, QuizResponse } from '../../src/features/practice/api.ts';
+import { quizApi } from '../api/quiz.ts';
+import { todayApi } from '../api/today.ts';
 import { sendChatMessage } from '../chat/outbox.ts';
 import { getConversationPath } from '../chat/store.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
@@ -15,10 +17,8 @@ import { isTransientError } from '../lib/http.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { useTheme } from '../lib/theme.ts';
 import { AnswerInput } from '../quiz/AnswerInput.tsx';
-import { quizApi } from '../quiz/api.ts';
 import { QuestionCard } from '../quiz/QuestionCard.tsx';
 import { OUTCOME_STYLES } from '../quiz/Solution.tsx';
-import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
 /** It doesn't say "today", because Friday's post stays open through the weekend. */

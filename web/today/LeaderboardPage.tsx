@@ -2,9 +2,9 @@ import './today.css';
 import { formatThousands } from '@quorum/util';
 import { Link, useSearchParams } from 'wouter';
 import type { DayMark } from '../../src/features/leaderboard/api.ts';
+import { todayApi } from '../api/today.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
 const PERIODS = [

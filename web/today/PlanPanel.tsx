@@ -1,10 +1,10 @@
 import { type SubmitEvent, useState } from 'react';
 import type { PlanOverview } from '../../src/features/plan/api.ts';
+import { todayApi } from '../api/today.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { todayApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 import { Panel } from './Panel.tsx';
 
 interface PlanProps {

@@ -1,7 +1,7 @@
 import { Link, useLocation } from 'wouter';
 import type { WeakSpots } from '../../src/features/plan/api.ts';
+import { todayApi } from '../api/today.ts';
 import { RequestButton } from '../components/RequestButton.tsx';
-import { todayApi } from './api.ts';
 
 const PATHS = { topics: '/quiz?mode=weak', bugs: '/puzzles/next', stories: '/stories' };
 

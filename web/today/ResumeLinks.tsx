@@ -1,10 +1,10 @@
 import { formatMinutesAndSeconds } from '@quorum/util';
 import { GraduationCap, type LucideIcon, Mic } from 'lucide-react';
 import { Link } from 'wouter';
-import { interviewApi } from '../interviews/api.ts';
+import { interviewApi } from '../api/interviews.ts';
+import { todayApi } from '../api/today.ts';
 import { pollEvery } from '../lib/api.ts';
 import { useCountdownMs } from '../lib/countdown.ts';
-import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
 const POLL_INTERVAL_MS = 30_000;

@@ -14,10 +14,10 @@ import {
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { PlanTask } from '../../src/features/plan/api.ts';
+import { todayApi } from '../api/today.ts';
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { todayApi } from './api.ts';
+import { showToast } from '../lib/toasts.ts';
 
 const TASK_ICONS = {
   lesson: BookOpen,

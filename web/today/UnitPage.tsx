@@ -2,10 +2,10 @@ import './today.css';
 import { ChevronRight } from 'lucide-react';
 import { Link, useParams } from 'wouter';
 import type { UnitCard } from '../../src/features/plan/api.ts';
+import { todayApi } from '../api/today.ts';
 import { NextTaskCard } from '../components/NextTask.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 import { Mark } from './UnitGrid.tsx';
 

@@ -3,12 +3,12 @@ import { upperFirst } from 'es-toolkit/string';
 import { Printer } from 'lucide-react';
 import { Link } from 'wouter';
 import type { WeakProblem, WeakSpots } from '../../src/features/plan/api.ts';
+import { todayApi } from '../api/today.ts';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { FocusButton } from '../interviews/FocusButton.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { Prose } from '../problems/Prose.tsx';
-import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 import { PracticeButton, Priorities } from './Priorities.tsx';
 

@@ -19,6 +19,6 @@ export { getLastState, runUntilQuiet } from './interpreter/sequential.ts';
 export { getTableName, readOutputs } from './interpreter/storage.ts';
 export { evaluate, isTrue } from './interpreter/values.ts';
 export { traceLineage } from './notation/lineage.ts';
-export { findUnsupportedUses } from './paths/index.ts';
+export { findUnsupportedUses } from './paths/store-support.ts';
 export { createSearchBudget, SearchLimitError } from './problem/budget.ts';
 export { searchForViolation, type Violation } from './search/index.ts';

@@ -5,7 +5,7 @@ import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encodeToolResult } from '../../../adapters/mcp/encode.ts';
-import { createEchoBot, describeAdapterContract } from '../../contracts/adapter.ts';
+import { describeAdapterContract } from '../../contracts/adapter.ts';
 import { getRequirement } from '../../support/app/interviews.ts';
 import { DEADLOCKING_WALLET_DESIGN, LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
 import {
@@ -14,6 +14,7 @@ import {
   RIGHT_LOCKER_DESIGN,
   WRONG_LOCKER_DESIGN,
 } from '../../support/judge/own-problems.ts';
+import { createEchoBot } from '../../support/platforms/echo.ts';
 import {
   connectMcpClient,
   createMcpTestChat,

@@ -4,7 +4,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Bot } from '../../../src/chat/adapter.ts';
-import { createEchoBot, NOTES_FILE_RULES } from '../../contracts/echo.ts';
+import { createEchoBot, NOTES_FILE_RULES } from '../../support/platforms/echo.ts';
 import {
   type BrowserFixture,
   createBrowserFixture,

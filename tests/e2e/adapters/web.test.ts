@@ -8,8 +8,9 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Bot } from '../../../src/chat/adapter.ts';
 import { buttons, privateReply, type Reply, text } from '../../../src/chat/index.ts';
-import { createEchoBot, describeAdapterContract } from '../../contracts/adapter.ts';
+import { describeAdapterContract } from '../../contracts/adapter.ts';
 import { describeThreadContract } from '../../contracts/threads.ts';
+import { createEchoBot } from '../../support/platforms/echo.ts';
 import { findFreePort } from '../../support/processes/process.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
 import {

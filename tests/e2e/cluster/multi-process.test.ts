@@ -6,10 +6,10 @@ import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { createUpload } from '../../contracts/adapter.ts';
 import { startFromLobby } from '../../support/app/interviews.ts';
 import { isPrivatePostgresUnavailable } from '../../support/database/postgres.ts';
 import { createUnpublishedSolution } from '../../support/grader/grading.ts';
+import { createUpload } from '../../support/platforms/test-chat.ts';
 import { getQuorumMain } from '../../support/processes/process.ts';
 import { createTwoProcessCluster, waitForOnlyMessage } from '../../support/processes/two-process-cluster.ts';
 

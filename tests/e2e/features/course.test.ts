@@ -1,12 +1,12 @@
 // @module-tag slow
 
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { expandReply } from '../../support/app/replies.ts';
 import type { TestCore } from '../../support/app/test-app.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { run } from '../../support/platforms/guest-bot.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 import {
   createBrowserFixture,

@@ -2,11 +2,11 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import { listPuzzles } from '../../../src/content/puzzles.ts';
-import type { TestChat } from '../../contracts/adapter.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { getMoveButton, getPuzzleSolution } from '../../support/judge/daily-puzzles.ts';
 import { listMessages, press, waitForChange } from '../../support/platforms/guest-bot.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { TestChat } from '../../support/platforms/test-chat.ts';
 
 it.each(['Discord', 'Slack'])(
   'runs a group’s week on %s, with a restart during an attack',

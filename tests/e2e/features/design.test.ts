@@ -8,12 +8,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
-import {
-  createUpload,
-  type TestChat,
-  type TestChatUser,
-  type VisibleMessage,
-} from '../../contracts/adapter.ts';
 import { getMessageComponents } from '../../support/discord/client.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
 import {
@@ -28,6 +22,12 @@ import {
   RIGHT_LOCKER_DESIGN,
   WRONG_LOCKER_DESIGN,
 } from '../../support/judge/own-problems.ts';
+import {
+  createUpload,
+  type TestChat,
+  type TestChatUser,
+  type VisibleMessage,
+} from '../../support/platforms/test-chat.ts';
 import { BotProcess } from '../../support/processes/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';

@@ -4,7 +4,6 @@ import { randomUUID } from 'node:crypto';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { getBreakItTask, getLearnerBreakItVariant } from '../../../src/grader/break-tasks.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { createUpload, type VisibleMessage } from '../../contracts/adapter.ts';
 import type { TestCore } from '../../support/app/test-app.ts';
 import {
   cacheGrades,
@@ -14,6 +13,7 @@ import {
   getBuggyRaftSource,
 } from '../../support/grader/grading.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import { createUpload, type VisibleMessage } from '../../support/platforms/test-chat.ts';
 
 /**
  * Tests `/exercise` in a browser and through the Discord and Slack clients, whose fake servers enforce the

@@ -4,9 +4,9 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type AppCore, createAppCore } from '../../../src/app/create-core.ts';
 import type { Messenger } from '../../../src/chat/adapter.ts';
 import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { getListedDesign } from '../../support/app/interviews.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { createErrorCollectingLog } from '../../support/runner/log.ts';
 
 const errors: string[] = [];

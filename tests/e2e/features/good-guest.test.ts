@@ -4,13 +4,13 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import { IMAGE_NOTE } from '../../../adapters/slack/status.ts';
 import type { Bot, PlatformAdapter } from '../../../src/chat/adapter.ts';
-import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { getListedDesign, getRequirement, startFromLobby } from '../../support/app/interviews.ts';
 import { PIXEL_PICTURE } from '../../support/app/workers.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { earnPoints } from '../../support/group/steps.ts';
 import { press, run } from '../../support/platforms/guest-bot.ts';
+import type { TestChatUser, VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { silentLog } from '../../support/runner/log.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 

@@ -14,12 +14,12 @@ import { createLearningService } from '../../../src/features/practice/learning.t
 import { getWorkspaceScope } from '../../../src/infra/db/index.ts';
 import { createBot } from '../../../src/pipeline/index.ts';
 import { withWelcomeMessage } from '../../../src/pipeline/welcome.ts';
-import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createDailySchedule, createRecordingLog } from '../../support/app/daily.ts';
 import { expandReply } from '../../support/app/replies.ts';
 import { createFakeWorkers } from '../../support/app/workers.ts';
 import { FakePlatform } from '../../support/group/chat.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { TestChat, TestChatUser, VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
 import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../support/web/web-driver.ts';
 

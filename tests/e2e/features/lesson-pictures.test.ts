@@ -6,10 +6,10 @@ import { getProblemCatalog } from '../../../src/content/problems/index.ts';
 import { learnActions } from '../../../src/features/course/actions.ts';
 import { mockInterviewActions } from '../../../src/features/interview/actions.ts';
 import { listAnswerPages } from '../../../src/features/interview/commands/model-answer.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import type { TestCore } from '../../support/app/test-app.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { press, run, waitForChange } from '../../support/platforms/guest-bot.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { waitFor } from '../../support/runner/wait.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 

@@ -3,10 +3,10 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { getCurriculum } from '../../../src/features/course/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import type { TestCore } from '../../support/app/test-app.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
 
 let app: TestCore;

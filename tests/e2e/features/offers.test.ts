@@ -8,12 +8,12 @@ import {
 import { expect, it, onTestFinished } from 'vitest';
 import { createAppCore } from '../../../src/app/create-core.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createFakeWorkers } from '../../support/app/workers.ts';
 import { toPickerCommand } from '../../support/discord/command-parser.ts';
 import type { FakeDiscordServer } from '../../support/discord/index.ts';
 import { allCommands, allScenarios } from '../../support/group/index.ts';
 import { GUEST_PLATFORMS, listMessages, startInDiscord } from '../../support/platforms/guest-bot.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { silentLog } from '../../support/runner/log.ts';
 
 async function openServices() {

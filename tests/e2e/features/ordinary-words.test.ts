@@ -5,7 +5,6 @@ import { TimeoutError } from 'es-toolkit';
 import { describe, expect, it, vi } from 'vitest';
 import type { Messenger } from '../../../src/chat/adapter.ts';
 import { heading, toPlainText } from '../../../src/chat/index.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import {
   GUEST_PLATFORMS,
@@ -15,6 +14,7 @@ import {
   startInSlack,
   waitForChange,
 } from '../../support/platforms/guest-bot.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 
 describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
   async function open() {

@@ -3,11 +3,11 @@
 import { createRandomStream } from '@quorum/sim';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Messenger } from '../../../src/chat/adapter.ts';
-import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { TestGroup } from '../../support/group/index.ts';
 import { play } from '../../support/group/steps.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { TestChatUser, VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { TEST_SEED } from '../../support/runner/seed.ts';
 
 async function waitForTextOrButton(user: TestChatUser, expectedText: string): Promise<VisibleMessage> {

@@ -3,10 +3,10 @@
 import sharp from 'sharp';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { SimulateApi } from '../../../src/features/simulate/api.ts';
-import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { expandReply } from '../../support/app/replies.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { TestChatUser, VisibleMessage } from '../../support/platforms/test-chat.ts';
 
 let app: Awaited<ReturnType<typeof createGradingTestApp>>;
 beforeAll(async () => {

@@ -4,10 +4,10 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { stories } from '../../../scenarios/saga/stories.ts';
 import type { Bot, Messenger } from '../../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../../src/chat/index.ts';
-import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { expandReply, inOrder } from '../../support/app/replies.ts';
 import { createGradingTestApp } from '../../support/grader/grading.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
+import type { TestChatUser, VisibleMessage } from '../../support/platforms/test-chat.ts';
 
 let app: Awaited<ReturnType<typeof createGradingTestApp>>;
 /** Slack shows a private image in a direct message, so sharing it takes a new post. */

@@ -1,11 +1,11 @@
 // @module-tag slow
 
 import { expect, it } from 'vitest';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { TestDeployment } from '../../load/deployment.ts';
 import type { UserAction } from '../../load/platforms.ts';
 import { query } from '../../support/database/used-database.ts';
 import { DiscordRejectionError } from '../../support/discord/rules.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { waitFor } from '../../support/runner/wait.ts';
 
 const WRITERS = ['Ana', 'Ben', 'Cho', 'Dev', 'Eve'];

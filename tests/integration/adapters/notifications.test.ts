@@ -4,13 +4,13 @@ import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import type { Bot, Inbox, UnansweredChatEvent } from '../../../src/chat/adapter.ts';
 import { createNonDurableInbox } from '../../../src/chat/inbox.ts';
 import { buttons, type ChatEvent, mention, type Reply, reply, text } from '../../../src/chat/index.ts';
-import type { TestChat } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import {
   closeOpenResources,
   createScriptedDiscordBot,
   openResources,
 } from '../../support/discord/scripted-bot.ts';
+import type { TestChat } from '../../support/platforms/test-chat.ts';
 import { silentLog } from '../../support/runner/log.ts';
 import { containsText } from '../../support/runner/wait.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';

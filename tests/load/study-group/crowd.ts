@@ -1,7 +1,7 @@
 /** One week of a season with 300 members, of whom every fifth shares an answer. */
 import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { chunk, range } from 'es-toolkit';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { Member } from './member.ts';
 import { type Group, ORGANIZER, type Simulation, START, TIMEZONE } from './simulation.ts';
 

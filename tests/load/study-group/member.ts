@@ -4,7 +4,7 @@ import { MINUTE_MS, requireDefined } from '@quorum/util';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { TEAM_INTERVIEW_MINUTES } from '../../../src/features/leaderboard/rules/points.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { waitFor } from '../../support/runner/wait.ts';
 import type { UserAction } from '../platforms.ts';
 import type { Group } from './simulation.ts';

@@ -5,7 +5,7 @@ import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import { countBy, mapValues, median, range } from 'es-toolkit';
 import { listUnits } from '../../../src/content/syllabus.ts';
 import { addDays, localTimeToEpochMs } from '../../../src/lib/time/index.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { formatMessage, Member } from './member.ts';
 import { type Group, ORGANIZER, type Simulation, START, TIMEZONE } from './simulation.ts';
 

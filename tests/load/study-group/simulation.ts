@@ -2,8 +2,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { toVisibleDiscordMessage } from '../../support/discord/client.ts';
+import type { VisibleMessage } from '../../support/platforms/test-chat.ts';
 import { BotProcess } from '../../support/processes/process.ts';
 import { waitFor } from '../../support/runner/wait.ts';
 import { toVisibleSlackMessage } from '../../support/slack/client.ts';

@@ -4,7 +4,7 @@ import { requireDefined } from '@quorum/util';
 import { getProblemCatalog, type Problem } from '../../../src/content/problems/index.ts';
 import { type ListedDesign, loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { getTopic } from '../../../src/features/interview/rules/agenda.ts';
-import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestChatUser, VisibleMessage } from '../platforms/test-chat.ts';
 
 export const getProblem = (id: string): Problem =>
   requireDefined(getProblemCatalog().find(id), `the problem ${id}`);

@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import { type Reply, toPlainText } from '../../../src/chat/index.ts';
-import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestChatUser, VisibleMessage } from '../platforms/test-chat.ts';
 
 /**
  * Returns a pattern for text that has the given values in this order, whatever the words around them.

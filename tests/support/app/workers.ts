@@ -39,7 +39,7 @@ import {
 } from '../../../src/infra/render/overview/story-view.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../../src/infra/workers/pool.ts';
-import { PIXEL_PNG } from '../../contracts/echo.ts';
+import { PIXEL_PNG } from '../platforms/echo.ts';
 import { replayOrCompute } from './recorded-outputs.ts';
 
 export const PIXEL_PICTURE: RenderedImage = { bytes: PIXEL_PNG, mime: 'image/png', width: 1, height: 1 };

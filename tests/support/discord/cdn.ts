@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { APIAttachment } from 'discord.js';
-import type { TestUpload } from '../../contracts/adapter.ts';
+import type { TestUpload } from '../platforms/test-chat.ts';
 import type { DiscordRestCall, DiscordRestResponse } from './http.ts';
 import { DiscordRejectionError } from './rules.ts';
 import type { FakeDiscordState } from './state.ts';

@@ -1,5 +1,5 @@
 import { type APIMessage, ComponentType, MessageFlags } from 'discord.js';
-import type { TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestUpload, VisibleMessage } from '../platforms/test-chat.ts';
 import { uploadAttachment } from './cdn.ts';
 import { getDisplayedText, listDisplayedFiles } from './components.ts';
 import type { DiscordJson } from './entities.ts';

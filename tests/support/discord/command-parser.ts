@@ -1,5 +1,5 @@
 import { type APIApplicationCommandOption, ApplicationCommandOptionType as Option } from 'discord.js';
-import type { TestUpload } from '../../contracts/adapter.ts';
+import type { TestUpload } from '../platforms/test-chat.ts';
 import { uploadAttachment } from './cdn.ts';
 import type { DiscordJson, FakeDiscordChannel } from './entities.ts';
 import type { FakeDiscordState } from './state.ts';

@@ -2,7 +2,7 @@ import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import type { AppLogger, Bot, CommandSpec } from '../../../src/chat/adapter.ts';
 import type { AckMode, ChatEvent, Reply } from '../../../src/chat/index.ts';
 import { reply, text } from '../../../src/chat/index.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import type { VisibleMessage } from '../platforms/test-chat.ts';
 import { type FakeDiscordServer, startFakeDiscord } from './index.ts';
 
 /** Shared setup for Discord adapter tests: a scripted bot connected to its own fake Discord. */

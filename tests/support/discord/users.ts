@@ -9,7 +9,7 @@ import {
   MessageType,
   PermissionFlagsBits,
 } from 'discord.js';
-import type { TestChatUser, TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestChatUser, TestUpload, VisibleMessage } from '../platforms/test-chat.ts';
 import { waitFor, waitForVisibleMessages } from '../runner/wait.ts';
 import { uploadAttachment } from './cdn.ts';
 import {

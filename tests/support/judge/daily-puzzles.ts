@@ -1,7 +1,7 @@
 import { PuzzleGame } from '@quorum/judge/puzzle';
 import type { Puzzle } from '@quorum/judge/puzzle-play';
 import { escapeRegExp, memoize } from 'es-toolkit';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import type { VisibleMessage } from '../platforms/test-chat.ts';
 
 /** Returns the labels of the buttons for a right and a wrong call and for the right fix, and those of an attack's moves at par. */
 export const getPuzzleSolution = memoize((puzzle: Puzzle) => {

@@ -9,7 +9,6 @@ import type { Reply } from '../../../src/chat/index.ts';
 import { buildRoutine } from '../../../src/features/help/index.ts';
 import { createBot } from '../../../src/pipeline/index.ts';
 import { withWelcomeMessage } from '../../../src/pipeline/welcome.ts';
-import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../discord/index.ts';
 import { allCommands } from '../group/index.ts';
 import { createErrorCollectingLog } from '../runner/log.ts';
@@ -17,6 +16,7 @@ import { createErrorList } from '../runner/unexpected-errors.ts';
 import { MAIN_SLACK_CHANNEL_ID } from '../slack/driver.ts';
 import { buildMemberJoinedEvent } from '../slack/payloads.ts';
 import { manifestScopes, startSlackOverSocket } from '../slack/start.ts';
+import type { TestChatUser, VisibleMessage } from './test-chat.ts';
 
 function createObservedBot(services: AppServices, getAdapter: () => PlatformAdapter) {
   const notices: string[] = [];

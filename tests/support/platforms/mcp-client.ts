@@ -11,8 +11,8 @@ import pino from 'pino';
 import type { StructuredMcpMessage, SuggestedMcpToolCall } from '../../../adapters/mcp/encode.ts';
 import { startMcpAdapter } from '../../../adapters/mcp/index.ts';
 import type { Bot } from '../../../src/chat/adapter.ts';
-import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { waitForVisibleMessages } from '../runner/wait.ts';
+import type { TestChat, TestChatUser, VisibleMessage } from './test-chat.ts';
 
 export const getResultMessages = (result: CallToolResult): StructuredMcpMessage[] =>
   (result.structuredContent as { messages: StructuredMcpMessage[] }).messages;

@@ -1,12 +1,12 @@
 import { onTestFinished, TestRunner } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import type { Bot } from '../../../src/chat/adapter.ts';
-import type { TestChat } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../discord/index.ts';
 import { silentLog } from '../runner/log.ts';
 import { startSlackOverSocket } from '../slack/start.ts';
 import { BROWSER_REQUIRED_MESSAGE, isBrowserUnavailable } from '../web/installed-browser.ts';
 import { createBrowserFixture, createWebTestChat } from '../web/web-driver.ts';
+import type { TestChat } from './test-chat.ts';
 
 /** Functions that connect a bot to each platform's real client library for the duration of a test. */
 export const platformStarters: Record<string, (bot: Bot) => Promise<TestChat>> = {

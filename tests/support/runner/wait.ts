@@ -1,6 +1,6 @@
 /** The wait that every platform's test driver shares. Benchmarks use the drivers too, so it doesn't depend on Vitest. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import type { VisibleMessage } from '../platforms/test-chat.ts';
 
 /** Discord and Slack allow this long to acknowledge an interaction or to open a form. */
 export const REAL_PLATFORM_DEADLINE_MS = 3000;

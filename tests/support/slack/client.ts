@@ -1,5 +1,5 @@
 import { IMAGE_NOTE, SLOW_REPLY_NOTE } from '../../../adapters/slack/status.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import type { VisibleMessage } from '../platforms/test-chat.ts';
 import type { SlackJson } from './blockkit.ts';
 import {
   detectImageType,

@@ -1,5 +1,5 @@
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
-import type { TestChat, TestChatUser, TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestChat, TestChatUser, TestUpload, VisibleMessage } from '../platforms/test-chat.ts';
 import { waitFor, waitForVisibleMessages } from '../runner/wait.ts';
 import { checkSlackView } from './api.ts';
 import type { SlackJson } from './blockkit.ts';

@@ -1,6 +1,6 @@
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { TestUpload } from '../../contracts/adapter.ts';
+import type { TestUpload } from '../platforms/test-chat.ts';
 import type { SlackJson } from './blockkit.ts';
 import { type SlackApiCall, SlackRejectionError } from './call.ts';
 import type { FakeSlackOAuth } from './oauth.ts';

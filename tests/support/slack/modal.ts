@@ -1,4 +1,4 @@
-import type { TestUpload } from '../../contracts/adapter.ts';
+import type { TestUpload } from '../platforms/test-chat.ts';
 import type { SlackJson } from './blockkit.ts';
 
 /**

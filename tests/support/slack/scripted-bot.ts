@@ -1,6 +1,6 @@
 import type { Bot } from '../../../src/chat/adapter.ts';
 import type { ChatEvent, Form, MessageBlock, Reply } from '../../../src/chat/index.ts';
-import { PIXEL_PNG } from '../../contracts/echo.ts';
+import { PIXEL_PNG } from '../platforms/echo.ts';
 
 /** Creates an image block. Pass a `salt` to make its bytes differ from those of other images. */
 export const createImageBlock = (alt: string, salt = ''): MessageBlock => ({

@@ -1,7 +1,7 @@
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import type { Bot, PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { createKeyedQueue } from '../../../src/chat/ordering.ts';
-import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestChat, TestChatUser, VisibleMessage } from '../platforms/test-chat.ts';
 import { createErrorList } from '../runner/unexpected-errors.ts';
 import { waitForVisibleMessages } from '../runner/wait.ts';
 import { borrowBrowser } from './browser.ts';

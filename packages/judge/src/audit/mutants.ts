@@ -14,6 +14,7 @@ import {
 import { expandNamedSteps } from '../notation/named-steps.ts';
 import { findKnownNames } from '../notation/names.ts';
 import { parseFlowDesign } from '../notation/parse.ts';
+import { flattenStatements, isTableStatement, listConjuncts, mapStatements } from '../notation/queries.ts';
 import { readFlowDesign } from '../notation/read.ts';
 import {
   type Assignment,
@@ -23,10 +24,6 @@ import {
   type Expression,
   type Flow,
   type FlowDesign,
-  flattenStatements,
-  isTableStatement,
-  listConjuncts,
-  mapStatements,
   RETRY_STATUS,
   type Statement,
   type StatementOf,

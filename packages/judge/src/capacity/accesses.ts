@@ -5,21 +5,16 @@ import { getSize } from '../catalog/index.ts';
 import { type AccessPath, type ColumnBound, isGlobalIndex, listEqualities } from '../notation/access.ts';
 import { listTransactionPaths } from '../notation/branches.ts';
 import { getComponent, getTable, listCounterColumns } from '../notation/names.ts';
-import { hasSparseIndexes } from '../notation/sparse-indexes.ts';
 import {
-  type Expression,
-  type Flow,
   flattenStatements,
   getPartitionKey,
   isIncrement,
   isTableStatement,
   listAssignments,
   listTestedColumns,
-  type Statement,
-  type StatementOf,
-  type Table,
-  type TableStatement,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import { hasSparseIndexes } from '../notation/sparse-indexes.ts';
+import type { Expression, Flow, Statement, StatementOf, Table, TableStatement } from '../notation/syntax.ts';
 import { type CacheContext, passThroughCaches } from './caches.ts';
 import { getColumnPopularity, getPacedRate, type Rate, type TrafficContext } from './hot-keys.ts';
 import { countIndexWrites } from './index-writes.ts';

@@ -2,7 +2,8 @@
 import { formatFractionAsPercent, formatSecondsAsDuration } from '@quorum/util';
 import { maxBy, sumBy } from 'es-toolkit';
 import { describeComponent } from '../catalog/index.ts';
-import { type Component, getPartitionKey } from '../notation/syntax.ts';
+import { getPartitionKey } from '../notation/queries.ts';
+import type { Component } from '../notation/syntax.ts';
 import { formatAmount, formatElapsed } from '../units/rounding.ts';
 import type { CounterexampleStep } from '../verdict/index.ts';
 import type { FlowDemand } from './demand.ts';

@@ -12,18 +12,20 @@ import { listAllCaches, listManualCaches } from '../notation/manual-caches.ts';
 import { isPartitioned, runsOnEveryInstance } from '../notation/memory.ts';
 import { findStore, getComponent, getTable, listNewNames } from '../notation/names.ts';
 import {
-  type Component,
-  type Flow,
-  type FlowDesign,
   findLease,
   flattenStatements,
   isTableStatement,
-  type Statement,
-  type StatementOf,
   sendsNames,
-  type Table,
-  type TableStatement,
   toRowQuery,
+} from '../notation/queries.ts';
+import type {
+  Component,
+  Flow,
+  FlowDesign,
+  Statement,
+  StatementOf,
+  Table,
+  TableStatement,
 } from '../notation/syntax.ts';
 import type { CallSpecification, Traffic } from '../problem/specification.ts';
 import { estimateAccesses, findLongestTransaction, listBoundNames, type Usage } from './accesses.ts';

@@ -1,14 +1,9 @@
 /** What a write does to a sparse index, going by the rows that it wrote in the sample. */
 import { meanBy } from 'es-toolkit';
 import { isTrue } from '../interpreter/values.ts';
+import { getPartitionKey, listTerms } from '../notation/queries.ts';
 import { getEntryCondition } from '../notation/sparse-indexes.ts';
-import {
-  getPartitionKey,
-  type Index,
-  listTerms,
-  type Table,
-  type TableStatement,
-} from '../notation/syntax.ts';
+import type { Index, Table, TableStatement } from '../notation/syntax.ts';
 import type { Fields } from '../problem/specification.ts';
 import type { RowEstimator } from './rows.ts';
 import type { RowWrite } from './sample.ts';

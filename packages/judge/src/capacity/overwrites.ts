@@ -8,15 +8,13 @@ import { listLookupColumns } from '../notation/access.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { COPY_NUMBER_COLUMN, listStatements } from '../notation/names.ts';
 import {
-  type Condition,
   flattenStatements,
   isTableStatement,
   listAssignments,
   listConjuncts,
   listTestedColumns,
-  type Statement,
-  type Table,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Condition, Statement, Table } from '../notation/syntax.ts';
 import type { Specification } from '../problem/specification.ts';
 import { getModel } from '../problem/text/model.ts';
 

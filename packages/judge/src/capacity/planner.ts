@@ -15,22 +15,19 @@ import {
   listPaths,
 } from '../notation/access.ts';
 import { COPY_NUMBER_COLUMN, getComponent, getTable, listCounterColumns } from '../notation/names.ts';
+import { listConjuncts, listReferences, listSortKeys, listTestedColumns } from '../notation/queries.ts';
 import { listSparsePaths, toNotNullTest } from '../notation/sparse-indexes.ts';
-import {
-  type ComponentType,
-  type Condition,
-  type Expression,
-  type Flow,
-  listConjuncts,
-  listOperands,
-  listReferences,
-  listSortKeys,
-  listTestedColumns,
-  type Order,
-  type Table,
-  type TableStatement,
+import type {
+  ComponentType,
+  Condition,
+  Expression,
+  Flow,
+  Order,
+  Table,
+  TableStatement,
 } from '../notation/syntax.ts';
 import { START_TIME } from '../problem/specification.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 import { listUsualTests, needsOnlyRow, toCondition } from './conditions.ts';
 import type { TrafficContext } from './hot-keys.ts';
 import { type Cohort, filterCohorts, lacksAny, walkCohorts } from './statistics.ts';

@@ -5,14 +5,16 @@ import { groupBy, maxBy, orderBy, sumBy, uniq } from 'es-toolkit';
 import { getContract, isOrdered, type KeyQuota } from '../catalog/contracts.ts';
 import { type Catalog, getSize, VCPUS } from '../catalog/index.ts';
 import {
-  type Component,
-  type Flow,
-  type FlowDesign,
   findFixedDelay,
   findLease,
   flattenStatements,
   getWrittenVerb,
   receivesFrom,
+} from '../notation/queries.ts';
+import {
+  type Component,
+  type Flow,
+  type FlowDesign,
   STORE_TYPES,
   type Statement,
   type Table,

@@ -9,14 +9,13 @@ import { listLookupColumns } from '../notation/access.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { findStore, listColumns, listStatements } from '../notation/names.ts';
 import {
-  type FlowDesign,
   findTtl,
   flattenStatements,
   isTableStatement,
   listAssignments,
   listTestedColumns,
-  type Table,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { FlowDesign, Table } from '../notation/syntax.ts';
 import { describeRetention } from '../problem/brief.ts';
 import type { SearchBudget } from '../problem/budget.ts';
 import type { Traffic, Value } from '../problem/specification.ts';

@@ -8,13 +8,8 @@ import { findContract } from '../catalog/contracts.ts';
 import { evaluate, isTrue } from '../interpreter/values.ts';
 import { GENERATED, type Lineage } from '../notation/lineage.ts';
 import { COPY_NUMBER_COLUMN, listColumns } from '../notation/names.ts';
-import {
-  type Condition,
-  type FlowDesign,
-  getPartitionKey,
-  type Index,
-  type Table,
-} from '../notation/syntax.ts';
+import { getPartitionKey } from '../notation/queries.ts';
+import type { Condition, FlowDesign, Index, Table } from '../notation/syntax.ts';
 import { getGrowthDays, type Specification, type Traffic } from '../problem/specification.ts';
 import { getDistinctRate, getPopularity } from './popularity.ts';
 import { type Cohort, getSustainedRate, lacksAny, type TableStatistics } from './statistics.ts';

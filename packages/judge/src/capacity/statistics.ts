@@ -11,23 +11,18 @@ import { evaluate, isTrue } from '../interpreter/values.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { listColumns } from '../notation/names.ts';
 import {
-  type Comparison,
-  type Condition,
-  type Flow,
-  type FlowDesign,
   findTtl,
   flattenStatements,
   hasNow,
   isTableStatement,
   listComparisons,
-  listOperands,
   listReferences,
   listTestedColumns,
-  type Statement,
-  type Table,
   toRowQuery,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Condition, Flow, FlowDesign, Statement, Table } from '../notation/syntax.ts';
 import { type Fields, type Specification, START_TIME } from '../problem/specification.ts';
+import { type Comparison, listOperands } from '../problem/text/syntax.ts';
 import { listUsualTests, needsOnlyRow } from './conditions.ts';
 import type { RowHistory, RowVersion, VisitSample } from './sample.ts';
 

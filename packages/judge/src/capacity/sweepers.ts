@@ -9,16 +9,8 @@ import type { Program } from '../interpreter/program.ts';
 import { listEqualities } from '../notation/access.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { getTable } from '../notation/names.ts';
-import {
-  type Flow,
-  type FlowDesign,
-  flattenStatements,
-  isTableStatement,
-  listReferences,
-  type Statement,
-  type StatementOf,
-  toRowQuery,
-} from '../notation/syntax.ts';
+import { flattenStatements, isTableStatement, listReferences, toRowQuery } from '../notation/queries.ts';
+import type { Flow, FlowDesign, Statement, StatementOf } from '../notation/syntax.ts';
 import { formatAmount } from '../units/rounding.ts';
 import type { TestFailure } from '../verdict/index.ts';
 import { getDistinctRate, getPopularity } from './popularity.ts';

@@ -10,22 +10,18 @@ import { isManualCache } from '../notation/manual-caches.ts';
 import { isLocalTable, isPartitioned } from '../notation/memory.ts';
 import { findStore, getComponent, getTable, listNewNames, listStatements } from '../notation/names.ts';
 import {
-  type Condition,
-  type Flow,
-  type FlowDesign,
   findTtl,
   flattenStatements,
   hasNow,
   isTableStatement,
   listAssignments,
-  listOperands,
   listReferences,
   listTerms,
   listTestedColumns,
-  type Statement,
-  type TableStatement,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Condition, Flow, FlowDesign, Statement, TableStatement } from '../notation/syntax.ts';
 import { type Fields, START_TIME } from '../problem/specification.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 import { inlineTimes, listUsualTests, needsOnlyRow } from './conditions.ts';
 import { getColumnPopularity, type Pace, type Rate, type TrafficContext } from './hot-keys.ts';
 import { estimateMisses } from './popularity.ts';

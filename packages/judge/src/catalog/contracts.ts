@@ -8,15 +8,15 @@
 import { findStatementPath, isConditionalWrite, isGlobalIndex } from '../notation/access.ts';
 import { findTransaction, listInTransaction } from '../notation/branches.ts';
 import { findStore, getTable, hasOffset, listCacheChain, listStatements } from '../notation/names.ts';
-import {
-  type Component,
-  type ComponentType,
-  type Flow,
-  type FlowDesign,
-  isTableStatement,
-  type Statement,
-  type StatementOf,
-  type Table,
+import { isTableStatement } from '../notation/queries.ts';
+import type {
+  Component,
+  ComponentType,
+  Flow,
+  FlowDesign,
+  Statement,
+  StatementOf,
+  Table,
 } from '../notation/syntax.ts';
 import { type Catalog, getSize } from './index.ts';
 

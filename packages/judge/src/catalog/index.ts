@@ -10,12 +10,8 @@ import { S3_LIMITS } from '@quorum/sim/aws/s3';
 import { SQS_QUOTAS } from '@quorum/sim/aws/sqs';
 import { STANDARD_WORKFLOW_LIMITS } from '@quorum/sim/aws/step-functions';
 import { mapValues } from 'es-toolkit';
-import {
-  type Component,
-  type ComponentSize,
-  type ComponentType,
-  getWrittenType,
-} from '../notation/syntax.ts';
+import { getWrittenType } from '../notation/queries.ts';
+import type { Component, ComponentSize, ComponentType } from '../notation/syntax.ts';
 
 export interface CatalogFigure {
   readonly value: number;

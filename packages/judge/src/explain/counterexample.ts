@@ -12,15 +12,8 @@ import { findClient, findLandingTime, isAbandoned } from '../interpreter/run.ts'
 import { getLastState } from '../interpreter/sequential.ts';
 import { getContents, toRecord } from '../interpreter/world.ts';
 import { findStore, getTable, listCacheChain } from '../notation/names.ts';
-import {
-  type Cache,
-  type Flow,
-  findLease,
-  flattenStatements,
-  getWrittenVerb,
-  isTableStatement,
-  LEASES_TABLE,
-} from '../notation/syntax.ts';
+import { findLease, flattenStatements, getWrittenVerb, isTableStatement } from '../notation/queries.ts';
+import { type Cache, type Flow, LEASES_TABLE } from '../notation/syntax.ts';
 import { getReplyKey } from '../problem/history.ts';
 import { type Finding, isYesOrNo, type Scenario } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';

@@ -7,14 +7,8 @@ import { findStatementPath } from '../notation/access.ts';
 import { formatAssignment } from '../notation/format.ts';
 import { getTable, listStatements } from '../notation/names.ts';
 import { mayMeanUpsert } from '../notation/plain-updates.ts';
-import {
-  type Assignment,
-  type Expression,
-  type FlowDesign,
-  mapStatements,
-  type NotationError,
-  type StatementOf,
-} from '../notation/syntax.ts';
+import { mapStatements } from '../notation/queries.ts';
+import type { Assignment, Expression, FlowDesign, NotationError, StatementOf } from '../notation/syntax.ts';
 import type { Violation } from '../search/index.ts';
 import type { TestFailure } from '../verdict/index.ts';
 

@@ -2,14 +2,13 @@
 import { uniq } from 'es-toolkit';
 import { listCandidates } from '../notation/complete.ts';
 import { findEnclosingFlow, findStore, findTable, getComponent, listColumns } from '../notation/names.ts';
+import { findLease, receivesFrom } from '../notation/queries.ts';
 import {
   CACHE_TYPES,
   COMPONENT_TYPES,
   type ComponentType,
   type FlowDesign,
-  findLease,
   LEASES_TABLE,
-  receivesFrom,
   TABLE_TYPES,
   type Table,
 } from '../notation/syntax.ts';

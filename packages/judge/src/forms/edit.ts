@@ -1,13 +1,7 @@
 /** Adds, changes, moves and removes the lines of a design. The rest of the text, with its comments, stays as written. */
 import { AwsTranslation } from '../notation/aws/translate.ts';
-import {
-  COMMENT,
-  isWord,
-  joinTokens,
-  type Line,
-  splitIntoLines,
-  startsTransaction,
-} from '../notation/tokens.ts';
+import { type Line, splitIntoLines, startsTransaction } from '../notation/lines.ts';
+import { COMMENT, isWord, joinTokens } from '../notation/tokens.ts';
 import { formatPhrases, splitIntoPhrases } from './phrases.ts';
 
 /** A declaration, a trigger or a statement with its exit, however many lines it is written on. */

@@ -4,15 +4,9 @@ import { isEqual, memoize, minBy, range, uniq, uniqBy } from 'es-toolkit';
 import { findContract } from '../catalog/contracts.ts';
 import { listCandidates } from '../notation/complete.ts';
 import { findEnclosingFlow, listColumns } from '../notation/names.ts';
-import {
-  CACHE_TYPES,
-  COMPARISON_OPERATORS,
-  type FlowDesign,
-  findLease,
-  flattenStatements,
-  TABLE_TYPES,
-} from '../notation/syntax.ts';
-import type { Slot } from '../notation/tokens.ts';
+import { findLease, flattenStatements } from '../notation/queries.ts';
+import { CACHE_TYPES, COMPARISON_OPERATORS, type FlowDesign, TABLE_TYPES } from '../notation/syntax.ts';
+import type { Slot } from '../notation/token-reader.ts';
 import { WORKFLOW_FORMS } from '../notation/workflows.ts';
 import type { Brief } from '../problem/brief.ts';
 import { describePart, type PartDescription } from './part-descriptions.ts';

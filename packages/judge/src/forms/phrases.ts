@@ -2,10 +2,12 @@
 import { SIZE_UNITS } from '../catalog/index.ts';
 import { listBranches } from '../notation/branches.ts';
 import { CURSOR_MARK } from '../notation/complete.ts';
+import { splitIntoLines } from '../notation/lines.ts';
 import { listStatements } from '../notation/names.ts';
 import { parseFlowDesign } from '../notation/parse.ts';
 import { VERBS } from '../notation/statements.ts';
-import { type Expectation, type Slot, splitIntoLines, type Token } from '../notation/tokens.ts';
+import type { Expectation, Slot } from '../notation/token-reader.ts';
+import type { Token } from '../notation/tokens.ts';
 
 /** A keyword such as `on conflict do`, a symbol, or the content of a slot. */
 export interface Phrase {

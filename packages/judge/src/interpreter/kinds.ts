@@ -2,13 +2,8 @@
 import { isEqual } from 'es-toolkit';
 import { describeMixedKinds, describeWrongKind, type NumberUse, type ValueKind } from '../notation/kinds.ts';
 import { findEnclosingFlow } from '../notation/names.ts';
-import {
-  type Expression,
-  type FlowDesign,
-  flattenStatements,
-  listExpressions,
-  type NotationError,
-} from '../notation/syntax.ts';
+import { flattenStatements, listExpressions } from '../notation/queries.ts';
+import type { Expression, FlowDesign, NotationError } from '../notation/syntax.ts';
 import { SearchLimitError } from '../problem/budget.ts';
 import type { Value } from '../problem/specification.ts';
 

@@ -1,6 +1,7 @@
 /** Leases with fencing tokens. Owns the built-in table `leases`, and a run's `lease`. */
 import { getTable } from '../notation/names.ts';
-import { findLease, LEASES_TABLE } from '../notation/syntax.ts';
+import { findLease } from '../notation/queries.ts';
+import { LEASES_TABLE } from '../notation/syntax.ts';
 import type { Frame } from './frame.ts';
 import { getAddress } from './storage.ts';
 import { toSingle } from './values.ts';

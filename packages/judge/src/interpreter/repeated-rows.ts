@@ -1,6 +1,7 @@
 /** Finds a row that a transaction names twice. The Paths test sees that only if both keys are written in the same way. */
 import { findStatementPath } from '../notation/access.ts';
-import { type Expression, isTableStatement, type Table, type TableStatement } from '../notation/syntax.ts';
+import { isTableStatement } from '../notation/queries.ts';
+import type { Expression, Table, TableStatement } from '../notation/syntax.ts';
 import { copyFields } from '../problem/fields.ts';
 import type { Frame } from './frame.ts';
 import { END, type Instruction } from './instruction.ts';

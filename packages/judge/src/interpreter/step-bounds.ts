@@ -4,7 +4,6 @@ import { getElementOrThrow } from '@quorum/util';
 import { usesSequence } from '../notation/ids.ts';
 import { listStatements } from '../notation/names.ts';
 import {
-  type FlowDesign,
   findFixedDelay,
   findTtl,
   flattenStatements,
@@ -14,8 +13,8 @@ import {
   listExpressions,
   listTerms,
   receivesFrom,
-  type Statement,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { FlowDesign, Statement } from '../notation/syntax.ts';
 import type { Specification } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { CompiledFlow, Instruction } from './instruction.ts';

@@ -11,22 +11,18 @@ import { type Contract, findContract } from '../catalog/contracts.ts';
 import { listInTransaction } from '../notation/branches.ts';
 import { findTable, listStatements } from '../notation/names.ts';
 import {
-  type Condition,
-  type Expression,
-  type FlowDesign,
   flattenStatements,
   hasSqlMeaning,
   isTableStatement,
   listAssignments,
   listComparisons,
   listExpressions,
-  listOperands,
   listReferences,
   listSortKeys,
   listTerms,
-  type Statement,
-  type TableStatement,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Condition, Expression, FlowDesign, Statement, TableStatement } from '../notation/syntax.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 
 export const listClockReads = (statement: Statement) =>
   listTerms(listExpressions(statement)).filter((term) => term.kind === 'now');

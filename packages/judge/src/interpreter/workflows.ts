@@ -1,13 +1,8 @@
 /** The engine of durable workflows. Owns the record of each execution, and a run's `execution`. */
 
 import { requireDefined } from '@quorum/util';
-import {
-  type Flow,
-  findWorkflow,
-  flattenStatements,
-  type StatementOf,
-  type Workflow,
-} from '../notation/syntax.ts';
+import { findWorkflow, flattenStatements } from '../notation/queries.ts';
+import type { Flow, StatementOf, Workflow } from '../notation/syntax.ts';
 import type { Fields } from '../problem/specification.ts';
 import type { WorldAccess } from './access.ts';
 import { createRun, type Frame, RETRY_DELAY_SECONDS } from './frame.ts';

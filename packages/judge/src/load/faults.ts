@@ -18,15 +18,8 @@ import { findSequenceStore } from '../notation/ids.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { isManualCache, listAllCaches } from '../notation/manual-caches.ts';
 import { findTable } from '../notation/names.ts';
-import {
-  type Component,
-  type Expression,
-  type Flow,
-  type FlowDesign,
-  flattenStatements,
-  isTableStatement,
-  type Statement,
-} from '../notation/syntax.ts';
+import { flattenStatements, isTableStatement } from '../notation/queries.ts';
+import type { Component, Expression, Flow, FlowDesign, Statement } from '../notation/syntax.ts';
 import { describeFault } from '../problem/brief.ts';
 import { DEFAULT_WARM_UP_SECONDS, type Fault } from '../problem/specification.ts';
 import type { CounterexampleStep, TestFailure } from '../verdict/index.ts';

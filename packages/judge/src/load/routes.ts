@@ -7,9 +7,11 @@ import { describeStatement } from '../capacity/resources.ts';
 import { getAccessCost } from '../capacity/stores.ts';
 import { describeWideRead } from '../capacity/wide-reads.ts';
 import type { Catalog } from '../catalog/index.ts';
-import { type Flow, isTableStatement, listOperands, listTerms } from '../notation/syntax.ts';
+import { isTableStatement, listTerms } from '../notation/queries.ts';
+import type { Flow } from '../notation/syntax.ts';
 import { describeDeadline } from '../problem/brief.ts';
 import type { Specification } from '../problem/specification.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 import { formatElapsed } from '../units/rounding.ts';
 import type { Delay } from './queue.ts';
 

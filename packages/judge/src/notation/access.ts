@@ -1,23 +1,25 @@
 /** Lists the ways in which a store can find the rows that a condition selects. `capacity/planner.ts` picks the cheapest. */
 import { isEqual, maxBy } from 'es-toolkit';
+import type { Comparison } from '../problem/text/syntax.ts';
 import { getTable } from './names.ts';
 import {
-  type Comparison,
-  type Condition,
-  type Expression,
-  type FlowDesign,
   getPartitionKey,
-  type Index,
   isNull,
   listAssignments,
   listConjuncts,
   listNonlinearParts,
   listReferences,
   listTestedColumns,
-  type Statement,
-  type Table,
-  type TableStatement,
-  type UniqueKey,
+} from './queries.ts';
+import type {
+  Condition,
+  Expression,
+  FlowDesign,
+  Index,
+  Statement,
+  Table,
+  TableStatement,
+  UniqueKey,
 } from './syntax.ts';
 
 /** What a condition says about a column for every row that it matches. */

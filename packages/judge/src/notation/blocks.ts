@@ -2,6 +2,8 @@
 import { isEqual } from 'es-toolkit';
 import { endsFlow, endsTransaction, findTransaction } from './branches.ts';
 import { readColumns, readCondition } from './expressions.ts';
+import { ELSE_IF_WORDS, type Line, splitIntoLines, startsTransaction } from './lines.ts';
+import { isTableStatement } from './queries.ts';
 import { assertOwnQualifiers } from './sql/clauses.ts';
 import { fail, splitStatements, startsWith, withTokens } from './sql/lines.ts';
 import { type Loop, readLoopQuery } from './sql/loops.ts';
@@ -16,19 +18,9 @@ import { explainUnsupportedSql } from './sql/rewrites.ts';
 import { FlowScope, findFields, type Outcome } from './sql/scope.ts';
 import { negate } from './sql/values.ts';
 import { FORMS, readIsolation, readStep, VERBS } from './statements.ts';
-import { type Condition, isTableStatement, type Statement } from './syntax.ts';
-import {
-  collectError,
-  ELSE_IF_WORDS,
-  findWord,
-  isWord,
-  type Line,
-  markAsSql,
-  NotationSyntaxError,
-  splitIntoLines,
-  startsTransaction,
-  type Token,
-} from './tokens.ts';
+import type { Condition, Statement } from './syntax.ts';
+import { collectError, NotationSyntaxError } from './token-reader.ts';
+import { findWord, isWord, markAsSql, type Token } from './tokens.ts';
 
 const MAX_DEPTH = 6;
 

@@ -6,15 +6,9 @@
  * the transaction before its first step. `exits.ts` makes sure that no exit's text suggests otherwise. The body of a loop
  * is a branch that rejoins at the loop itself.
  */
-import {
-  type Flow,
-  findRefusingKey,
-  flattenStatements,
-  isTableStatement,
-  type Statement,
-  type StatementOf,
-  type TableStatement,
-} from './syntax.ts';
+
+import { findRefusingKey, flattenStatements, isTableStatement } from './queries.ts';
+import type { Flow, Statement, StatementOf, TableStatement } from './syntax.ts';
 
 type Block = readonly Statement[];
 

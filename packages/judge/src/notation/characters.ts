@@ -1,7 +1,8 @@
 /** Explains mistakes that a learner can't see: characters that are invisible, or that look like other ones. */
+
+import type { Line } from './lines.ts';
 import { listTokensOn } from './mistakes.ts';
 import type { Mistake } from './syntax.ts';
-import type { Line } from './tokens.ts';
 
 /** Tabs and visible spaces, such as the no-break space, are left out because they work as spaces. */
 const INVISIBLE = /(?![\t\v\f])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800]/u;

@@ -4,6 +4,7 @@ import { findClosestMatch, joinWithAnd, joinWithOr } from '@quorum/util';
 import { differenceBy, isEqual, uniqBy, xor } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { isYesOrNo } from '../problem/specification.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 import { listBreakableKeys } from './access.ts';
 import {
   checkLoop,
@@ -27,6 +28,27 @@ import {
   listNewNames,
   listStatements,
 } from './names.ts';
+import {
+  findConflictKey,
+  findLease,
+  findRefusingKey,
+  findWorkflow,
+  flattenStatements,
+  getKeyId,
+  hasSqlMeaning,
+  isTableStatement,
+  listAssignments,
+  listConjuncts,
+  listExpressions,
+  listIndexedColumns,
+  listReferences,
+  listResults,
+  listSortKeys,
+  listTerms,
+  listTestedColumns,
+  receivesFrom,
+  usesFound,
+} from './queries.ts';
 import { checkSchema, checkSqlStatement, findQuotedString, isInPostgres } from './sql/check.ts';
 import {
   CACHE_TYPES,
@@ -36,34 +58,14 @@ import {
   type Finding,
   type Flow,
   type FlowDesign,
-  findConflictKey,
-  findLease,
-  findRefusingKey,
-  findWorkflow,
-  flattenStatements,
-  getKeyId,
-  hasSqlMeaning,
-  isTableStatement,
   LEASES_TABLE,
-  listAssignments,
-  listConjuncts,
-  listExpressions,
-  listIndexedColumns,
-  listOperands,
-  listReferences,
-  listResults,
-  listSortKeys,
-  listTerms,
-  listTestedColumns,
   type Mistake,
   RETRY_STATUS,
-  receivesFrom,
   type Statement,
   type StatementOf,
   TABLE_TYPES,
   type Table,
   type TableStatement,
-  usesFound,
 } from './syntax.ts';
 import { checkWorkflowStatement } from './workflows.ts';
 

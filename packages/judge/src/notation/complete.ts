@@ -2,9 +2,10 @@
 import type { Brief } from '../problem/brief.ts';
 import { findEnclosingFlow, findKnownNames, listColumns, listNewNames, listStatements } from './names.ts';
 import { parseFlowDesign } from './parse.ts';
+import { flattenStatements } from './queries.ts';
 import { readFlowDesign } from './read.ts';
-import { FAILED_STATUS, type FlowDesign, flattenStatements, RETRY_STATUS, TABLE_TYPES } from './syntax.ts';
-import { formatKeyword, type Slot } from './tokens.ts';
+import { FAILED_STATUS, type FlowDesign, RETRY_STATUS, TABLE_TYPES } from './syntax.ts';
+import { formatKeyword, type Slot } from './token-reader.ts';
 
 export interface Completion {
   readonly label: string;

@@ -1,6 +1,7 @@
 /** Reads the word `consistent`, in the spellings that people bring from DynamoDB's API and documentation. */
 import type { Consistency } from './syntax.ts';
-import { isWord, type TokenReader } from './tokens.ts';
+import type { TokenReader } from './token-reader.ts';
+import { isWord } from './tokens.ts';
 
 const WORDS = ['consistent', 'consistently', 'strongly-consistent', 'strongly_consistent'];
 const PARAMETERS = ['consistentread', 'consistent_read', 'consistent-read'];

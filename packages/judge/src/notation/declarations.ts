@@ -1,8 +1,9 @@
 /** Shows how to write a queue, a stream or a bucket. It only rewords errors, so a wrong guess never refuses a design. */
 import type { Brief } from '../problem/brief.ts';
+import type { Line } from './lines.ts';
 import type { parseScript } from './parse.ts';
 import type { Script } from './sql/ddl/script.ts';
-import { findWord, isWord, joinTokens, type Line } from './tokens.ts';
+import { findWord, isWord, joinTokens } from './tokens.ts';
 
 const describeUse = (name: string) =>
   `Write \`send to ${name}\` in one flow, and start another with \`on message in ${name}:\`.`;

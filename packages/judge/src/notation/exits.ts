@@ -15,17 +15,8 @@ import {
   listSurroundings,
 } from './branches.ts';
 import { findCache, findStore } from './names.ts';
-import {
-  type Component,
-  type FlowDesign,
-  findRefusingKey,
-  flattenStatements,
-  getWrittenVerb,
-  isTableStatement,
-  type NotationError,
-  type Statement,
-  type StatementOf,
-} from './syntax.ts';
+import { findRefusingKey, flattenStatements, getWrittenVerb, isTableStatement } from './queries.ts';
+import type { Component, FlowDesign, NotationError, Statement, StatementOf } from './syntax.ts';
 
 type Block = readonly Statement[];
 type Transaction = StatementOf<'transaction'>;

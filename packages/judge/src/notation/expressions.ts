@@ -2,6 +2,8 @@
 
 import { pickTimeUnits } from '@quorum/util';
 import { FULL_HASH_LENGTH } from './ids.ts';
+import { isInCase } from './lines.ts';
+import { flattenExpression } from './queries.ts';
 import {
   acceptCasts,
   acceptInterval,
@@ -21,10 +23,10 @@ import {
   COMPARISON_OPERATORS,
   type Condition,
   type Expression,
-  flattenExpression,
   type Index,
 } from './syntax.ts';
-import { findWord, isInCase, markAsSql, type TokenReader } from './tokens.ts';
+import type { TokenReader } from './token-reader.ts';
+import { findWord, markAsSql } from './tokens.ts';
 
 const SECONDS_PER_UNIT = pickTimeUnits('ms s min h days');
 const SECONDS_PER_SPELLED_UNIT = new Map(

@@ -4,30 +4,27 @@ import { getUnitSeconds } from '@quorum/util';
 import { cloneDeepWith, uniq } from 'es-toolkit';
 import { SIZE_UNITS } from '../catalog/index.ts';
 import { FULL_HASH_LENGTH } from './ids.ts';
+import { findRefusingKey, flattenStatements, getPartitionKey, listResults } from './queries.ts';
 import { UNNAMED_COLUMN } from './sql/clauses.ts';
-import {
-  type Assignment,
-  type Cache,
-  type Component,
-  type ComponentSize,
-  type Condition,
-  type Consistency,
-  type Expression,
-  type Flow,
-  type FlowDesign,
-  findRefusingKey,
-  flattenStatements,
-  getPartitionKey,
-  type Index,
-  listResults,
-  type Order,
-  type Output,
-  type Statement,
-  type StatementOf,
-  type Table,
-  type Trigger,
-  type UniqueKey,
-  type Workflow,
+import type {
+  Assignment,
+  Cache,
+  Component,
+  ComponentSize,
+  Condition,
+  Consistency,
+  Expression,
+  Flow,
+  FlowDesign,
+  Index,
+  Order,
+  Output,
+  Statement,
+  StatementOf,
+  Table,
+  Trigger,
+  UniqueKey,
+  Workflow,
 } from './syntax.ts';
 
 /** A clause that a line doesn't have is false or undefined. */

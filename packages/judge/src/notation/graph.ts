@@ -4,14 +4,8 @@ import { getElementOrThrow } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { findSequenceStore } from './ids.ts';
-import {
-  type ComponentType,
-  type Flow,
-  type FlowDesign,
-  flattenStatements,
-  getWrittenType,
-  getWrittenVerb,
-} from './syntax.ts';
+import { flattenStatements, getWrittenType, getWrittenVerb } from './queries.ts';
+import type { ComponentType, Flow, FlowDesign } from './syntax.ts';
 
 /** The parser lowercases every name, so this never collides with one of the learner's. */
 export const CLIENTS_BOX = 'Clients';

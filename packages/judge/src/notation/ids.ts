@@ -1,15 +1,7 @@
 /** What the functions that make IDs and codes have in common, and where a design's sequences live. */
 import { findStore } from './names.ts';
-import {
-  type Component,
-  type Expression,
-  type FlowDesign,
-  type IdExpression,
-  isTableStatement,
-  listExpressions,
-  listTerms,
-  type Statement,
-} from './syntax.ts';
+import { isTableStatement, listExpressions, listTerms } from './queries.ts';
+import type { Component, Expression, FlowDesign, IdExpression, Statement } from './syntax.ts';
 
 /** Codes are written in base62: digits, and letters of both cases. */
 export const countCodes = (length: number): number => 62 ** length;

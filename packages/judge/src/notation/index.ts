@@ -29,6 +29,7 @@ export { findEnclosingFlow, findKnownNames, listColumns, listStatements } from '
 export { normalizeDesign } from './normalize.ts';
 export { parseFlowDesign } from './parse.ts';
 export { hasProse } from './prose.ts';
+export { findLease, flattenStatements, isTableStatement, listAssignments, listConjuncts } from './queries.ts';
 export { locateErrors, MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';
 export {
   type Assignment,
@@ -38,11 +39,6 @@ export {
   type Expression,
   type Flow,
   type FlowDesign,
-  findLease,
-  flattenStatements,
-  isTableStatement,
-  listAssignments,
-  listConjuncts,
   type NotationError,
   type Output,
   type Statement,

@@ -3,23 +3,25 @@
  * what a request or a message carries, so the interpreter reports the others, in the same words.
  */
 import type { Brief } from '../problem/brief.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 import { formatExpression } from './format.ts';
 import { COPY_NUMBER_COLUMN, findKnownNames, findTable, listColumns, listNewNames } from './names.ts';
+import {
+  flattenExpression,
+  flattenStatements,
+  isChoice,
+  isTableStatement,
+  listAssignments,
+  listComparisons,
+  listExpressions,
+  listFlowConditions,
+} from './queries.ts';
 import {
   type Condition,
   type Expression,
   type Flow,
   type FlowDesign,
-  flattenExpression,
-  flattenStatements,
-  isChoice,
-  isTableStatement,
   LEASES_TABLE,
-  listAssignments,
-  listComparisons,
-  listExpressions,
-  listFlowConditions,
-  listOperands,
   type NotationError,
   type Statement,
 } from './syntax.ts';

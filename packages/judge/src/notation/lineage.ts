@@ -5,9 +5,6 @@ import { listFieldsOfSameKind } from '../problem/values.ts';
 import { isId } from './ids.ts';
 import { COPY_NUMBER_COLUMN, findTable, hasOffset, listColumns } from './names.ts';
 import {
-  type Expression,
-  type Flow,
-  type FlowDesign,
   findLease,
   flattenExpression,
   flattenStatements,
@@ -16,10 +13,9 @@ import {
   listAssignments,
   listTerms,
   receivesFrom,
-  type StatementOf,
   sendsNames,
-  type Table,
-} from './syntax.ts';
+} from './queries.ts';
+import type { Expression, Flow, FlowDesign, StatementOf, Table } from './syntax.ts';
 
 /** The origin of a value that the design makes up and that differs each time: an id, a time or a counter. */
 export const GENERATED = '$generated';

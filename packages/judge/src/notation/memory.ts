@@ -1,7 +1,8 @@
 /** Finds what a design keeps in the memory of its instances: the tables in `local`, and the queues of that type. */
 import { uniq } from 'es-toolkit';
 import { findStatementPath } from './access.ts';
-import { type Flow, type FlowDesign, flattenStatements, isTableStatement, listReferences } from './syntax.ts';
+import { flattenStatements, isTableStatement, listReferences } from './queries.ts';
+import type { Flow, FlowDesign } from './syntax.ts';
 
 export const isLocalComponent = ({ components }: FlowDesign, name: string): boolean =>
   components.some((one) => one.name === name && one.type === 'local');

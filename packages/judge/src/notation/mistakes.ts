@@ -1,17 +1,11 @@
 /** The parser and the checks report symptoms. This names the mistake behind them, once. */
 import { findClosestMatch, formatTruncatedInlineCode, joinWithAnd } from '@quorum/util';
 import type { Brief } from '../problem/brief.ts';
+import { ELSE_IF_WORDS, type Line } from './lines.ts';
 import { VERBS } from './statements.ts';
 import { COMPONENT_TYPES, type Mistake } from './syntax.ts';
-import {
-  ELSE_IF_WORDS,
-  findWord,
-  isWord,
-  joinTokens,
-  type Line,
-  type NotationSyntaxError,
-  type Token,
-} from './tokens.ts';
+import type { NotationSyntaxError } from './token-reader.ts';
+import { findWord, isWord, joinTokens, type Token } from './tokens.ts';
 
 const FLOW_WORDS = ['on', 'every', 'workflow', 'steps'];
 const STATEMENT_WORDS = [...VERBS, ...ELSE_IF_WORDS, ...'begin else end for declare set'.split(' ')];

@@ -1,12 +1,7 @@
 /** Replaces each `run NAME` with the statements of `steps NAME:`, so that no test has to know about named steps. */
 import { findClosestMatch } from '@quorum/util';
-import {
-  type FlowDesign,
-  flattenStatements,
-  type NotationError,
-  type Statement,
-  type StatementOf,
-} from './syntax.ts';
+import { flattenStatements } from './queries.ts';
+import type { FlowDesign, NotationError, Statement, StatementOf } from './syntax.ts';
 
 /** Lists the mistakes in the declarations themselves. Steps that nothing runs would never have their names checked. */
 function checkDeclarations({ flows, namedSteps }: FlowDesign): NotationError[] {

@@ -6,24 +6,21 @@
 
 import { cloneDeepWith } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 import { endsFlow, listBranches } from './branches.ts';
 import { listNewNames, listStatements } from './names.ts';
 import {
-  type Expression,
-  type Flow,
-  type FlowDesign,
   flattenExpression,
   flattenStatements,
   hasNow,
   listAssignments,
   listExpressions,
   listFlowConditions,
-  listOperands,
   listReferences,
   listTerms,
-  type Statement,
   usesFound,
-} from './syntax.ts';
+} from './queries.ts';
+import type { Expression, Flow, FlowDesign, Statement } from './syntax.ts';
 
 /** A chain of names that each use the last one twice would otherwise double with every statement. */
 const MAX_TERMS = 20;

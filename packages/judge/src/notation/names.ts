@@ -5,21 +5,23 @@ import type { Brief } from '../problem/brief.ts';
 import { endsFlow } from './branches.ts';
 import {
   addsToColumn,
+  flattenStatements,
+  isTableStatement,
+  listAssignments,
+  listSortKeys,
+  listTestedColumns,
+  sendsNames,
+  toRowQuery,
+} from './queries.ts';
+import {
   type Cache,
   type Component,
   type Flow,
   type FlowDesign,
-  flattenStatements,
-  isTableStatement,
   LEASES_TABLE,
-  listAssignments,
-  listSortKeys,
-  listTestedColumns,
   type Statement,
   type StatementOf,
-  sendsNames,
   type Table,
-  toRowQuery,
 } from './syntax.ts';
 
 /** The column that numbers the copies in `starts with 5 rows (...)`. */

@@ -16,6 +16,7 @@ import {
   readKey,
   readWhere,
 } from './expressions.ts';
+import { type Line, splitIntoLines } from './lines.ts';
 import { findKey } from './sql/ddl/relation.ts';
 import { isSchemaLine, Schema } from './sql/ddl/schema.ts';
 import { type Script, splitScript } from './sql/ddl/script.ts';
@@ -38,15 +39,8 @@ import {
   type Table,
   type Trigger,
 } from './syntax.ts';
-import {
-  collectError,
-  isWord,
-  type Line,
-  MAX_TOKENS_PER_LINE,
-  NotationSyntaxError,
-  splitIntoLines,
-  TokenReader,
-} from './tokens.ts';
+import { collectError, NotationSyntaxError, TokenReader } from './token-reader.ts';
+import { isWord, MAX_TOKENS_PER_LINE } from './tokens.ts';
 import { readWorkflow } from './workflows.ts';
 
 /** Reads a size such as `8 vCPUs` or `standby`. */

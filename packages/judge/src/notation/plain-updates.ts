@@ -1,7 +1,8 @@
 /** Finds the DynamoDB updates that don't say whether they create a missing item. */
 import { findContract } from '../catalog/contracts.ts';
 import { findTable, listStatements } from './names.ts';
-import { type FlowDesign, listConjuncts, type Statement, type StatementOf, usesFound } from './syntax.ts';
+import { listConjuncts, usesFound } from './queries.ts';
+import type { FlowDesign, Statement, StatementOf } from './syntax.ts';
 
 /** An `else`, a test of `found` or any condition besides the key shows that the item is meant to exist. */
 export function mayMeanUpsert(design: FlowDesign, statement: Statement): statement is StatementOf<'update'> {

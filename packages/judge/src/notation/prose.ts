@@ -1,7 +1,8 @@
 /** Tells a sentence from a slip in the notation. It only rewords errors, so a wrong guess never refuses a design. */
 import { uniqBy } from 'es-toolkit';
 import type { Mistake, NotationError } from './syntax.ts';
-import { COMMENT, type NotationSyntaxError } from './tokens.ts';
+import type { NotationSyntaxError } from './token-reader.ts';
+import { COMMENT } from './tokens.ts';
 
 const PROSE_MESSAGE =
   'The judge reads notation, such as `table users in postgres, key (id)`, and not sentences. To keep a sentence as a comment, start its line with `#`.';

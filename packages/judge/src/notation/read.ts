@@ -3,6 +3,7 @@
 import { formatThousands } from '@quorum/util';
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 import { checkProducts } from './aws/check.ts';
 import { checkAwsReads } from './aws/reads.ts';
 import { explainHiddenCharacters } from './characters.ts';
@@ -10,6 +11,7 @@ import { checkReferences } from './check.ts';
 import { adviseOnDeclarations } from './declarations.ts';
 import { closeScripts } from './exits.ts';
 import { checkKinds } from './kinds.ts';
+import type { Line } from './lines.ts';
 import {
   correctFailureTests,
   explainSyntaxErrors,
@@ -30,11 +32,9 @@ import {
   type Component,
   type ComponentType,
   type FlowDesign,
-  listOperands,
   type Mistake,
   type NotationError,
 } from './syntax.ts';
-import type { Line } from './tokens.ts';
 import { splitShardedIndexes } from './write-sharding.ts';
 
 /** The judge doesn't count the statements of a schema, or their comments. */

@@ -2,19 +2,11 @@
 import { isEqual, once, uniq } from 'es-toolkit';
 import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog/index.ts';
 import { formatComponent } from './format.ts';
+import { type Line, splitIntoLines } from './lines.ts';
 import { parseFlowDesign } from './parse.ts';
 import { type Script, splitScript } from './sql/ddl/script.ts';
 import { COMPONENT_TYPES, type Component, type ComponentSize, type Mistake } from './syntax.ts';
-import {
-  COMMENT,
-  findWord,
-  isWord,
-  joinTokens,
-  type Line,
-  MAX_TOKENS_PER_LINE,
-  splitAt,
-  splitIntoLines,
-} from './tokens.ts';
+import { COMMENT, findWord, isWord, joinTokens, MAX_TOKENS_PER_LINE, splitAt } from './tokens.ts';
 
 export interface SizeChange {
   readonly component: Component;

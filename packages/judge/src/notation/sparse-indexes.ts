@@ -2,15 +2,8 @@
 import { difference } from 'es-toolkit';
 import { findContract } from '../catalog/contracts.ts';
 import { type AccessPath, findStatementPath, implies, isGlobalIndex, listPaths, rankPath } from './access.ts';
-import {
-  type Condition,
-  type FlowDesign,
-  type Index,
-  listConjuncts,
-  listTestedColumns,
-  type StatementOf,
-  type Table,
-} from './syntax.ts';
+import { listConjuncts, listTestedColumns } from './queries.ts';
+import type { Condition, FlowDesign, Index, StatementOf, Table } from './syntax.ts';
 
 /** A `select`, or a `for each row`. */
 export type Query = Pick<StatementOf<'select'>, 'where' | 'orderBy' | 'isConsistent'>;

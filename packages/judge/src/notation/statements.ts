@@ -1,6 +1,7 @@
 /** Parses each kind of statement, up to its branches. */
 import { peekConsistency } from './consistency.ts';
 import { readCondition, readDelay, readExpression } from './expressions.ts';
+import { listTerms } from './queries.ts';
 import { acceptArguments, assertOwnQualifiers } from './sql/clauses.ts';
 import { acceptAssignment, returnEachCase } from './sql/procedures.ts';
 import {
@@ -16,12 +17,12 @@ import {
   type Consistency,
   type Expression,
   ISOLATION_LEVELS,
-  listTerms,
   type Statement,
   type StatementBody,
   type StatementOf,
 } from './syntax.ts';
-import { findWord, isWord, markAsSql, type TokenReader } from './tokens.ts';
+import type { TokenReader } from './token-reader.ts';
+import { findWord, isWord, markAsSql } from './tokens.ts';
 import { WORKFLOW_FORMS, WORKFLOW_READERS } from './workflows.ts';
 
 /** The form of each statement, for the help and for error messages. */

@@ -1,19 +1,18 @@
 /** Parses and checks durable workflows and their statements, of which any flow but a timer can use a plain `wait`. `interpreter/workflows.ts` says how they run. */
 import { listInTransaction } from './branches.ts';
 import { readDelay, readDuration } from './expressions.ts';
+import { findWorkflow, flattenStatements } from './queries.ts';
 import {
   FAILED_STATUS,
   type Flow,
   type FlowDesign,
-  findWorkflow,
-  flattenStatements,
   RETRY_STATUS,
   type Statement,
   type StatementBody,
   type StatementOf,
   type Workflow,
 } from './syntax.ts';
-import type { TokenReader } from './tokens.ts';
+import type { TokenReader } from './token-reader.ts';
 
 /** The form of each statement, for the help and for error messages. */
 export const WORKFLOW_FORMS = {

@@ -4,11 +4,9 @@
  * shard a row is in (https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-indexes-gsi-sharding.html).
  */
 import { cloneDeepWith, isEqual, uniq } from 'es-toolkit';
+import { listOperands } from '../problem/text/syntax.ts';
 import { findTable, listCounterColumns, listStatements } from './names.ts';
 import {
-  type Condition,
-  type Expression,
-  type FlowDesign,
   getPartitionKey,
   isNull,
   isTableStatement,
@@ -16,12 +14,10 @@ import {
   listConjuncts,
   listExpressions,
   listFlowConditions,
-  listOperands,
   listReferences,
   listTestedColumns,
-  type Table,
-  type TableStatement,
-} from './syntax.ts';
+} from './queries.ts';
+import type { Condition, Expression, FlowDesign, Table, TableStatement } from './syntax.ts';
 
 const ONLY_SHARD: Expression = { kind: 'literal', value: 0 };
 

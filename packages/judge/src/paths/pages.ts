@@ -6,22 +6,24 @@ import { endsFlow, listBranches, listSurroundings } from '../notation/branches.t
 import type { Lineage } from '../notation/lineage.ts';
 import { getTable } from '../notation/names.ts';
 import {
-  type Condition,
-  type Expression,
-  type Flow,
-  type FlowDesign,
   flattenStatements,
   isTableStatement,
   listAssignments,
   listConjuncts,
   listExpressions,
-  listOperands,
   listReferences,
-  type Statement,
-  type StatementOf,
-  type TableStatement,
+} from '../notation/queries.ts';
+import type {
+  Condition,
+  Expression,
+  Flow,
+  FlowDesign,
+  Statement,
+  StatementOf,
+  TableStatement,
 } from '../notation/syntax.ts';
 import type { OperationSpecification, Specification } from '../problem/specification.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 
 type Query = StatementOf<'select'>;
 

@@ -12,8 +12,9 @@ import { isUndecidable } from '../interpreter/sequential.ts';
 import { countDeadlines } from '../interpreter/step-bounds.ts';
 import { compileDesign } from '../judge.ts';
 import { listStatements } from '../notation/names.ts';
+import { findLease, listExpressions, listTerms } from '../notation/queries.ts';
 import { readFlowDesign } from '../notation/read.ts';
-import { type FlowDesign, findLease, listExpressions, listTerms } from '../notation/syntax.ts';
+import type { FlowDesign } from '../notation/syntax.ts';
 import { createBrief } from '../problem/brief.ts';
 import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
 import {

@@ -3,7 +3,8 @@
  * safeguard, which the design may or may not need. `index.ts` finds out which.
  */
 import { findEnclosingFlow } from '../notation/names.ts';
-import { type Flow, type FlowDesign, flattenStatements, type Statement } from '../notation/syntax.ts';
+import { flattenStatements } from '../notation/queries.ts';
+import type { Flow, FlowDesign, Statement } from '../notation/syntax.ts';
 import { COMMENT } from '../notation/tokens.ts';
 
 export interface WhatIf {

@@ -17,7 +17,7 @@ import { ruleOutFailovers } from '../interpreter/replication.ts';
 import type { InternedRun } from '../interpreter/run.ts';
 import { EndlessWorkError, getLastState } from '../interpreter/sequential.ts';
 import { compileDesign, createRaceVerdict } from '../judge.ts';
-import { listExpressions, listTerms } from '../notation/syntax.ts';
+import { listExpressions, listTerms } from '../notation/queries.ts';
 import { createSearchBudget } from '../problem/budget.ts';
 import type { Rule, Scenario, Specification } from '../problem/specification.ts';
 import { listAllScenarios } from '../search/contention.ts';

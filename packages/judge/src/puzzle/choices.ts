@@ -8,7 +8,8 @@ import type { Machine } from '../interpreter/machine.ts';
 import type { Move } from '../interpreter/move.ts';
 import { getInstruction } from '../interpreter/program.ts';
 import { findClient, isAbandoned } from '../interpreter/run.ts';
-import { isTableStatement, type Statement } from '../notation/syntax.ts';
+import { isTableStatement } from '../notation/queries.ts';
+import type { Statement } from '../notation/syntax.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import type { AttackChoice } from './play.ts';
 

@@ -13,15 +13,8 @@ import { SIZE_UNITS } from '../catalog/index.ts';
 import { isInDax } from '../notation/aws/check.ts';
 import { isLocalTable } from '../notation/memory.ts';
 import { COPY_NUMBER_COLUMN } from '../notation/names.ts';
-import {
-  type Cache,
-  type Component,
-  type ComponentSize,
-  type FlowDesign,
-  getPartitionKey,
-  type Index,
-  type Table,
-} from '../notation/syntax.ts';
+import { getPartitionKey } from '../notation/queries.ts';
+import type { Cache, Component, ComponentSize, FlowDesign, Index, Table } from '../notation/syntax.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { type AddNote, joinParts, quote, type ReadbackSentence } from './sentence.ts';
 import { describeCondition, describeRow, describeValue, type Scope } from './values.ts';

@@ -7,13 +7,8 @@
 import { joinWithOr } from '@quorum/util';
 import { findContract } from '../catalog/contracts.ts';
 import { findCache, getTable, listCacheChain, listReads } from '../notation/names.ts';
-import {
-  type Flow,
-  type FlowDesign,
-  flattenStatements,
-  isTableStatement,
-  type Statement,
-} from '../notation/syntax.ts';
+import { flattenStatements, isTableStatement } from '../notation/queries.ts';
+import type { Flow, FlowDesign, Statement } from '../notation/syntax.ts';
 import type { Brief } from '../problem/brief.ts';
 import { quote } from './sentence.ts';
 

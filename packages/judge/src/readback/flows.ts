@@ -12,16 +12,14 @@ import {
 } from '../notation/branches.ts';
 import { findRoutingKey, isLocalComponent, listLocalUses, runsOnEveryInstance } from '../notation/memory.ts';
 import { findStore, getComponent, listColumns, listNewNames } from '../notation/names.ts';
+import { flattenStatements, isTableStatement, toRowQuery } from '../notation/queries.ts';
 import {
   FAILED_STATUS,
   type Flow,
   type FlowDesign,
-  flattenStatements,
-  isTableStatement,
   RETRY_STATUS,
   type Statement,
   type StatementOf,
-  toRowQuery,
 } from '../notation/syntax.ts';
 import type { Brief } from '../problem/brief.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';

@@ -4,15 +4,13 @@ import { isEqual, partition } from 'es-toolkit';
 import { findContract, findLag } from '../catalog/contracts.ts';
 import { findStatementPath, isConditionalWrite, listBreakableKeys } from '../notation/access.ts';
 import { findCache, getTable } from '../notation/names.ts';
+import { findConflictKey, listConjuncts, raisesErrors } from '../notation/queries.ts';
 import {
   type Condition,
   type FlowDesign,
-  findConflictKey,
   LEASES_TABLE,
-  listConjuncts,
   type Order,
   type Output,
-  raisesErrors,
   type StatementOf,
   type TableStatement,
   type UniqueKey,

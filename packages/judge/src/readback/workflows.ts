@@ -1,6 +1,7 @@
 /** Puts what only durable workflows have into words. It must agree with `interpreter/workflows.ts`. */
 import { joinWithAnd } from '@quorum/util';
-import { type FlowDesign, findWorkflow, type StatementOf, type Workflow } from '../notation/syntax.ts';
+import { findWorkflow } from '../notation/queries.ts';
+import type { FlowDesign, StatementOf, Workflow } from '../notation/syntax.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { joinParts, quote } from './sentence.ts';
 import type { Action } from './statements.ts';

@@ -4,7 +4,7 @@ import type { Program } from '../interpreter/program.ts';
 import { listLookupColumns } from '../notation/access.ts';
 import { type Lineage, traceLineage } from '../notation/lineage.ts';
 import { getTable, listStatements } from '../notation/names.ts';
-import { flattenStatements, isTableStatement } from '../notation/syntax.ts';
+import { flattenStatements, isTableStatement } from '../notation/queries.ts';
 import { getPromiseDays, type Scenario } from '../problem/specification.ts';
 import { getModel } from '../problem/text/model.ts';
 import { listScenarios } from '../problem/text/scenarios.ts';

@@ -4,7 +4,8 @@ import { findLag } from '../catalog/contracts.ts';
 import type { Move } from '../interpreter/move.ts';
 import { findLaggingReads, type Program } from '../interpreter/program.ts';
 import { isUndecidable } from '../interpreter/sequential.ts';
-import { type FlowDesign, type StatementOf, toRowQuery } from '../notation/syntax.ts';
+import { toRowQuery } from '../notation/queries.ts';
+import type { FlowDesign, StatementOf } from '../notation/syntax.ts';
 import type { Scenario } from '../problem/specification.ts';
 import type { Violation } from './index.ts';
 

@@ -6,16 +6,15 @@ import type { Move, State } from '../interpreter/move.ts';
 import type { InternedRun } from '../interpreter/run.ts';
 import { getTable } from '../notation/names.ts';
 import {
-  type Flow,
-  type FlowDesign,
   flattenStatements,
   hasNow,
   listAssignments,
   listExpressions,
   listFlowConditions,
-  listOperands,
   listTerms,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Flow, FlowDesign } from '../notation/syntax.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 
 /** Whether flows only send messages and step counters that nothing tests, so that every round takes the same path. */
 function areCountingBlindly(design: FlowDesign, flows: readonly Flow[]): boolean {

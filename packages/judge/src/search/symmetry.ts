@@ -7,9 +7,6 @@ import { isCode } from '../notation/ids.ts';
 import { traceLineage } from '../notation/lineage.ts';
 import { listStatements } from '../notation/names.ts';
 import {
-  type Expression,
-  type Flow,
-  type FlowDesign,
   flattenExpression,
   flattenStatements,
   isChoice,
@@ -17,7 +14,8 @@ import {
   listExpressions,
   listFlowConditions,
   listOrderComparisons,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Expression, Flow, FlowDesign } from '../notation/syntax.ts';
 import { CLIENT_SUFFIX } from '../problem/history.ts';
 import type { Scenario, Script } from '../problem/specification.ts';
 

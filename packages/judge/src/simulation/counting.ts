@@ -1,12 +1,12 @@
 import {
-  type Flow,
   flattenStatements,
   isTableStatement,
   listAssignments,
   listFlowConditions,
-  listOperands,
   listTerms,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Flow } from '../notation/syntax.ts';
+import { listOperands } from '../problem/text/syntax.ts';
 
 /**
  * Whether some flows test a value that they also compute, as a loop with a limit does. Such a loop may be counting toward

@@ -1,4 +1,7 @@
-/** What the judge answers. The field names appear in the JSON output and in stored submissions. */
+/**
+ * What the judge answers. The field names appear in the JSON output and in stored submissions. A stored verdict is never
+ * rewritten, so a field that an earlier judge didn't produce is optional.
+ */
 
 import type { NotationError } from '../notation/syntax.ts';
 import type { CauseKind } from './bugs.ts';
@@ -42,19 +45,19 @@ export interface Verdict {
   /** The test that failed or could not be completed. */
   readonly test: TestName | null;
   readonly passedTests: readonly TestName[];
-  /** For a rejection by the Races test, a sentence such as "It takes one crash to trigger this bug." Older stored verdicts have none. */
+  /** For a rejection by the Races test, a sentence such as "It takes one crash to trigger this bug." */
   readonly trigger?: string;
   /** One sentence that says what happened, in the problem's terms. It never gives the fix. */
   readonly headline: string;
-  /** For a broken rule, the headline in parts, and what the rule expected. Older stored verdicts have none. */
+  /** For a broken rule, the headline in parts, and what the rule expected. */
   readonly summary?: FailureSummary;
-  /** For a rejection by the Races test, the title of the problem's scenario. Older stored verdicts have none. */
+  /** For a rejection by the Races test, the title of the problem's scenario. */
   readonly scenario?: string;
   /** The requirement that was broken, as the problem states it. */
   readonly requirement: string | null;
-  /** The broad class of a rejection. In older stored verdicts, it is missing or a guess, so never show it. */
+  /** The broad class of a rejection. An earlier judge guessed it, so never show it. */
   readonly mistake?: DesignMistake;
-  /** The cause of a rejection, if the judge identified it. Older stored verdicts have none for Paths and Races. */
+  /** The cause of a rejection, if the judge identified it. */
   readonly causeKind?: CauseKind;
   /**
    * Why the design was rejected. For Races, this is the shortest sequence of events that breaks the requirement, without
@@ -84,9 +87,9 @@ export interface Verdict {
   readonly components: readonly ComponentUsage[];
   /** The parts of the problem that this verdict says nothing about. */
   readonly notJudged: readonly string[];
-  /** How far the Races test searched. It is null unless that test passed. Older stored verdicts have none. */
+  /** How far the Races test searched. It is null unless that test passed. */
   readonly bounds?: SearchBounds | null;
-  /** What can go wrong, but is no reason to reject the design. Only older stored verdicts lack the list. */
+  /** What can go wrong, but is no reason to reject the design. */
   readonly warnings?: readonly VerdictWarning[];
 }
 
@@ -110,7 +113,7 @@ export interface Saturation {
   readonly factor: number;
   /** A noun phrase, such as "the hottest row of `stock`". */
   readonly limitedBy: string;
-  /** The services that state no size, if the factor assumes that they grow. Older stored verdicts have no list. */
+  /** The services that state no size, if the factor assumes that they grow. */
   readonly growingServices?: readonly string[];
 }
 
@@ -224,9 +227,9 @@ export interface CounterexampleStep {
   readonly line?: number;
   /** Marks the step at which things went wrong, with a sentence that says how. At most one step has it. */
   readonly cause?: string;
-  /** Marks the few steps of a race that explain its `cause`. Older stored verdicts have none. */
+  /** Marks the few steps of a race that explain its `cause`. */
   readonly isDecisive?: boolean;
-  /** Marks a step that those around it make plain, such as a commit, so that a list can skip it. Older stored verdicts have none. */
+  /** Marks a step that those around it make plain, such as a commit, so that a list can skip it. */
   readonly isImplied?: boolean;
   /** What a decisive step read or wrote, such as `door = 1`. */
   readonly values?: string;
@@ -277,10 +280,7 @@ export interface ComponentUsage {
    * is about its hottest key, and is null if that is far from its limit.
    */
   readonly utilization: number | null;
-  /**
-   * For a component that is billed by use, what it does at the peak, such as `1,200 writes per second and 40 GB stored`.
-   * Older stored verdicts have none.
-   */
+  /** For a component that is billed by use, what it does at the peak, such as `1,200 writes per second and 40 GB stored`. */
   readonly billedUse?: string;
 }
 

@@ -5,10 +5,10 @@ import { eq, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
   bindSqlInteger,
-  buildBatchInsert,
   buildBatchTableSql,
   defineTables,
   getUpsertIncomingValue,
+  insertBatchInto,
   prepareBatchQuery,
   sqlGreatest,
   sqlLeast,
@@ -55,7 +55,7 @@ type CountedReview = Pick<ReviewRow, 'learner' | 'day' | 'at' | 'points' | 'scor
 const addToTotals = prepareBatchQuery((db) => {
   const { activity } = activityTables(db);
   const { answers, right, points, firstAnswerAt, lastAnswerAt } = activity;
-  return buildBatchInsert(db, activity).onConflictDoUpdate({
+  return insertBatchInto(db, activity).onConflictDoUpdate({
     target: [activity.learner, activity.day],
     set: {
       answers: sql`${answers} + ${getUpsertIncomingValue(answers)}`,

@@ -1,12 +1,12 @@
 import { and, eq, getTableColumns, gt, lte } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
-  buildBatchInsert,
   type Database,
   defineTables,
   equalsPlaceholder,
   fetchFirstRow,
   getUpsertIncomingValue,
+  insertBatchInto,
   placeholderFor,
   prepareBatchQuery,
   prepareQuery,
@@ -53,7 +53,7 @@ export const cardTables = defineTables((schema) => {
 const upsertCards = prepareBatchQuery((db) => {
   const { cards } = cardTables(db);
   const { learner, question, ...valueColumns } = getTableColumns(cards);
-  return buildBatchInsert(db, cards).onConflictDoUpdate({
+  return insertBatchInto(db, cards).onConflictDoUpdate({
     target: [learner, question],
     set: Object.fromEntries(
       Object.entries(valueColumns).map(([name, column]) => [name, getUpsertIncomingValue(column)]),

@@ -8,10 +8,10 @@ import { DAY_MS } from '@quorum/util';
 import { getTableColumns, sql } from 'drizzle-orm';
 import { lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
-  buildBatchInsert,
   buildBatchTableSql,
   fetchFirstRowOrThrow,
   inlineSqlNumber,
+  insertBatchInto,
   pipelineQueries,
   prepareBatchQuery,
   type Transaction,
@@ -167,7 +167,7 @@ async function decideOutcomes(tx: Transaction, batch: readonly AnswerSubmission[
 
 const insertReviews = prepareBatchQuery((db) => {
   const { reviews } = reviewTables(db);
-  return buildBatchInsert(db, reviews).returning({ id: reviews.id, learner: reviews.learner });
+  return insertBatchInto(db, reviews).returning({ id: reviews.id, learner: reviews.learner });
 });
 
 async function writeOutcomes(tx: Transaction, outcomes: readonly Outcome[]): Promise<RecordAnswerResult[]> {

@@ -287,7 +287,7 @@ export function createDeliveryRepository(database: Database) {
      * Lists a platform's unanswered deliveries in arrival order. Deliveries over a day old, on any platform,
      * are deleted and counted in `dropped`.
      */
-    async listPending(
+    async pruneAndListPending(
       platform: ChatUser['platform'],
       now: number,
     ): Promise<{ readonly rows: readonly PendingChatDelivery[]; readonly dropped: number }> {

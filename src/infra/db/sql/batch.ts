@@ -57,7 +57,7 @@ export function buildBatchTableSql(
 }
 
 /** Builds an insert of the batch's rows, in order. The engine generates `id`. An `onConflict` clause may follow. */
-export function buildBatchInsert<Table extends PgTable>(db: DatabaseConnection, table: Table) {
+export function insertBatchInto<Table extends PgTable>(db: DatabaseConnection, table: Table) {
   const { id: _id, ...columns }: BatchColumns = getTableColumns(table);
   const values = Object.fromEntries(
     Object.keys(columns).map((name) => [name, sql`batch.${sql.identifier(name)}`]),

@@ -5,12 +5,7 @@ import { DISCORD_LIMITS } from '../../../../adapters/discord/limits.ts';
 import type { CommandSpec } from '../../../../src/chat/adapter.ts';
 import type { Reply } from '../../../../src/chat/index.ts';
 import { privateReply, reply, text } from '../../../../src/chat/index.ts';
-import {
-  type AdapterUnderTest,
-  createUpload,
-  describeAdapterContract,
-  type VisibleMessage,
-} from '../../../contracts/adapter.ts';
+import { type AdapterUnderTest, describeAdapterContract } from '../../../contracts/adapter.ts';
 import { describeThreadContract, INTERVIEW_CONTRACTS } from '../../../contracts/threads.ts';
 import type { OpenInteraction } from '../../../support/discord/entities.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../../support/discord/index.ts';
@@ -25,6 +20,7 @@ import {
   setUpDiscordTest,
   waitBriefly,
 } from '../../../support/discord/scripted-bot.ts';
+import { createUpload, type VisibleMessage } from '../../../support/platforms/test-chat.ts';
 import { containsText, REAL_PLATFORM_DEADLINE_MS } from '../../../support/runner/wait.ts';
 import { createImageBlock } from '../../../support/slack/scripted-bot.ts';
 

@@ -12,8 +12,10 @@ import {
   type Reply,
   text,
 } from '../../../../src/chat/index.ts';
-import { createEchoBot, describeAdapterContract, type VisibleMessage } from '../../../contracts/adapter.ts';
+import { describeAdapterContract } from '../../../contracts/adapter.ts';
 import { describeThreadContract, INTERVIEW_CONTRACTS } from '../../../contracts/threads.ts';
+import { createEchoBot } from '../../../support/platforms/echo.ts';
+import type { VisibleMessage } from '../../../support/platforms/test-chat.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 import { containsText, REAL_PLATFORM_DEADLINE_MS } from '../../../support/runner/wait.ts';
 import type { SlackTestChat, SlackTestUser } from '../../../support/slack/driver.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { SLOW_REPLY_NOTE } from '../../../../adapters/slack/status.ts';
 import { buttons, privateReply, type Reply, text } from '../../../../src/chat/index.ts';
-import type { VisibleMessage } from '../../../contracts/adapter.ts';
+import type { VisibleMessage } from '../../../support/platforms/test-chat.ts';
 import { containsText } from '../../../support/runner/wait.ts';
 import type { SlackTestChat } from '../../../support/slack/driver.ts';
 import { createImageBlock, createScriptedSlackBot } from '../../../support/slack/scripted-bot.ts';

@@ -10,7 +10,7 @@ import { type ClusterCoordination, createSingleProcessCluster } from '../../../.
 import { createNonDurableInbox, type UnansweredChatEvent } from '../../../../src/chat/inbox.ts';
 import { getChatEventKey, reply, text } from '../../../../src/chat/index.ts';
 import { createInbox } from '../../../../src/pipeline/inbox.ts';
-import { createEchoBot } from '../../../contracts/echo.ts';
+import { createEchoBot } from '../../../support/platforms/echo.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 import { followEventStream } from '../../../support/web/web-event-stream.ts';
 import { startTestWebApp, type TestWebAppOptions } from '../../../support/web/web-server.ts';

@@ -7,7 +7,7 @@ import { explainListenError } from '../../../../adapters/web/listen-error.ts';
 import type { SignedForm, WebChatMessage } from '../../../../adapters/web/wire.ts';
 import type { Bot, PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { type Form, privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
-import { createEchoBot } from '../../../contracts/adapter.ts';
+import { createEchoBot } from '../../../support/platforms/echo.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 /** Tests the web app's HTTP endpoints from a client's point of view, including hostile clients. */

@@ -9,9 +9,9 @@ import { type AssistantTokens, toAssistantUser } from '../../../../src/chat/assi
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { reply, text } from '../../../../src/chat/index.ts';
 import { createAssistantTokens } from '../../../../src/features/account/index.ts';
-import { createEchoBot } from '../../../contracts/adapter.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { eraseData, linkAccounts } from '../../../support/group/steps.ts';
+import { createEchoBot } from '../../../support/platforms/echo.ts';
 import {
   connectAssistant,
   createHttpTransport,

@@ -2,12 +2,12 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import type { Messenger } from '../../../../src/chat/adapter.ts';
 import { type Platform, toPlainText } from '../../../../src/chat/index.ts';
-import type { TestChat, TestChatUser } from '../../../contracts/adapter.ts';
 import { createRecordingLog } from '../../../support/app/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { TestGroup } from '../../../support/group/index.ts';
 import { play } from '../../../support/group/steps.ts';
 import { platformStarters } from '../../../support/platforms/platforms.ts';
+import type { TestChat, TestChatUser } from '../../../support/platforms/test-chat.ts';
 
 /** It is Thursday, 07:00 in New York, three days before daylight saving time begins. */
 const START = '2027-03-11T12:00Z';

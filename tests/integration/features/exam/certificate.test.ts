@@ -15,13 +15,13 @@ import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/cer
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
 import { examImageJob } from '../../../../src/features/exam/jobs.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/render.ts';
-import { PIXEL_PNG } from '../../../contracts/echo.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { qualifyForCertificate } from '../../../support/exam/exam.ts';
 import { openExamGroup } from '../../../support/exam/examinees.ts';
 import type { GroupOptions } from '../../../support/group/index.ts';
 import { play } from '../../../support/group/steps.ts';
+import { PIXEL_PNG } from '../../../support/platforms/echo.ts';
 import { getQuorumMain } from '../../../support/processes/process.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 import { verifyCredentialIndependently } from './independent-verifier.ts';

@@ -2,7 +2,6 @@ import { HOUR_MS } from '@quorum/util';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { createBot } from '../../../../src/pipeline/index.ts';
-import type { TestChat } from '../../../contracts/adapter.ts';
 import { confirmEnd } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { openStore } from '../../../support/database/engine.ts';
@@ -24,6 +23,7 @@ import {
 } from '../../../support/models/llm-server.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 import { platformStarters } from '../../../support/platforms/platforms.ts';
+import type { TestChat } from '../../../support/platforms/test-chat.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 import type { SlackTestUser } from '../../../support/slack/driver.ts';
 

@@ -3,12 +3,12 @@ import { FREQUENCY_SCORES, scoreFrequency } from '../../../../src/content/freque
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { drawProblem } from '../../../../src/features/interview/flows/choose-problem.ts';
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
-import type { TestChat, VisibleMessage } from '../../../contracts/adapter.ts';
 import { getProblem, startFromLobby } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { play, startInterview } from '../../../support/group/steps.ts';
 import { platformStarters } from '../../../support/platforms/platforms.ts';
+import type { TestChat, VisibleMessage } from '../../../support/platforms/test-chat.ts';
 import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../../support/web/web-driver.ts';
 
 let group: TestGroup;

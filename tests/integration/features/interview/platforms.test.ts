@@ -15,7 +15,6 @@ import { bookTime } from '../../../../src/features/interview/rules/lobby-rules.t
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import { createInbox } from '../../../../src/pipeline/inbox.ts';
 import { serializeBlocks } from '../../../../src/pipeline/reply-serialization.ts';
-import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
 import { createRecordingLog } from '../../../support/app/daily.ts';
 import { BOOKING_DRAWING } from '../../../support/app/drawings.ts';
 import {
@@ -30,6 +29,7 @@ import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
 import { connectScriptedModel } from '../../../support/models/llm-server.ts';
 import { press, run, waitForChange } from '../../../support/platforms/guest-bot.ts';
+import type { TestChatUser, TestUpload, VisibleMessage } from '../../../support/platforms/test-chat.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
 import { signInAsGuest } from './guests.ts';

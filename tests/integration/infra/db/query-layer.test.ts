@@ -3,10 +3,10 @@ import { sql } from 'drizzle-orm';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import {
-  buildBatchInsert,
   type Database,
   defineTables,
   equalsPlaceholder,
+  insertBatchInto,
   pipelineQueries,
   prepareBatchQuery,
   prepareQuery,
@@ -26,7 +26,7 @@ const noteTables = defineTables(({ table, integer, real, text, json }) => ({
     tags: json<string[]>(),
   }),
 }));
-const insertNotes = prepareBatchQuery((db) => buildBatchInsert(db, noteTables(db).notes));
+const insertNotes = prepareBatchQuery((db) => insertBatchInto(db, noteTables(db).notes));
 const selectNote = prepareQuery((db) => {
   const { notes } = noteTables(db);
   return db.select().from(notes).where(equalsPlaceholder(notes.key));

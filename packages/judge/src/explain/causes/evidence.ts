@@ -13,8 +13,8 @@ import {
   listExpressions,
   listReferences,
   listTestedColumns,
-  type StatementOf,
-} from '../../notation/syntax.ts';
+} from '../../notation/queries.ts';
+import type { StatementOf } from '../../notation/syntax.ts';
 import type { Fields, Rule } from '../../problem/specification.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import type { Relevance } from '../relevance.ts';

@@ -2,7 +2,8 @@ import { isEqual } from 'es-toolkit';
 import { REPEATED_ROW } from '../../interpreter/repeated-rows.ts';
 import { findLandingTime, isAbandoned } from '../../interpreter/run.ts';
 import { isLocalTable } from '../../notation/memory.ts';
-import { flattenStatements, listAssignments, type Statement } from '../../notation/syntax.ts';
+import { flattenStatements, listAssignments } from '../../notation/queries.ts';
+import type { Statement } from '../../notation/syntax.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
 import {

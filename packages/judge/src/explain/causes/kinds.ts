@@ -4,15 +4,12 @@ import { findLag } from '../../catalog/contracts.ts';
 import { listManualFills } from '../../notation/manual-caches.ts';
 import { findCache, findStore } from '../../notation/names.ts';
 import {
-  type Flow,
-  type FlowDesign,
   flattenStatements,
   isTableStatement,
   listAssignments,
   listReferences,
-  type Statement,
-  type StatementOf,
-} from '../../notation/syntax.ts';
+} from '../../notation/queries.ts';
+import type { Flow, FlowDesign, Statement, StatementOf } from '../../notation/syntax.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import type { DesignMistake, TestFailure } from '../../verdict/index.ts';
 import type { StatementEvent, TraceEvent } from '../trace.ts';

@@ -8,7 +8,7 @@ import {
   isTableStatement,
   listExpressions,
   listReferences,
-} from '../../notation/syntax.ts';
+} from '../../notation/queries.ts';
 import { readsFrom } from '../relevance.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
 import { describeUnindexedRow } from '../unindexed-rows.ts';

@@ -7,8 +7,8 @@ import {
   listAssignments,
   listConjuncts,
   listReferences,
-  type Statement,
-} from '../../notation/syntax.ts';
+} from '../../notation/queries.ts';
+import type { Statement } from '../../notation/syntax.ts';
 import { readsFrom } from '../relevance.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
 import {

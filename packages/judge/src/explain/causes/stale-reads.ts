@@ -2,7 +2,7 @@ import { isEqual, partition } from 'es-toolkit';
 import { isInDax } from '../../notation/aws/check.ts';
 import { listManualFills } from '../../notation/manual-caches.ts';
 import { findStore, listCacheChain } from '../../notation/names.ts';
-import { isTableStatement, listAssignments, listTestedColumns } from '../../notation/syntax.ts';
+import { isTableStatement, listAssignments, listTestedColumns } from '../../notation/queries.ts';
 import { findStalePlainRead } from '../../search/plain-reads.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import { readsFrom } from '../relevance.ts';

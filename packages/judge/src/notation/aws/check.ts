@@ -4,15 +4,13 @@ import type { Brief } from '../../problem/brief.ts';
 import { TIMING } from '../../problem/timing.ts';
 import { listLocalUses } from '../memory.ts';
 import { findStore, listStatements } from '../names.ts';
+import { findFixedDelay, flattenStatements, receivesFrom } from '../queries.ts';
 import {
   type Component,
   type Flow,
   type FlowDesign,
-  findFixedDelay,
-  flattenStatements,
   type Mistake,
   RETRY_STATUS,
-  receivesFrom,
   type Statement,
 } from '../syntax.ts';
 import { ignoresRepeats } from './deduplication.ts';

@@ -5,18 +5,8 @@
 import type { Brief } from '../../problem/brief.ts';
 import { findTransaction } from '../branches.ts';
 import { findTable, listStatements } from '../names.ts';
-import {
-  type Expression,
-  type Flow,
-  type FlowDesign,
-  findTtl,
-  flattenStatements,
-  listAssignments,
-  listConjuncts,
-  listExpressions,
-  RETRY_STATUS,
-  type Statement,
-} from '../syntax.ts';
+import { findTtl, flattenStatements, listAssignments, listConjuncts, listExpressions } from '../queries.ts';
+import { type Expression, type Flow, type FlowDesign, RETRY_STATUS, type Statement } from '../syntax.ts';
 
 const DEDUPLICATION_SECONDS = 300;
 

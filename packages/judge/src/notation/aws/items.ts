@@ -6,18 +6,15 @@
 import { cloneDeepWith, partition } from 'es-toolkit';
 import { findStatementPath } from '../access.ts';
 import { findTable, listColumns } from '../names.ts';
-import {
-  type Assignment,
-  type Condition,
-  type Expression,
-  type FlowDesign,
-  isTableStatement,
-  listConjuncts,
-  listReferences,
-  mapStatements,
-  type Statement,
-  type StatementOf,
-  type Table,
+import { isTableStatement, listConjuncts, listReferences, mapStatements } from '../queries.ts';
+import type {
+  Assignment,
+  Condition,
+  Expression,
+  FlowDesign,
+  Statement,
+  StatementOf,
+  Table,
 } from '../syntax.ts';
 
 /** DynamoDB's `<>` holds for a missing attribute, and no other comparison does. */

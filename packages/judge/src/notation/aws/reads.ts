@@ -4,22 +4,16 @@ import type { Brief } from '../../problem/brief.ts';
 import { type AccessPath, implies, listBounds, listPathBounds, listPaths, rankPath } from '../access.ts';
 import { endsFlow, listBranches } from '../branches.ts';
 import { findKnownNames, findStore, findTable, listStatements } from '../names.ts';
-import { getEntryCondition } from '../sparse-indexes.ts';
 import {
-  type Condition,
-  type Expression,
-  type Flow,
-  type FlowDesign,
   flattenStatements,
   listConjuncts,
   listExpressions,
   listReferences,
   listTestedColumns,
-  type Mistake,
-  type Statement,
-  type StatementOf,
   sendsNames,
-} from '../syntax.ts';
+} from '../queries.ts';
+import { getEntryCondition } from '../sparse-indexes.ts';
+import type { Condition, Expression, Flow, FlowDesign, Mistake, Statement, StatementOf } from '../syntax.ts';
 
 type Read = StatementOf<'select'>;
 

@@ -1,16 +1,9 @@
 /** Rewrites the lines that use the words of `spellings.ts` in the notation, before they are parsed. Others stay as they are. */
 import { formatTruncatedInlineCode } from '@quorum/util';
 import { isEqual, uniq } from 'es-toolkit';
+import { isInCase, type Line, splitIntoLines } from '../lines.ts';
 import { type AwsNote, type AwsProduct, COMPONENT_TYPES, type Mistake } from '../syntax.ts';
-import {
-  isInCase,
-  isWord,
-  joinTokens,
-  type Line,
-  MAX_TOKENS_PER_LINE,
-  splitIntoLines,
-  type Token,
-} from '../tokens.ts';
+import { isWord, joinTokens, MAX_TOKENS_PER_LINE, type Token } from '../tokens.ts';
 import { compilePattern, listNames, matchStart } from './patterns.ts';
 import { PRODUCTS, SETTINGS, type Spelling, STATEMENTS, TRIGGERS } from './spellings.ts';
 

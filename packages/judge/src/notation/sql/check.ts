@@ -2,15 +2,11 @@
 import { joinWithAnd } from '@quorum/util';
 import { isEqual, xor } from 'es-toolkit';
 import { getSize } from '../../catalog/index.ts';
+import { listOperands } from '../../problem/text/syntax.ts';
 import { listEqualities, listUniqueColumns } from '../access.ts';
 import { listInTransaction } from '../branches.ts';
 import { findStore, findTable, listColumns, listStatements } from '../names.ts';
 import {
-  type Assignment,
-  type Expression,
-  type Finding,
-  type FlowDesign,
-  type ForeignKey,
   findTtl,
   flattenStatements,
   getPartitionKey,
@@ -18,11 +14,17 @@ import {
   listAssignments,
   listConjuncts,
   listExpressions,
-  listOperands,
   listTerms,
-  type Statement,
-  type Table,
-  type TableStatement,
+} from '../queries.ts';
+import type {
+  Assignment,
+  Expression,
+  Finding,
+  FlowDesign,
+  ForeignKey,
+  Statement,
+  Table,
+  TableStatement,
 } from '../syntax.ts';
 
 type Messages = Generator<string | Finding>;

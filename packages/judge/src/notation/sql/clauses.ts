@@ -3,7 +3,8 @@ import { uniq } from 'es-toolkit';
 import { peekConsistency } from '../consistency.ts';
 import { readAssignment, readCount, readExpression, readWhere } from '../expressions.ts';
 import type { Assignment, Expression, Order, StatementOf } from '../syntax.ts';
-import { isWord, markAsSql, NotationSyntaxError, type TokenReader } from '../tokens.ts';
+import { NotationSyntaxError, type TokenReader } from '../token-reader.ts';
+import { isWord, markAsSql } from '../tokens.ts';
 import { readColumn } from './values.ts';
 
 /** Stands for a value of `VALUES` until the table's columns are known. */

@@ -1,14 +1,7 @@
 /** Splits lines into statements. */
-import {
-  ELSE_IF_WORDS,
-  isInCase,
-  isWord,
-  type Line,
-  markAsSql,
-  NotationSyntaxError,
-  opensBlock,
-  type Token,
-} from '../tokens.ts';
+import { ELSE_IF_WORDS, isInCase, type Line, opensBlock } from '../lines.ts';
+import { NotationSyntaxError } from '../token-reader.ts';
+import { isWord, markAsSql, type Token } from '../tokens.ts';
 
 export const startsWith = (line: Line | undefined, ...words: string[]): boolean =>
   isWord(line?.tokens[0], ...words);

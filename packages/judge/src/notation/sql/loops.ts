@@ -3,16 +3,11 @@
  * are independent. Any other goes through its rows in order.
  */
 import { omit, pick } from 'es-toolkit';
-import {
-  type Condition,
-  type Flow,
-  flattenStatements,
-  isTableStatement,
-  listConjuncts,
-  type Statement,
-  type Table,
-} from '../syntax.ts';
-import { isWord, type Line, NotationSyntaxError } from '../tokens.ts';
+import type { Line } from '../lines.ts';
+import { flattenStatements, isTableStatement, listConjuncts } from '../queries.ts';
+import type { Condition, Flow, Statement, Table } from '../syntax.ts';
+import { NotationSyntaxError } from '../token-reader.ts';
+import { isWord } from '../tokens.ts';
 import { lowerQuery, readQuery, type StatementReader } from './queries.ts';
 import { acceptWrite } from './writes.ts';
 

@@ -4,30 +4,32 @@
  */
 import { SECONDS_PER_DAY } from '@quorum/util';
 import { omit } from 'es-toolkit';
+import { listOperands } from '../../problem/text/syntax.ts';
 import { findStatementPath } from '../access.ts';
 import { formatExpression } from '../format.ts';
 import { isTimeOrderedId, listIds } from '../ids.ts';
 import { findStore, findTable, listStatements } from '../names.ts';
 import {
-  type Assignment,
-  type Condition,
-  type Expression,
-  type Flow,
-  type FlowDesign,
   hasSqlMeaning,
   isChoice,
   isTableStatement,
   listExpressions,
-  listOperands,
   listTerms,
   mapStatements,
-  type Output,
-  type Statement,
-  type StatementOf,
-  type Table,
-  type TableStatement,
+} from '../queries.ts';
+import type {
+  Assignment,
+  Condition,
+  Expression,
+  Flow,
+  FlowDesign,
+  Output,
+  Statement,
+  StatementOf,
+  Table,
+  TableStatement,
 } from '../syntax.ts';
-import { collectError, NotationSyntaxError } from '../tokens.ts';
+import { collectError, NotationSyntaxError } from '../token-reader.ts';
 import { addCast, hideIndex, toNumber, truncateTime } from './values.ts';
 
 /**

@@ -1,6 +1,7 @@
 /** The statements that only stored procedures have. */
 import { formatCondition, formatStep } from '../format.ts';
-import { type Expression, flattenStatements, isTableStatement, type Statement } from '../syntax.ts';
+import { flattenStatements, isTableStatement } from '../queries.ts';
+import type { Expression, Statement } from '../syntax.ts';
 import { isWord } from '../tokens.ts';
 import { assertOwnQualifiers } from './clauses.ts';
 import {

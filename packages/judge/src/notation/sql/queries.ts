@@ -5,30 +5,22 @@
 import { cloneDeepWith, isEqual, omit, uniq } from 'es-toolkit';
 import { acceptConsistency, acceptFinalConsistency, peekConsistency } from '../consistency.ts';
 import { readCondition, readCount, readExpression, readWhere } from '../expressions.ts';
+import { isInCase, type Line } from '../lines.ts';
+import { listReferences } from '../queries.ts';
 import {
   AGGREGATES,
   COMPARISON_OPERATORS,
   type Condition,
   type Consistency,
   type Expression,
-  listReferences,
   type Output,
   type Statement,
   type StatementBody,
   type StatementOf,
   type TableStatement,
 } from '../syntax.ts';
-import {
-  findWord,
-  isInCase,
-  isWord,
-  type Line,
-  markAsSql,
-  NotationSyntaxError,
-  type Slot,
-  type Token,
-  TokenReader,
-} from '../tokens.ts';
+import { NotationSyntaxError, type Slot, TokenReader } from '../token-reader.ts';
+import { findWord, isWord, markAsSql, type Token } from '../tokens.ts';
 import {
   acceptAllColumns,
   assertOwnQualifiers,

@@ -7,11 +7,6 @@ import { endsFlow, listBranches } from '../branches.ts';
 import { formatConflictTarget } from '../format.ts';
 import { findKnownNames, findStore, findTable, listColumns, listStatements } from '../names.ts';
 import {
-  type Assignment,
-  type Expression,
-  FAILED_STATUS,
-  type Flow,
-  type FlowDesign,
   flattenStatements,
   hasSqlMeaning,
   isTableStatement,
@@ -20,6 +15,13 @@ import {
   listResults,
   listTerms,
   mapStatements,
+} from '../queries.ts';
+import {
+  type Assignment,
+  type Expression,
+  FAILED_STATUS,
+  type Flow,
+  type FlowDesign,
   type NotationError,
   type Output,
   RETRY_STATUS,
@@ -29,7 +31,7 @@ import {
   type Table,
   type UniqueKey,
 } from '../syntax.ts';
-import { collectError, NotationSyntaxError } from '../tokens.ts';
+import { collectError, NotationSyntaxError } from '../token-reader.ts';
 import { DEFAULT_VALUE, UNNAMED_COLUMN } from './clauses.ts';
 import { applySqlMeaning, isNumberType } from './meaning.ts';
 import { addCast, CURRENT_TIMESTAMP, EXCLUDED_PREFIX } from './values.ts';

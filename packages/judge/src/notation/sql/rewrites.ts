@@ -1,5 +1,7 @@
 /** Explains the SQL that the judge has no statement for, with the learner's own line rewritten where that is mechanical. */
-import { findWord, isWord, joinTokens, type NotationSyntaxError, splitAt, type Token } from '../tokens.ts';
+
+import type { NotationSyntaxError } from '../token-reader.ts';
+import { findWord, isWord, joinTokens, splitAt, type Token } from '../tokens.ts';
 
 interface Explanation {
   readonly reason: string;

@@ -1,8 +1,9 @@
 /** What the statements of a flow have in common while they are read. */
 
 import { union } from 'es-toolkit';
+import type { Line } from '../lines.ts';
 import type { Condition, Output } from '../syntax.ts';
-import { isWord, type Line, type Token } from '../tokens.ts';
+import { isWord, type Token } from '../tokens.ts';
 
 /**
  * What `FOUND` refers to. A subquery runs as a step of its own, so it replaces an outcome that SQL would have kept, which

@@ -3,9 +3,10 @@
 import { pickTimeUnits, SECONDS_PER_DAY } from '@quorum/util';
 import { zip } from 'es-toolkit';
 import { peekConsistency } from '../consistency.ts';
+import { isNull } from '../queries.ts';
 import type { ComparisonOperator, Condition, Expression } from '../syntax.ts';
-import { isNull } from '../syntax.ts';
-import { isWord, markAsSql, type TokenReader } from '../tokens.ts';
+import type { TokenReader } from '../token-reader.ts';
+import { isWord, markAsSql } from '../tokens.ts';
 
 /** In an upsert, `excluded.column` is the value that the insert proposed. `resolve.ts` puts that value in its place. */
 export const EXCLUDED_PREFIX = 'excluded.';

@@ -3,20 +3,18 @@
  * no other request could tell the difference.
  */
 import { isEqual, partition, uniq } from 'es-toolkit';
+import { listOperands } from '../../problem/text/syntax.ts';
 import { readAssignment, readCount, readDuration, readWhere } from '../expressions.ts';
 import { formatCondition } from '../format.ts';
-import {
-  type Assignment,
-  type Condition,
-  type Expression,
-  listConjuncts,
-  listOperands,
-  listReferences,
-  type Statement,
-  type StatementBody,
-  type StatementOf,
-  type TableStatement,
-  usesFound,
+import { listConjuncts, listReferences, usesFound } from '../queries.ts';
+import type {
+  Assignment,
+  Condition,
+  Expression,
+  Statement,
+  StatementBody,
+  StatementOf,
+  TableStatement,
 } from '../syntax.ts';
 import { findWord } from '../tokens.ts';
 import {

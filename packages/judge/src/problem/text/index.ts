@@ -12,7 +12,7 @@
 import { formatRoundedCount, listCodeBlocks, normalizeText } from '@quorum/util';
 import { sortBy, uniq, uniqBy } from 'es-toolkit';
 import { type Completion, CURSOR_MARK } from '../../notation/complete.ts';
-import { collectError, NotationSyntaxError, type Slot } from '../../notation/tokens.ts';
+import { collectError, NotationSyntaxError, type Slot } from '../../notation/token-reader.ts';
 import { MAX_FOLLOW_UPS, type Specification } from '../specification.ts';
 import { compileProblem } from './compile.ts';
 import { ProblemModel } from './model.ts';

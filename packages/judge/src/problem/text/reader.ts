@@ -1,7 +1,8 @@
 /** Splits a problem's text into declarations, and reads the names, sentences and figures that they are made of. */
 import { formatRoundedCount, formatTruncatedInlineCode, pickTimeUnits, SECONDS_PER_DAY } from '@quorum/util';
 import { readDuration } from '../../notation/expressions.ts';
-import { type Slot, type Token, TokenReader } from '../../notation/tokens.ts';
+import { type Slot, TokenReader } from '../../notation/token-reader.ts';
+import type { Token } from '../../notation/tokens.ts';
 import type { Value } from '../history.ts';
 import { CLIENT_SUFFIX } from '../history.ts';
 import { START_TIME } from '../specification.ts';

@@ -3,14 +3,8 @@ import { formatThousands, joinWithAnd } from '@quorum/util';
 import { partition } from 'es-toolkit';
 import { getContract } from '../../catalog/contracts.ts';
 import { COMPONENT_SIZES, getSize } from '../../catalog/index.ts';
-import {
-  type Cache,
-  type Component,
-  type ComponentSize,
-  type FlowDesign,
-  getPartitionKey,
-  type Table,
-} from '../../notation/syntax.ts';
+import { getPartitionKey } from '../../notation/queries.ts';
+import type { Cache, Component, ComponentSize, FlowDesign, Table } from '../../notation/syntax.ts';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import {
   describeConstraints,

@@ -5,14 +5,16 @@ import { endsFlow } from '../../notation/branches.ts';
 import { isLocalComponent } from '../../notation/memory.ts';
 import { findCache, getComponent, listColumns, listNewNames } from '../../notation/names.ts';
 import {
-  FAILED_STATUS,
-  type Flow,
-  type FlowDesign,
   flattenStatements,
   isTableStatement,
   listAssignments,
   listConjuncts,
   listTestedColumns,
+} from '../../notation/queries.ts';
+import {
+  FAILED_STATUS,
+  type Flow,
+  type FlowDesign,
   RETRY_STATUS,
   type Statement,
   type StatementOf,

@@ -4,14 +4,8 @@ import { isEqual, partition } from 'es-toolkit';
 import { findLag } from '../../catalog/contracts.ts';
 import { listBreakableKeys } from '../../notation/access.ts';
 import { findCache, getTable } from '../../notation/names.ts';
-import {
-  type Assignment,
-  type Condition,
-  findConflictKey,
-  listConjuncts,
-  type StatementOf,
-  type TableStatement,
-} from '../../notation/syntax.ts';
+import { findConflictKey, listConjuncts } from '../../notation/queries.ts';
+import type { Assignment, Condition, StatementOf, TableStatement } from '../../notation/syntax.ts';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import { joinColumns } from '../data.ts';
 import { joinParts, type Part, quote } from '../sentence.ts';

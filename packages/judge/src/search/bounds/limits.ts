@@ -11,22 +11,24 @@ import { findStatementPath, listEqualities, listUniqueColumns } from '../../nota
 import { GENERATED, type Lineage } from '../../notation/lineage.ts';
 import { getTable, listColumns, listStatements } from '../../notation/names.ts';
 import {
-  type Condition,
-  type Expression,
-  type Flow,
-  type FlowDesign,
   flattenStatements,
   getPartitionKey,
   listAssignments,
   listConjuncts,
-  listOperands,
   listReferences,
   mapStatements,
-  type Statement,
-  type StatementOf,
-  type Table,
+} from '../../notation/queries.ts';
+import type {
+  Condition,
+  Expression,
+  Flow,
+  FlowDesign,
+  Statement,
+  StatementOf,
+  Table,
 } from '../../notation/syntax.ts';
 import type { Specification } from '../../problem/specification.ts';
+import { listOperands } from '../../problem/text/syntax.ts';
 
 /** Every scenario that has several rows exceeds this. */
 export const SCALED_ROWS = 1;

@@ -6,7 +6,8 @@
 import { findContract } from '../../catalog/contracts.ts';
 import { listEqualities, listUniqueColumns } from '../../notation/access.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
-import { type FlowDesign, mapStatements, type Statement, type StatementOf } from '../../notation/syntax.ts';
+import { mapStatements } from '../../notation/queries.ts';
+import type { FlowDesign, Statement, StatementOf } from '../../notation/syntax.ts';
 import type { Specification } from '../../problem/specification.ts';
 
 /** Lists the queries without an `order by` that can return several rows, from a store that may give them in any order. */

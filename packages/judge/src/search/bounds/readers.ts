@@ -13,18 +13,14 @@ import { endsFlow } from '../../notation/branches.ts';
 import { listManualFills } from '../../notation/manual-caches.ts';
 import { getTable, listCacheChain, listStatements } from '../../notation/names.ts';
 import {
-  type Condition,
-  type Flow,
-  type FlowDesign,
   findTtl,
   flattenStatements,
   isTableStatement,
   listExpressions,
   listReferences,
   receivesFrom,
-  type Statement,
-  type StatementOf,
-} from '../../notation/syntax.ts';
+} from '../../notation/queries.ts';
+import type { Condition, Flow, FlowDesign, Statement, StatementOf } from '../../notation/syntax.ts';
 import { READER } from '../../problem/history.ts';
 import {
   listRequestedOperations,

@@ -10,12 +10,7 @@ import { cloneDeepWith, maxBy, partition, sumBy, uniq } from 'es-toolkit';
 import { RETRY_DELAY_SECONDS } from '../../interpreter/frame.ts';
 import { GENERATED, type Lineage } from '../../notation/lineage.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
-import type { Condition } from '../../notation/syntax.ts';
 import {
-  type ComparisonOperator,
-  type Expression,
-  type Flow,
-  type FlowDesign,
   findFixedDelay,
   flattenStatements,
   isTableStatement,
@@ -25,8 +20,15 @@ import {
   listNonlinearParts,
   listReferences,
   listTerms,
-  MIRRORED_OPERATORS,
   receivesFrom,
+} from '../../notation/queries.ts';
+import type { Condition } from '../../notation/syntax.ts';
+import {
+  type ComparisonOperator,
+  type Expression,
+  type Flow,
+  type FlowDesign,
+  MIRRORED_OPERATORS,
 } from '../../notation/syntax.ts';
 import { type Scenario, type Specification, START_TIME } from '../../problem/specification.ts';
 import type { SimulationOptions } from '../../simulation/index.ts';

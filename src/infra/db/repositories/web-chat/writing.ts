@@ -55,7 +55,7 @@ export function createWebChatWriteMethods(
     and(gte(webChangeLog.sequence, seq), like(webChangeLog.data, `%"id":"${id}"%`));
 
   /** Changes the reply count on a thread's first message, and returns the log entries that show the new count. */
-  async function countReply(
+  async function updateReplyCount(
     tx: Transaction,
     { thread, onlyUserId }: WebMessageRow,
     change: 1 | -1,
@@ -97,7 +97,10 @@ export function createWebChatWriteMethods(
           );
           if (existing) return webMessageFromRow(existing);
           const row = toRow(randomBytes(9).toString('base64url'), head + 1, draft);
-          const [, threadUpdates] = await pipelineQueries([insertMessage(tx, row), countReply(tx, row, 1)]);
+          const [, threadUpdates] = await pipelineQueries([
+            insertMessage(tx, row),
+            updateReplyCount(tx, row, 1),
+          ]);
           const message = webMessageFromRow(row);
           await appendToWebChangeLog(tx, head, [toWebChangeLogEntry(message), ...threadUpdates]);
           // One random ID in 64 starts with an A, which spaces out the trimming without a counter.
@@ -154,7 +157,7 @@ export function createWebChatWriteMethods(
           await tx.update(webChangeLog).set({ event: 'blank', data: '' }).where(matchLogEntries(row));
           await appendToWebChangeLog(tx, head, [
             { event: 'gone', data: JSON.stringify({ ids: [id] }), channel, onlyUserId },
-            ...(await countReply(tx, row, -1)),
+            ...(await updateReplyCount(tx, row, -1)),
           ]);
         },
         { withoutFsync: true },

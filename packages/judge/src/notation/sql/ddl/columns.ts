@@ -1,7 +1,9 @@
 /** Parses the definition of a column, and changes to it. */
 import { readExpression } from '../../expressions.ts';
-import { type Expression, listTerms } from '../../syntax.ts';
-import { isWord, type Token, TokenReader } from '../../tokens.ts';
+import { listTerms } from '../../queries.ts';
+import type { Expression } from '../../syntax.ts';
+import { TokenReader } from '../../token-reader.ts';
+import { isWord, type Token } from '../../tokens.ts';
 import { isTimeType } from '../meaning.ts';
 import { CURRENT_TIMESTAMP } from '../values.ts';
 import { acceptConstraint, addConstraint, tryFormula } from './constraints.ts';

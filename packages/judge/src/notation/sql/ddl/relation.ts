@@ -1,6 +1,7 @@
 /** A table as the statements of a schema have built it so far, with whatever it has that the judge doesn't model. */
 import type { ColumnDefinition, Condition, Draft, Expression, Table } from '../../syntax.ts';
-import { isWord, NotationSyntaxError, type TokenReader } from '../../tokens.ts';
+import { NotationSyntaxError, type TokenReader } from '../../token-reader.ts';
+import { isWord } from '../../tokens.ts';
 
 /** What a design's flows do with one table. */
 export interface Usage {

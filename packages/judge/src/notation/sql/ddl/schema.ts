@@ -7,17 +7,10 @@
  */
 import { findClosestMatch } from '@quorum/util';
 import { pull, remove, sumBy } from 'es-toolkit';
+import type { Line } from '../../lines.ts';
 import type { Table } from '../../syntax.ts';
-import {
-  collectError,
-  findWord,
-  isWord,
-  type Line,
-  MAX_TOKENS_PER_LINE,
-  NotationSyntaxError,
-  type Token,
-  TokenReader,
-} from '../../tokens.ts';
+import { collectError, NotationSyntaxError, TokenReader } from '../../token-reader.ts';
+import { findWord, isWord, MAX_TOKENS_PER_LINE, type Token } from '../../tokens.ts';
 import { acceptValues, UNNAMED_COLUMN } from '../clauses.ts';
 import { readEnum, readLabel, readSequenceOptions } from './columns.ts';
 import { findIndex, readIndex } from './constraints.ts';

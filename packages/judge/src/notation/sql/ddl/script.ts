@@ -2,7 +2,9 @@
  * Takes the statements of a dump or a migration out of a design. They follow PostgreSQL's lexical rules, under which a
  * statement ends at its semicolon whatever its indentation, and a string can span lines.
  */
-import { isWord, type Line, TOKEN, type Token } from '../../tokens.ts';
+
+import type { Line } from '../../lines.ts';
+import { isWord, TOKEN, type Token } from '../../tokens.ts';
 
 const SQL_TOKEN = new RegExp(
   [

@@ -1,8 +1,10 @@
 /** Parses what follows the table's name in `CREATE TABLE` and `ALTER TABLE`. */
 import { cloneDeepWith, isEqual, union } from 'es-toolkit';
 import { readCount, readDuration } from '../../expressions.ts';
-import { type Draft, listTestedColumns, type Table } from '../../syntax.ts';
-import { isWord, MAX_TOKENS_PER_LINE, type TokenReader } from '../../tokens.ts';
+import { listTestedColumns } from '../../queries.ts';
+import type { Draft, Table } from '../../syntax.ts';
+import type { TokenReader } from '../../token-reader.ts';
+import { isWord, MAX_TOKENS_PER_LINE } from '../../tokens.ts';
 import { readColumnList } from '../clauses.ts';
 import { acceptConstraintName, readColumnChange, readColumnDefinition, type Types } from './columns.ts';
 import { acceptConstraint, findConstraint, readAttributes } from './constraints.ts';

@@ -1,11 +1,9 @@
 /** Turns the relations that a design's flows use into its tables, and reports the limitations that matter to those flows. */
 
 import { difference, isSubset, memoize, sortBy, uniq, xor } from 'es-toolkit';
+import { listOperands } from '../../../problem/text/syntax.ts';
+import type { Line } from '../../lines.ts';
 import {
-  type ColumnDefinition,
-  type Condition,
-  type Expression,
-  type FlowDesign,
   findTtl,
   flattenExpression,
   flattenStatements,
@@ -13,18 +11,24 @@ import {
   listAssignments,
   listComparisons,
   listExpressions,
-  listOperands,
   listOrderComparisons,
   listSortKeys,
   listStatementConditions,
   listTerms,
   listTestedColumns,
-  type Statement,
-  type Table,
-  type TableStatement,
   toRowQuery,
+} from '../../queries.ts';
+import type {
+  ColumnDefinition,
+  Condition,
+  Expression,
+  FlowDesign,
+  Statement,
+  Table,
+  TableStatement,
 } from '../../syntax.ts';
-import { isWord, type Line, NotationSyntaxError } from '../../tokens.ts';
+import { NotationSyntaxError } from '../../token-reader.ts';
+import { isWord } from '../../tokens.ts';
 import { DEFAULT_VALUE, UNNAMED_COLUMN } from '../clauses.ts';
 import { toSchemaString } from '../values.ts';
 import {

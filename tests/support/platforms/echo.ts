@@ -1,7 +1,7 @@
-import type { Bot } from '../../src/chat/adapter.ts';
-import { type FileConstraints, readTextAttachment } from '../../src/chat/attachments.ts';
-import type { AckMode, ChatEvent, Reply } from '../../src/chat/index.ts';
-import { buttons, code, footnote, heading, privateReply, reply, text } from '../../src/chat/index.ts';
+import type { Bot } from '../../../src/chat/adapter.ts';
+import { type FileConstraints, readTextAttachment } from '../../../src/chat/attachments.ts';
+import type { AckMode, ChatEvent, Reply } from '../../../src/chat/index.ts';
+import { buttons, code, footnote, heading, privateReply, reply, text } from '../../../src/chat/index.ts';
 
 export const NOTES_FILE_RULES: FileConstraints = { endings: ['.txt', '.md'], largest: 1000 };
 

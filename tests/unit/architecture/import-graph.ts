@@ -1,15 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { toPosixPath } from '../support/runner/paths.ts';
-
-/** Returns the project files that a file imports, including type imports, as paths from the root. */
-export function listLocalImports(root: string, file: string): readonly string[] {
-  const code = readFileSync(join(root, file), 'utf8');
-  return [...code.matchAll(/(?:from|import\() ?'(\.[^']+)'/g)].map(([, path]) =>
-    toPosixPath(join(dirname(file), path!)),
-  );
-}
-
 /** Returns the files that are part of an import cycle, using Tarjan's algorithm (1972). */
 export function findFilesInImportCycles(
   files: readonly string[],

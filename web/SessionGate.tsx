@@ -1,22 +1,22 @@
 import { lazy, useEffect, useMemo, useState } from 'react';
 import useSWRImmutable from 'swr/immutable';
 import { Link, useRoute } from 'wouter';
-import type { WebBootstrapResponse } from '../../adapters/web/wire.ts';
-import { PendingPage } from '../components/Page.tsx';
-import { ExampleOffer } from '../example/ExampleOffer.tsx';
-import { checkOpenAccount, updateStoredAccounts, useIsErased } from '../lib/account-changes.ts';
-import { savePendingDrafts } from '../lib/draft-sync.ts';
-import { requestJsonWithRetry, setExpectedUser } from '../lib/http.ts';
-import { type Session, SessionContext } from '../lib/session.ts';
-import { watchDeletedStories } from '../stories/deleted-stories.ts';
-import { AccountMenu } from './AccountMenu.tsx';
-import { JoinCard } from './JoinCard.tsx';
-import { LinkDialog } from './LinkDialog.tsx';
-import { Shell, ViewBoundary } from './Shell.tsx';
-import { Welcome } from './Welcome.tsx';
+import type { WebBootstrapResponse } from '../adapters/web/wire.ts';
+import { PendingPage } from './components/Page.tsx';
+import { ExampleOffer } from './example/ExampleOffer.tsx';
+import { checkOpenAccount, updateStoredAccounts, useIsErased } from './lib/account-changes.ts';
+import { savePendingDrafts } from './lib/draft-sync.ts';
+import { requestJsonWithRetry, setExpectedUser } from './lib/http.ts';
+import { type Session, SessionContext } from './lib/session.ts';
+import { AccountMenu } from './shell/AccountMenu.tsx';
+import { JoinCard } from './shell/JoinCard.tsx';
+import { LinkDialog } from './shell/LinkDialog.tsx';
+import { Shell, ViewBoundary } from './shell/Shell.tsx';
+import { Welcome } from './shell/Welcome.tsx';
+import { watchDeletedStories } from './stories/deleted-stories.ts';
 
-const ExampleShell = lazy(() => import('../example/ExampleShell.tsx'));
-const ErasedPage = lazy(() => import('./ErasedPage.tsx'));
+const ExampleShell = lazy(() => import('./example/ExampleShell.tsx'));
+const ErasedPage = lazy(() => import('./shell/ErasedPage.tsx'));
 
 /** How long an open page can go on showing an account that was erased somewhere else. */
 const ACCOUNT_CHECK_INTERVAL_MS = 5000;

@@ -6,7 +6,7 @@ import {
   PROBLEM_STATUS_LABELS,
 } from '../../src/features/design/browser.ts';
 import type { ProblemSummary } from '../../src/features/interview/api.ts';
-import { type Difficulty, DifficultyBadge } from '../components/DifficultyBadge.tsx';
+import { type Difficulty, DifficultyBadge } from './DifficultyBadge.tsx';
 
 const STATUS_STYLES = {
   'not-started': { tone: '', Icon: Circle },

@@ -7,16 +7,16 @@ import { fitDrawing } from '../../src/infra/render/drawing/fit.ts';
 import { measureBounds } from '../../src/infra/render/drawing/geometry.ts';
 import { FIGURE_WIDTH } from '../../src/infra/render/figure.ts';
 import { type Drawing, isDrawingEmpty } from '../../src/lib/drawing.ts';
+import { designApi } from '../api/design.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
-import { designApi } from '../design/api.ts';
 import { wrapText } from '../design/text-wrap.ts';
-import { interviewApi } from '../interviews/api.ts';
+import { DrawingBoard } from '../drawing/DrawingBoard.tsx';
+import { createElements } from '../drawing/elements.tsx';
 import { useElementSize } from '../lib/element-size.ts';
-import { AnswerFigure, useModelAnswer } from '../problems/AnswerFigure.tsx';
-import { DrawingBoard } from './DrawingBoard.tsx';
-import { createElements } from './elements.tsx';
+import { AnswerFigure, useModelAnswer } from './AnswerFigure.tsx';
 
 interface DrawingComparisonProps {
   readonly drawing: Drawing;
