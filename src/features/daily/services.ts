@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { AppLogger, Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
@@ -13,7 +14,7 @@ import type {
 } from '../../infra/db/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
-import type { AnswerPolicyStore, CourseServices } from '../course/index.ts';
+import type { AnswerPolicyViewStore, CourseServices } from '../course/index.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type {
   AnswerRepository,
@@ -51,8 +52,8 @@ export interface DailyStore extends OutboxStore, ExposureStore {
 
 /** The study plan builds on this feature, so what a reminder reads from it is described here. */
 export interface ReminderPlanSource {
-  /** Returns what is left of today's plan, in order, or `undefined` if the learner has no plan. */
-  listOpenTasks(
+  /** Saves today's plan, and returns what is left of it, in order, or `undefined` if the learner has no plan. */
+  savePlanAndListTasks(
     learner: Learner,
     now: number,
   ): Promise<
@@ -67,18 +68,23 @@ export interface ReminderPlanSource {
 
 /** What the personal daily question reads from the study plan. */
 export interface UnitQuestionSource {
-  /** Lists the unanswered questions of the learner's own unit, in order. There are none while their season runs. */
-  listNextUnitQuestions(learner: Learner, now: number): Promise<readonly Question[]>;
+  /**
+   * Saves today's plan, if the learner has one, and lists the unanswered questions of their own unit, in order. There are
+   * none while their season runs.
+   */
+  savePlanAndListQuestions(learner: Learner, now: number): Promise<readonly Question[]>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface DailyServices {
   readonly store: DailyStore &
-    AnswerPolicyStore &
+    AnswerPolicyViewStore &
     Pick<CourseServices['store'], 'pageViews' | 'practiceSessions'>;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly learning: LearningService;
+  /** The language model, if one is configured. A written answer offers its feedback. */
+  readonly model?: { readonly name: string };
   readonly planAdvisor: ReminderPlanSource & UnitQuestionSource & ReviewPuzzleSource;
   /** The other processes. It is absent when this is the only one. */
   readonly cluster?: ClusterCoordination;
@@ -102,3 +108,8 @@ export interface DailyPostingServices
   /** Whether so many posts are due that the messenger doesn't look up who has left. */
   readonly isRushed?: boolean;
 }
+
+/** What a view of a post gets, whether a request or the scheduler asks for it. */
+export type DailyViewServices = ReadOnly<DailyPostingServices>;
+export type DailyViewContext = ReadOnly<DailyContext>;
+export type DailyViewStore = DailyViewServices['store'];

@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
+import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
 import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -21,7 +22,7 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { DesignRepository, DesignServices, DesignSubmissionRepository } from '../design/index.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type { LearningService } from '../practice/index.ts';
-import type { RunViewStore } from '../run-view/index.ts';
+import type { RunStore } from '../run-view/index.ts';
 import type { Attendance, AttendanceRepository } from './store/attendance.ts';
 import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
 import type { InterviewRepository } from './store/interviews.ts';
@@ -31,7 +32,7 @@ import type { SketchRepository } from './store/sketches.ts';
 
 /** The repositories that this feature uses. */
 interface InterviewStore
-  extends RunViewStore,
+  extends RunStore,
     OutboxStore,
     Omit<TimezoneStore, 'answers'>,
     Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'exams' | 'ownProblems'> {
@@ -57,7 +58,7 @@ interface InterviewStore
 /** The marks belong to a feature that builds on this one. */
 export interface InterviewUnitSource {
   /** Returns the ID of the unit whose Interview mark a round fills, unless every unit has one. */
-  chooseInterviewUnit(learner: Learner, round: Attendance): Promise<string | undefined>;
+  findInterviewUnit(learner: Learner, round: Attendance): Promise<string | undefined>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
@@ -83,3 +84,7 @@ export interface InterviewServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type InterviewContext = RequestContext & InterviewServices;
+
+export type InterviewViewStore = ReadOnlyStore<InterviewStore>;
+export type InterviewViewServices = ReadOnly<InterviewServices>;
+export type InterviewViewContext = ReadOnly<InterviewContext>;
