@@ -1,9 +1,14 @@
 /** Brings a condition to the form in which the planner and the table's statistics can estimate it. */
 import { cloneDeepWith } from 'es-toolkit';
 import { computesFromColumn } from '../notation/access.ts';
-import { flattenStatements, listConjuncts, listTerms, listTestedColumns } from '../notation/queries.ts';
+import {
+  flattenStatements,
+  listConjuncts,
+  listOperands,
+  listTerms,
+  listTestedColumns,
+} from '../notation/queries.ts';
 import type { Condition, Expression, Flow } from '../notation/syntax.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 
 /** Each level of `or` multiplies the plans. A deeper one is taken to pass every row. */
 const MAX_OR_DEPTH = 2;

@@ -15,7 +15,13 @@ import {
   listPaths,
 } from '../notation/access.ts';
 import { COPY_NUMBER_COLUMN, getComponent, getTable, listCounterColumns } from '../notation/names.ts';
-import { listConjuncts, listReferences, listSortKeys, listTestedColumns } from '../notation/queries.ts';
+import {
+  listConjuncts,
+  listOperands,
+  listReferences,
+  listSortKeys,
+  listTestedColumns,
+} from '../notation/queries.ts';
 import { listSparsePaths, toNotNullTest } from '../notation/sparse-indexes.ts';
 import type {
   ComponentType,
@@ -27,7 +33,6 @@ import type {
   TableStatement,
 } from '../notation/syntax.ts';
 import { START_TIME } from '../problem/specification.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { listUsualTests, needsOnlyRow, toCondition } from './conditions.ts';
 import type { TrafficContext } from './hot-keys.ts';
 import { type Cohort, filterCohorts, lacksAny, walkCohorts } from './statistics.ts';

@@ -11,18 +11,19 @@ import { evaluate, isTrue } from '../interpreter/values.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { listColumns } from '../notation/names.ts';
 import {
+  type Comparison,
   findTtl,
   flattenStatements,
   hasNow,
   isTableStatement,
   listComparisons,
+  listOperands,
   listReferences,
   listTestedColumns,
   toRowQuery,
 } from '../notation/queries.ts';
 import type { Condition, Flow, FlowDesign, Statement, Table } from '../notation/syntax.ts';
 import { type Fields, type Specification, START_TIME } from '../problem/specification.ts';
-import { type Comparison, listOperands } from '../problem/text/syntax.ts';
 import { listUsualTests, needsOnlyRow } from './conditions.ts';
 import type { RowHistory, RowVersion, VisitSample } from './sample.ts';
 

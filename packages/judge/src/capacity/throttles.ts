@@ -15,13 +15,13 @@ import {
   hasNow,
   isTableStatement,
   listAssignments,
+  listOperands,
   listReferences,
   listTerms,
   listTestedColumns,
 } from '../notation/queries.ts';
 import type { Condition, Flow, FlowDesign, Statement, TableStatement } from '../notation/syntax.ts';
 import { type Fields, START_TIME } from '../problem/specification.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { inlineTimes, listUsualTests, needsOnlyRow } from './conditions.ts';
 import { getColumnPopularity, type Pace, type Rate, type TrafficContext } from './hot-keys.ts';
 import { estimateMisses } from './popularity.ts';

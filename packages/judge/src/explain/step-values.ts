@@ -9,12 +9,17 @@ import type { Run } from '../interpreter/run.ts';
 import { SEVERAL_ROWS } from '../interpreter/storage.ts';
 import { getContents, toRecord, type World } from '../interpreter/world.ts';
 import { findCache, findStore, getTable } from '../notation/names.ts';
-import { isTableStatement, listExpressions, listReferences, listResults } from '../notation/queries.ts';
+import {
+  isTableStatement,
+  listExpressions,
+  listOperands,
+  listReferences,
+  listResults,
+} from '../notation/queries.ts';
 import type { FlowDesign, Statement, TableStatement } from '../notation/syntax.ts';
 import { getReplyKey } from '../problem/history.ts';
 import type { Fields } from '../problem/specification.ts';
 import { getModel } from '../problem/text/model.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { formatValue } from './stored-values.ts';
 
 type Execution = Extract<Event, { kind: 'statement' }>;

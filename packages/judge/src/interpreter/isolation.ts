@@ -10,10 +10,15 @@
  */
 import { requireDefined } from '@quorum/util';
 import { isEqual, pick } from 'es-toolkit';
-import { flattenStatements, isTableStatement, listReferences, listTerms } from '../notation/queries.ts';
+import {
+  flattenStatements,
+  isTableStatement,
+  listOperands,
+  listReferences,
+  listTerms,
+} from '../notation/queries.ts';
 import type { StatementOf, TableStatement } from '../notation/syntax.ts';
 import type { Fields } from '../problem/specification.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import type { WorldAccess } from './access.ts';
 import type { CommittedTransaction, PredicateRead, RowWrite, Snapshot, WorldLayout } from './layout.ts';
 import { getTableName } from './storage.ts';

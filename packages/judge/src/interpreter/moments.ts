@@ -8,11 +8,11 @@ import {
   listComparisons,
   listExpressions,
   listFlowConditions,
+  listOperands,
   listTerms,
 } from '../notation/queries.ts';
 import type { ArithmeticOperator, Condition, Expression, FlowDesign } from '../notation/syntax.ts';
 import { START_TIME } from '../problem/specification.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { OPERATIONS } from './values.ts';
 
 /** A value as the function `slope * now + offset`, in which every stored time counts as 0. */

@@ -17,12 +17,12 @@ import {
   listAssignments,
   listComparisons,
   listExpressions,
+  listOperands,
   listReferences,
   listSortKeys,
   listTerms,
 } from '../notation/queries.ts';
 import type { Condition, Expression, FlowDesign, Statement, TableStatement } from '../notation/syntax.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 
 export const listClockReads = (statement: Statement) =>
   listTerms(listExpressions(statement)).filter((term) => term.kind === 'now');

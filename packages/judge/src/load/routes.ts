@@ -7,11 +7,10 @@ import { describeStatement } from '../capacity/resources.ts';
 import { getAccessCost } from '../capacity/stores.ts';
 import { describeWideRead } from '../capacity/wide-reads.ts';
 import type { Catalog } from '../catalog/index.ts';
-import { isTableStatement, listTerms } from '../notation/queries.ts';
+import { isTableStatement, listOperands, listTerms } from '../notation/queries.ts';
 import type { Flow } from '../notation/syntax.ts';
 import { describeDeadline } from '../problem/brief.ts';
 import type { Specification } from '../problem/specification.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { formatElapsed } from '../units/rounding.ts';
 import type { Delay } from './queue.ts';
 

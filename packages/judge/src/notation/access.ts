@@ -1,7 +1,7 @@
 /** Lists the ways in which a store can find the rows that a condition selects. `capacity/planner.ts` picks the cheapest. */
 import { isEqual, maxBy } from 'es-toolkit';
-import type { Comparison } from '../problem/text/syntax.ts';
 import { getTable } from './names.ts';
+import type { Comparison } from './queries.ts';
 import {
   getPartitionKey,
   isNull,

@@ -4,7 +4,6 @@ import { findClosestMatch, joinWithAnd, joinWithOr } from '@quorum/util';
 import { differenceBy, isEqual, uniqBy, xor } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { isYesOrNo } from '../problem/specification.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { listBreakableKeys } from './access.ts';
 import {
   checkLoop,
@@ -41,6 +40,7 @@ import {
   listConjuncts,
   listExpressions,
   listIndexedColumns,
+  listOperands,
   listReferences,
   listResults,
   listSortKeys,

@@ -3,7 +3,6 @@
  * what a request or a message carries, so the interpreter reports the others, in the same words.
  */
 import type { Brief } from '../problem/brief.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { formatExpression } from './format.ts';
 import { COPY_NUMBER_COLUMN, findKnownNames, findTable, listColumns, listNewNames } from './names.ts';
 import {
@@ -15,6 +14,7 @@ import {
   listComparisons,
   listExpressions,
   listFlowConditions,
+  listOperands,
 } from './queries.ts';
 import {
   type Condition,

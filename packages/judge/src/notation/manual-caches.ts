@@ -2,9 +2,15 @@
 
 import { SECONDS_PER_DAY } from '@quorum/util';
 import { uniq, uniqBy } from 'es-toolkit';
-import { listOperands } from '../problem/text/syntax.ts';
 import { findStore, getTable, listCounterColumns } from './names.ts';
-import { findTtl, flattenStatements, listAssignments, listReferences, toRowQuery } from './queries.ts';
+import {
+  findTtl,
+  flattenStatements,
+  listAssignments,
+  listOperands,
+  listReferences,
+  toRowQuery,
+} from './queries.ts';
 import {
   CACHE_TYPES,
   type Cache,

@@ -6,7 +6,6 @@
 
 import { cloneDeepWith } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { endsFlow, listBranches } from './branches.ts';
 import { listNewNames, listStatements } from './names.ts';
 import {
@@ -16,6 +15,7 @@ import {
   listAssignments,
   listExpressions,
   listFlowConditions,
+  listOperands,
   listReferences,
   listTerms,
   usesFound,

@@ -8,11 +8,10 @@
 import { isEqual, mapValues, memoize, sortBy, uniqWith } from 'es-toolkit';
 import { findContract } from '../catalog/contracts.ts';
 import type { Brief } from '../problem/brief.ts';
-import { type Comparison, listOperands } from '../problem/text/syntax.ts';
 import { formatCondition, formatExpression } from './format.ts';
 import { inlineNamedValues, markClockReadings } from './named-values.ts';
 import { findTable } from './names.ts';
-import { listConjuncts, listTerms, mapStatements } from './queries.ts';
+import { type Comparison, listConjuncts, listOperands, listTerms, mapStatements } from './queries.ts';
 import { toNotNullTest } from './sparse-indexes.ts';
 import { type Condition, type Expression, type FlowDesign, MIRRORED_OPERATORS } from './syntax.ts';
 import { splitShardedIndexes } from './write-sharding.ts';

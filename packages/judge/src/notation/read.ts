@@ -3,7 +3,6 @@
 import { formatThousands } from '@quorum/util';
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { checkProducts } from './aws/check.ts';
 import { checkAwsReads } from './aws/reads.ts';
 import { explainHiddenCharacters } from './characters.ts';
@@ -23,6 +22,7 @@ import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
 import { parseScript } from './parse.ts';
 import { explainProse } from './prose.ts';
+import { listOperands } from './queries.ts';
 import { explainMisplacedSizes } from './sizes.ts';
 import { markSparseIndexes } from './sparse-indexes.ts';
 import { splitScript } from './sql/ddl/script.ts';

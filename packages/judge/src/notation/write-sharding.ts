@@ -4,7 +4,6 @@
  * shard a row is in (https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-indexes-gsi-sharding.html).
  */
 import { cloneDeepWith, isEqual, uniq } from 'es-toolkit';
-import { listOperands } from '../problem/text/syntax.ts';
 import { findTable, listCounterColumns, listStatements } from './names.ts';
 import {
   getPartitionKey,
@@ -14,6 +13,7 @@ import {
   listConjuncts,
   listExpressions,
   listFlowConditions,
+  listOperands,
   listReferences,
   listTestedColumns,
 } from './queries.ts';

@@ -11,6 +11,7 @@ import {
   listAssignments,
   listConjuncts,
   listExpressions,
+  listOperands,
   listReferences,
 } from '../notation/queries.ts';
 import type {
@@ -23,7 +24,6 @@ import type {
   TableStatement,
 } from '../notation/syntax.ts';
 import type { OperationSpecification, Specification } from '../problem/specification.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 
 type Query = StatementOf<'select'>;
 

@@ -2,9 +2,8 @@
 
 import { formatTruncatedInlineCode, joinWithAnd, joinWithOr } from '@quorum/util';
 import { FULL_HASH_LENGTH } from '../notation/ids.ts';
-import { isNull, listTerms } from '../notation/queries.ts';
+import { isNull, listOperands, listTerms } from '../notation/queries.ts';
 import type { Assignment, ComparisonOperator, Condition, Expression } from '../notation/syntax.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { joinParts, quote } from './sentence.ts';
 

@@ -11,10 +11,10 @@ import {
   listAssignments,
   listExpressions,
   listFlowConditions,
+  listOperands,
   listTerms,
 } from '../notation/queries.ts';
 import type { Flow, FlowDesign } from '../notation/syntax.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 
 /** Whether flows only send messages and step counters that nothing tests, so that every round takes the same path. */
 function areCountingBlindly(design: FlowDesign, flows: readonly Flow[]): boolean {

@@ -3,10 +3,10 @@ import {
   isTableStatement,
   listAssignments,
   listFlowConditions,
+  listOperands,
   listTerms,
 } from '../notation/queries.ts';
 import type { Flow } from '../notation/syntax.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 
 /**
  * Whether some flows test a value that they also compute, as a loop with a limit does. Such a loop may be counting toward

@@ -2,7 +2,6 @@
 import { joinWithAnd } from '@quorum/util';
 import { isEqual, xor } from 'es-toolkit';
 import { getSize } from '../../catalog/index.ts';
-import { listOperands } from '../../problem/text/syntax.ts';
 import { listEqualities, listUniqueColumns } from '../access.ts';
 import { listInTransaction } from '../branches.ts';
 import { findStore, findTable, listColumns, listStatements } from '../names.ts';
@@ -14,6 +13,7 @@ import {
   listAssignments,
   listConjuncts,
   listExpressions,
+  listOperands,
   listTerms,
 } from '../queries.ts';
 import type {

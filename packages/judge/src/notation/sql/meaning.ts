@@ -4,7 +4,6 @@
  */
 import { SECONDS_PER_DAY } from '@quorum/util';
 import { omit } from 'es-toolkit';
-import { listOperands } from '../../problem/text/syntax.ts';
 import { findStatementPath } from '../access.ts';
 import { formatExpression } from '../format.ts';
 import { isTimeOrderedId, listIds } from '../ids.ts';
@@ -14,6 +13,7 @@ import {
   isChoice,
   isTableStatement,
   listExpressions,
+  listOperands,
   listTerms,
   mapStatements,
 } from '../queries.ts';

@@ -3,10 +3,9 @@
  * no other request could tell the difference.
  */
 import { isEqual, partition, uniq } from 'es-toolkit';
-import { listOperands } from '../../problem/text/syntax.ts';
 import { readAssignment, readCount, readDuration, readWhere } from '../expressions.ts';
 import { formatCondition } from '../format.ts';
-import { listConjuncts, listReferences, usesFound } from '../queries.ts';
+import { listConjuncts, listOperands, listReferences, usesFound } from '../queries.ts';
 import type {
   Assignment,
   Condition,

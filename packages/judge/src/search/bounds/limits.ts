@@ -15,6 +15,7 @@ import {
   getPartitionKey,
   listAssignments,
   listConjuncts,
+  listOperands,
   listReferences,
   mapStatements,
 } from '../../notation/queries.ts';
@@ -28,7 +29,6 @@ import type {
   Table,
 } from '../../notation/syntax.ts';
 import type { Specification } from '../../problem/specification.ts';
-import { listOperands } from '../../problem/text/syntax.ts';
 
 /** Every scenario that has several rows exceeds this. */
 export const SCALED_ROWS = 1;

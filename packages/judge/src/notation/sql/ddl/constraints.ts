@@ -1,9 +1,8 @@
 /** Parses keys, checks, foreign keys and indexes. */
 import { formatTruncatedInlineCode } from '@quorum/util';
 import { intersection, uniq } from 'es-toolkit';
-import { listOperands } from '../../../problem/text/syntax.ts';
 import { readCondition, readKey } from '../../expressions.ts';
-import { listTerms } from '../../queries.ts';
+import { listOperands, listTerms } from '../../queries.ts';
 import type { Condition } from '../../syntax.ts';
 import { NotationSyntaxError, type TokenReader } from '../../token-reader.ts';
 import { isWord, MAX_TOKENS_PER_LINE } from '../../tokens.ts';

@@ -1,7 +1,6 @@
 /** Turns the relations that a design's flows use into its tables, and reports the limitations that matter to those flows. */
 
 import { difference, isSubset, memoize, sortBy, uniq, xor } from 'es-toolkit';
-import { listOperands } from '../../../problem/text/syntax.ts';
 import type { Line } from '../../lines.ts';
 import {
   findTtl,
@@ -11,6 +10,7 @@ import {
   listAssignments,
   listComparisons,
   listExpressions,
+  listOperands,
   listOrderComparisons,
   listSortKeys,
   listStatementConditions,
