@@ -39,6 +39,7 @@ import {
   listConjuncts,
   listExpressions,
   listIndexedColumns,
+  listOperands,
   listReferences,
   listTestedColumns,
   raisesErrors,
@@ -57,7 +58,6 @@ import {
   type Table,
   type TableStatement,
 } from '../notation/syntax.ts';
-import { listOperands } from '../problem/text/syntax.ts';
 import type { TestFailure } from '../verdict/index.ts';
 import { type Reason, refuse, reject } from './failure.ts';
 
