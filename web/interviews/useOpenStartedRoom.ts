@@ -4,7 +4,7 @@ import { useLocation, useParams } from 'wouter';
 import type { WebChatMessage } from '../../adapters/web/wire.ts';
 import { interviewApi } from '../api/interviews.ts';
 import { listButtons } from '../chat/MessageBlock.tsx';
-import { useChatStore, isPrivateChannel } from '../chat/store.ts';
+import { isPrivateChannel, useChatStore } from '../chat/store.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 
 /** Takes someone who waits in chat to the room when their interview starts, as the waiting room would. */

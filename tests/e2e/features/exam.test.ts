@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { type Store, openStore } from '../../../src/app/store/index.ts';
+import { openStore, type Store } from '../../../src/app/store/index.ts';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { getOptionKeys } from '../../../src/content/questions/option-keys.ts';
