@@ -10,9 +10,6 @@ import { isManualCache } from '../notation/manual-caches.ts';
 import { isLocalTable, isPartitioned } from '../notation/memory.ts';
 import { findStore, getComponent, getTable, listNewNames, listStatements } from '../notation/names.ts';
 import {
-  type Condition,
-  type Flow,
-  type FlowDesign,
   findTtl,
   flattenStatements,
   hasNow,
@@ -22,9 +19,8 @@ import {
   listReferences,
   listTerms,
   listTestedColumns,
-  type Statement,
-  type TableStatement,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Condition, Flow, FlowDesign, Statement, TableStatement } from '../notation/syntax.ts';
 import { type Fields, START_TIME } from '../problem/specification.ts';
 import { inlineTimes, listUsualTests, needsOnlyRow } from './conditions.ts';
 import { getColumnPopularity, type Pace, type Rate, type TrafficContext } from './hot-keys.ts';

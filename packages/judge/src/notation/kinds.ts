@@ -6,20 +6,22 @@ import type { Brief } from '../problem/brief.ts';
 import { formatExpression } from './format.ts';
 import { COPY_NUMBER_COLUMN, findKnownNames, findTable, listColumns, listNewNames } from './names.ts';
 import {
-  type Condition,
-  type Expression,
-  type Flow,
-  type FlowDesign,
   flattenExpression,
   flattenStatements,
   isChoice,
   isTableStatement,
-  LEASES_TABLE,
   listAssignments,
   listComparisons,
   listExpressions,
   listFlowConditions,
   listOperands,
+} from './queries.ts';
+import {
+  type Condition,
+  type Expression,
+  type Flow,
+  type FlowDesign,
+  LEASES_TABLE,
   type NotationError,
   type Statement,
 } from './syntax.ts';

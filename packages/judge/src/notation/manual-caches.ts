@@ -4,18 +4,20 @@ import { SECONDS_PER_DAY } from '@quorum/util';
 import { uniq, uniqBy } from 'es-toolkit';
 import { findStore, getTable, listCounterColumns } from './names.ts';
 import {
-  CACHE_TYPES,
-  type Cache,
-  type Flow,
-  type FlowDesign,
   findTtl,
   flattenStatements,
   listAssignments,
   listOperands,
   listReferences,
+  toRowQuery,
+} from './queries.ts';
+import {
+  CACHE_TYPES,
+  type Cache,
+  type Flow,
+  type FlowDesign,
   type Statement,
   type StatementOf,
-  toRowQuery,
 } from './syntax.ts';
 
 type Read = StatementOf<'select'>;

@@ -10,6 +10,7 @@ import { checkReferences } from './check.ts';
 import { adviseOnDeclarations } from './declarations.ts';
 import { closeScripts } from './exits.ts';
 import { checkKinds } from './kinds.ts';
+import type { Line } from './lines.ts';
 import {
   correctFailureTests,
   explainSyntaxErrors,
@@ -21,6 +22,7 @@ import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
 import { parseScript } from './parse.ts';
 import { explainProse } from './prose.ts';
+import { listOperands } from './queries.ts';
 import { explainMisplacedSizes } from './sizes.ts';
 import { markSparseIndexes } from './sparse-indexes.ts';
 import { splitScript } from './sql/ddl/script.ts';
@@ -30,11 +32,9 @@ import {
   type Component,
   type ComponentType,
   type FlowDesign,
-  listOperands,
   type Mistake,
   type NotationError,
 } from './syntax.ts';
-import type { Line } from './tokens.ts';
 import { splitShardedIndexes } from './write-sharding.ts';
 
 /** The judge doesn't count the statements of a schema, or their comments. */

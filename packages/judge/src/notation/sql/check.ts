@@ -6,11 +6,6 @@ import { listEqualities, listUniqueColumns } from '../access.ts';
 import { listInTransaction } from '../branches.ts';
 import { findStore, findTable, listColumns, listStatements } from '../names.ts';
 import {
-  type Assignment,
-  type Expression,
-  type Finding,
-  type FlowDesign,
-  type ForeignKey,
   findTtl,
   flattenStatements,
   getPartitionKey,
@@ -20,9 +15,16 @@ import {
   listExpressions,
   listOperands,
   listTerms,
-  type Statement,
-  type Table,
-  type TableStatement,
+} from '../queries.ts';
+import type {
+  Assignment,
+  Expression,
+  Finding,
+  FlowDesign,
+  ForeignKey,
+  Statement,
+  Table,
+  TableStatement,
 } from '../syntax.ts';
 
 type Messages = Generator<string | Finding>;

@@ -9,11 +9,6 @@ import { formatExpression } from '../format.ts';
 import { isTimeOrderedId, listIds } from '../ids.ts';
 import { findStore, findTable, listStatements } from '../names.ts';
 import {
-  type Assignment,
-  type Condition,
-  type Expression,
-  type Flow,
-  type FlowDesign,
   hasSqlMeaning,
   isChoice,
   isTableStatement,
@@ -21,13 +16,20 @@ import {
   listOperands,
   listTerms,
   mapStatements,
-  type Output,
-  type Statement,
-  type StatementOf,
-  type Table,
-  type TableStatement,
+} from '../queries.ts';
+import type {
+  Assignment,
+  Condition,
+  Expression,
+  Flow,
+  FlowDesign,
+  Output,
+  Statement,
+  StatementOf,
+  Table,
+  TableStatement,
 } from '../syntax.ts';
-import { collectError, NotationSyntaxError } from '../tokens.ts';
+import { collectError, NotationSyntaxError } from '../token-reader.ts';
 import { addCast, hideIndex, toNumber, truncateTime } from './values.ts';
 
 /**

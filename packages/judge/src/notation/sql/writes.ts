@@ -5,18 +5,15 @@
 import { isEqual, partition, uniq } from 'es-toolkit';
 import { readAssignment, readCount, readDuration, readWhere } from '../expressions.ts';
 import { formatCondition } from '../format.ts';
-import {
-  type Assignment,
-  type Condition,
-  type Expression,
-  listConjuncts,
-  listOperands,
-  listReferences,
-  type Statement,
-  type StatementBody,
-  type StatementOf,
-  type TableStatement,
-  usesFound,
+import { listConjuncts, listOperands, listReferences, usesFound } from '../queries.ts';
+import type {
+  Assignment,
+  Condition,
+  Expression,
+  Statement,
+  StatementBody,
+  StatementOf,
+  TableStatement,
 } from '../syntax.ts';
 import { findWord } from '../tokens.ts';
 import {
