@@ -3,10 +3,6 @@
 import { range, uniq, uniqBy } from 'es-toolkit';
 import { listStatements } from '../notation/names.ts';
 import {
-  type ArithmeticOperator,
-  type Condition,
-  type Expression,
-  type FlowDesign,
   flattenExpression,
   hasNow,
   listComparisons,
@@ -14,7 +10,8 @@ import {
   listFlowConditions,
   listOperands,
   listTerms,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { ArithmeticOperator, Condition, Expression, FlowDesign } from '../notation/syntax.ts';
 import { START_TIME } from '../problem/specification.ts';
 import { OPERATIONS } from './values.ts';
 
