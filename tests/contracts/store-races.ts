@@ -126,8 +126,9 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
             'unknown',
         ),
       ).toBe(5);
+      const account = { platform: 'page', workspaceId: 'page', id: 'ana' } as const;
       const examAttempts = await runConcurrently((s) =>
-        s.exams.startAttempt({ learner: ana, scope, at: TEST_NOON_MS }, 0),
+        s.exams.startAttempt({ learner: ana, scope, at: TEST_NOON_MS, account }, 0),
       );
       expect(countDistinct(examAttempts)).toBe(1);
       expect(

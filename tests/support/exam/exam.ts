@@ -40,12 +40,14 @@ export async function qualifyForCertificate(store: Store, learner: number, scope
   const noLimit = Number.POSITIVE_INFINITY;
   const design = await store.exams.startDesignAttempt({ learner, at: 1, task: ANY_DESIGN_TASK, seed: 0 });
   await store.exams.updateDesignAttempt(design, 1, () => ({ passed: true }));
-  const { id } = await store.exams.startAttempt({ learner, scope, at: 1 }, noLimit);
+  const account = { platform: 'page', workspaceId: 'page', id: '' } as const;
+  const { id } = await store.exams.startAttempt({ learner, scope, at: 1, account }, noLimit);
   const item = {
     id: 'old',
     instanceId: 'old',
     topic: 'aws',
     level: 3,
+    kind: 'number',
     wordCount: 1,
     at: 1,
     difficulty: 0,

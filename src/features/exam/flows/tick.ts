@@ -1,8 +1,6 @@
 /** What the exam does without being asked: it keeps the clocks of running attempts and sends its direct messages. */
 import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
-import type { Platform } from '../../../chat/index.ts';
 import { advanceExamClockOnTick } from '../rules/clock.ts';
-import type { ExamAttempt } from '../rules/records.ts';
 import type { ExamServices } from '../services.ts';
 import { EXAM_NOTICE, type ExamNotice } from '../store/notices.ts';
 import { buildNoticeBlocks } from '../views/notices.ts';
@@ -14,7 +12,7 @@ export async function runExamTick(services: ExamServices): Promise<void> {
   const errors: unknown[] = [];
   const collectError = (error: unknown) => void errors.push(error);
   for (const attempt of await store.exams.listUnfinished()) {
-    const platformMessenger = messenger(getAttemptPlatform(attempt));
+    const platformMessenger = messenger(attempt.account.platform);
     if (platformMessenger && platformMessenger.isReady?.() !== false)
       await store.exams
         .updateAttempt(attempt.id, (current) => advanceExamClockOnTick(current, now()))
@@ -26,9 +24,6 @@ export async function runExamTick(services: ExamServices): Promise<void> {
   if (errors.length > 0)
     throw new Error(`Failed to process ${errors.length} exam attempts or notices`, { cause: errors[0] });
 }
-
-const getAttemptPlatform = ({ account, scope }: ExamAttempt): Platform =>
-  account?.platform ?? (scope.split(':')[0] as Platform);
 
 const examNotice: MessageKind<ExamServices, ExamNotice> = {
   name: EXAM_NOTICE,

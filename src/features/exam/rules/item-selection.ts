@@ -147,7 +147,7 @@ export function selectNextExamItem(
   const underfilledBands = [-1, 0, 1].filter(
     (b) => countPresented((item) => getBand(item) === b) < Math.floor((presented.length + 2) / BAND_INTERVAL),
   );
-  const nextLength = countPresented(({ kind }) => kind !== undefined) + 1;
+  const nextLength = presented.length + 1;
   const fullKinds = Object.entries(KIND_SHARES).flatMap(([kind, share]) =>
     countPresented((item) => item.kind === kind) >= share * nextLength ? [kind] : [],
   );

@@ -36,8 +36,7 @@ export interface PresentedExamItem extends IrtQuestionParameters {
   readonly instanceId: string;
   readonly topic: string;
   readonly level: number;
-  /** Absent in attempts from before kinds were balanced. */
-  readonly kind?: ExamItemKind;
+  readonly kind: ExamItemKind;
   /** True if it was preferred as a pair that the candidate hadn't seen. */
   readonly isUnseenPair?: boolean;
   /** The number of words in the prompt and choices. */
@@ -54,8 +53,8 @@ export interface ExamAttempt {
   readonly endedAt: number | null;
   /** Only the last item can be unanswered. */
   readonly items: readonly PresentedExamItem[];
-  /** The account that the candidate used last. It is null in attempts from before this was recorded. */
-  readonly account: ExamAccount | null;
+  /** The account that the candidate used last. */
+  readonly account: ExamAccount;
   /** Whether the attempt was started in a place without administrators, such as a Discord direct message. */
   readonly isUnmanaged: boolean;
   /** The last time at which the bot is known to have been reachable for the candidate, or null if unknown. */
@@ -77,7 +76,7 @@ export interface DesignAttempt {
   readonly learner: number;
   /** When the design was graded, or until then, when the attempt began. */
   readonly at: number;
-  /** It is null in finished attempts from before the judge graded the exam. */
+  /** It is null in results from before the judge graded the exam, which still count. Any task would be invented. */
   readonly task: DesignTask | null;
   /** The index of the task's variant, by which forms name it. Without a task, it is the seed of that run's faults. */
   readonly seed: number;

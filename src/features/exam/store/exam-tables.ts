@@ -1,6 +1,6 @@
 import type { Verdict } from '@quorum/judge/verdict';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
-import { defineTables } from '../../../infra/db/sql/index.ts';
+import { assumeFilled, defineTables } from '../../../infra/db/sql/index.ts';
 import type { DesignTask } from '../rules/design/variants.ts';
 import type { ExamAccount, PresentedExamItem } from '../rules/records.ts';
 
@@ -17,7 +17,7 @@ export const examTables = defineTables((schema) => {
       at: integer().notNull(),
       endedAt: integer(),
       items: json<readonly PresentedExamItem[]>().notNull(),
-      account: json<ExamAccount>(),
+      account: assumeFilled(json<ExamAccount>()),
       isUnmanaged: flag(),
       lastReachableAt: integer(),
       outageMs: integer().notNull().default(0),

@@ -78,8 +78,8 @@ export function createExamRepository(database: Database) {
      * running, or that was started after `since` and not waived, it returns that one instead.
      */
     startAttempt: (
-      attempt: Pick<ExamAttempt, 'learner' | 'scope' | 'at'> &
-        Partial<Pick<ExamAttempt, 'account' | 'isUnmanaged'>>,
+      attempt: Pick<ExamAttempt, 'learner' | 'scope' | 'at' | 'account'> &
+        Partial<Pick<ExamAttempt, 'isUnmanaged'>>,
       since: number,
     ): Promise<ExamAttempt> =>
       database.transaction(async (tx) => {

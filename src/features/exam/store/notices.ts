@@ -25,7 +25,7 @@ export async function queueExamNotice(
   tx: Transaction,
   learner: number,
   news: ExamNotice['news'],
-  origin: { readonly scope: string; readonly account?: ExamAccount | null },
+  origin: { readonly scope: string; readonly account?: ExamAccount },
 ): Promise<void> {
   const { identities } = learnerTables(tx);
   const accounts = await tx

@@ -2,17 +2,12 @@
 
 import { getUnitSeconds, SECONDS_PER_DAY, stripMarkdown } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import {
-  getLearnerStudyDate,
-  getLearnerTimezone,
-  getLocalDate,
-  type ZonedLearner,
-} from '../../../bot/learner-days.ts';
+import { getLearnerTimezone, getLocalDate, type ZonedLearner } from '../../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { addDays, countDaysBetween } from '../../../lib/time/index.ts';
 import { formatLongDate, parseIsoDate } from '../../../lib/time/parse-and-format.ts';
-import { DEFAULT_LEVEL, getTargetLevel, LEVEL_NAMES } from '../../interview/index.ts';
+import { DEFAULT_LEVEL, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil, practicePreferences, type StudyGoal } from '../../practice/index.ts';
 
 /** These apply to a learner who has set only a date, in `/settings`. */
@@ -29,18 +24,10 @@ export type ActiveGoal = StudyGoal & { readonly interviewDate: string };
 /** Returns the goal and the interview date, or `undefined` unless the interview is still ahead. */
 export function findActiveGoal(learner: Learner, now: number): ActiveGoal | undefined {
   const { interviewDate } = learner;
-  const daysLeft = interviewDate === undefined ? 0 : countDaysUntil(learner, interviewDate, now);
-  if (interviewDate === undefined || daysLeft < 1) return undefined;
-  // A date that was set before goals existed has no start, so its weeks are counted back from the interview.
-  const today = getLearnerStudyDate(learner, now);
-  const startedOn = addDays(interviewDate, -7 * Math.ceil(countDaysBetween(today, interviewDate) / 7));
-  return {
-    ...DEFAULT_GOAL,
-    level: getTargetLevel(learner),
-    startedOn,
-    ...practicePreferences.of(learner).goal,
-    interviewDate,
-  };
+  const { goal } = practicePreferences.of(learner);
+  return goal && interviewDate !== undefined && countDaysUntil(learner, interviewDate, now) >= 1
+    ? { ...goal, interviewDate }
+    : undefined;
 }
 
 export const isInLastWeek = (day: string, interviewDate: string): boolean =>

@@ -45,7 +45,6 @@ export interface StudyHistory {
   readonly sketches: Log<{ problem: string; retickedAt: number | null; pointIds: readonly string[] }>;
   readonly acceptedDesigns: Log<{ problem: string; followUp: number }>;
   readonly unacceptedDesigns: readonly DesignSubmission[];
-  readonly hasVersion1Solution: boolean;
   readonly exerciseAttempts: Log<{ exercise: string; verdict: string }>;
   readonly finishedPuzzles: Log<{ id: string }>;
   readonly puzzlePlays: readonly {

@@ -75,7 +75,7 @@ export function buildPlan(
   const cutter = createPlanCutter({ ...goal, startedOn }, list, history);
   const { completedTasks } = cutter;
   const keptCut = cutter.cut(today);
-  const absence = practicePreferences.of(learner).goal && findAbsence(goal, list, keptCut, history);
+  const absence = findAbsence(goal, list, keptCut, history);
   const schedule = buildSchedule(
     cutter,
     {

@@ -29,6 +29,8 @@ export const planPreferences = definePreferences<{
   readonly skippedTasks?: readonly string[];
   /** By unit, the work on what the unit had in an earlier version. It counts toward the marks and the plan. */
   readonly earlierWork?: Readonly<Record<string, EarlierWork>>;
+  /** How many tutorials the plan asks for, if not all. A migration sets it, so that a new one doesn't reopen the task. */
+  readonly tutorialCount?: number;
   /** The tasks that the study plan listed for a local date. They are kept so that the list can't change that day. */
   readonly dayPlan?: { readonly day: string; readonly keys: readonly string[] };
 }>((target, source) => ({

@@ -27,7 +27,6 @@ export async function loadStudyHistory(context: StudyViewContext): Promise<Study
     pageViews,
     answers,
     hiddenQuestionIds,
-    solutions,
     acceptedDesigns,
     unacceptedDesigns,
     viewedAnswerIds,
@@ -43,7 +42,6 @@ export async function loadStudyHistory(context: StudyViewContext): Promise<Study
     store.pageViews.listByLearner(id),
     store.answers.listSummaries(id),
     store.questionReports.listSetAside(id),
-    store.designSubmissions.listSolutions(id),
     store.designSubmissions.listAccepted(id),
     store.designSubmissions.listUnaccepted(id, 0, MAX_REJECTED_DESIGNS),
     store.designSubmissions.listViewedProblems(id),
@@ -106,7 +104,6 @@ export async function loadStudyHistory(context: StudyViewContext): Promise<Study
     hiddenQuestionIds,
     viewedAnswerIds,
     puzzlePlays,
-    hasVersion1Solution: solutions.some(({ verdict }) => verdict.judgeVersion === 1),
     hasPassedExam: hasPassedKnowledgeExam(exams),
     lastActiveAt: Math.max(
       answers.at(-1)?.at ?? 0,

@@ -1,5 +1,5 @@
-import type { SQL } from 'drizzle-orm';
-import type { PgColumn, PgTable } from 'drizzle-orm/pg-core';
+import type { NotNull, SQL } from 'drizzle-orm';
+import type { PgColumn, PgColumnBuilderBase, PgTable } from 'drizzle-orm/pg-core';
 import type { SchemaBuilder } from '../postgres/schema-builder.ts';
 
 export type { SchemaBuilder };
@@ -15,6 +15,13 @@ export type RowOf<
   Group extends TableGroup,
   Name extends keyof ReturnType<Group>,
 > = ReturnType<Group>[Name]['$inferSelect'];
+
+/**
+ * Types a column as required, although SQL allows null in it. A migration has filled it in every row, and SQLite would
+ * have to recreate the table to add the constraint.
+ */
+export const assumeFilled = <Builder extends PgColumnBuilderBase>(column: Builder): NotNull<Builder> =>
+  column as NotNull<Builder>;
 
 /**
  * Defines tables once for both engines. drizzle has separate table types for SQLite and Postgres, so `define` is called

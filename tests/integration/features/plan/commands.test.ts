@@ -18,7 +18,6 @@ import { type Review, recordDeepDiveResult } from '../../../../src/features/prac
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { getListedDesign, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { expectRejection } from '../../../support/app/replies.ts';
-import { createVersion1Solution } from '../../../support/database/version-1-solutions.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
 import { eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judge/judged-designs.ts';
@@ -339,19 +338,6 @@ describe('following a plan', () => {
     expect(await listIds('tutorial')).toEqual([]);
     expect(await listIds('puzzles')).toEqual([]);
     expect(await listIds('design')).not.toContain('payments');
-  });
-
-  it('keeps the tutorials completed for a learner who solved the five of version 1.0', async () => {
-    const user = await submitGoal({ interview: '10 days', hours: '40' });
-    const id = await user.getLearnerId();
-    for (const problem of listTutorialIds().slice(0, 5))
-      await group.store.designSubmissions.save(id, problem, {
-        ...createVersion1Solution(),
-        problem,
-        at: group.now,
-      });
-    await group.advance({ days: 1 });
-    expect((await listTasks(user)).map(({ kind }) => kind)).not.toContain('tutorial');
   });
 
   it('keeps behavioral rounds skipped when the rest days change', async () => {

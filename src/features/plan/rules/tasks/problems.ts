@@ -7,13 +7,13 @@ import { getUnitRound, type Unit } from '../../../../content/syllabus.ts';
 import { AMAZON_ROUND, INTERVIEW_DURATION_MS } from '../../../interview/index.ts';
 import { planActions } from '../../actions.ts';
 import type { StudyHistory } from '../history.ts';
+import { planPreferences } from '../preferences.ts';
 import { findCompletionTime, type StudyTask } from '../task.ts';
 
 export const MOCK_MINUTES = INTERVIEW_DURATION_MS / MINUTE_MS;
 /** A sketch is 10 minutes of notes, 15 to read an answer of about 2,900 words, and 5 for its figures and points. */
 const MINUTES = { sketch: 30, puzzle: 3, tutorial: 4, design: 40, followUp: 25, debrief: 10 };
 const PUZZLE_COUNT = 3;
-const VERSION_1_TUTORIAL_COUNT = 5;
 const MOCK_ADVICE = {
   3: 'Talk aloud, and take every second one with a partner if you can.',
   4: 'Take it at Senior level. Afterward, explain aloud what your design costs and how you would migrate to it without downtime. Take every second one with a partner if you can.',
@@ -32,13 +32,8 @@ export const trackNotation = (history: StudyHistory, tutorials: Tutorials): Stud
 ];
 
 /** The tutorials are one task, which opens the first that is unsolved. */
-function trackTutorials(
-  { acceptedDesigns, hasVersion1Solution }: StudyHistory,
-  tutorials: Tutorials,
-): StudyTask {
-  const ids = tutorials.map(({ id }) => id);
-  // A tutorial that was added later must not reopen the task for a learner who began with version 1.0.
-  const assignedIds = hasVersion1Solution ? ids.slice(0, VERSION_1_TUTORIAL_COUNT) : ids;
+function trackTutorials({ acceptedDesigns, learner }: StudyHistory, tutorials: Tutorials): StudyTask {
+  const assignedIds = tutorials.slice(0, planPreferences.of(learner).tutorialCount).map(({ id }) => id);
   const solvedTimes = assignedIds.map(
     (id) => acceptedDesigns.find(({ problem }) => problem === id)?.at ?? Infinity,
   );
