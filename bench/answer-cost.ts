@@ -26,8 +26,8 @@ const STORED_REPLY = 'x'.repeat(6000);
 async function openCheckout(root: string, cleanups: (() => unknown)[]) {
   const load = (path: string) => import(pathToFileURL(join(root, path)).href);
   const { openStore }: typeof import('../src/app/store/index.ts') = await load('src/app/store/index.ts');
-  const { createLearningService }: typeof import('../src/features/practice/learning.ts') = await load(
-    'src/features/practice/learning.ts',
+  const { createLearningService }: typeof import('../src/features/practice/index.ts') = await load(
+    'src/features/practice/index.ts',
   );
   const { createQuestionBank }: typeof import('../src/content/questions/bank.ts') = await load(
     'src/content/questions/bank.ts',

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
-import type { PriorAnswerState } from '../../src/features/practice/store/recording.ts';
+import type { PriorAnswerState } from '../../src/features/practice/rules/answer-log.ts';
 import {
   createAnswer,
   createCardState,

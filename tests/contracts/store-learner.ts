@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import type { ReplayedCardHistory, Review } from '../../src/features/practice/store/reviews.ts';
+import type { ReplayedCardHistory, Review } from '../../src/features/practice/rules/answer-log.ts';
 import {
   createAnswer,
   createCardState,

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { createInterviewState } from '../../src/features/interview/rules/design.ts';
-import type { PriorAnswerState } from '../../src/features/practice/store/recording.ts';
+import type { PriorAnswerState } from '../../src/features/practice/rules/answer-log.ts';
 import {
   createAnswer,
   createCardState,

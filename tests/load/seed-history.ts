@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { openStore } from '../../src/app/store/index.ts';
 import type { ChatUser } from '../../src/chat/index.ts';
 import { loadQuestionBank } from '../../src/content/questions/bank.ts';
-import { createLearningService } from '../../src/features/practice/learning.ts';
+import { createLearningService } from '../../src/features/practice/flows/learning.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
 
 const DAY_MS = 86_400_000;

@@ -11,7 +11,7 @@ import {
   type QuestionAnswer,
   scoreResponse,
 } from '../../src/content/questions/question.ts';
-import { formatLetteredOptions } from '../../src/features/practice/present.ts';
+import { formatLetteredOptions } from '../../src/features/practice/views/question.ts';
 
 /**
  * Labels a question with a hash, because its ID could reveal the answer and a sequence number would shift.

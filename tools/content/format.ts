@@ -8,9 +8,9 @@ import { getDesignFile } from '../../src/content/problems/judged.ts';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';
 import { getShuffledOptionOrder } from '../../src/content/questions/option-keys.ts';
 import { getQuestionKindHandler, type Question } from '../../src/content/questions/question.ts';
-import { buildAnswerForm, buildAnswerGradingForm } from '../../src/features/practice/forms.ts';
-import type { QuizItem } from '../../src/features/practice/learning.ts';
-import { buildQuestionBlocks } from '../../src/features/practice/present.ts';
+import type { QuizItem } from '../../src/features/practice/rules/sessions.ts';
+import { buildAnswerForm, buildAnswerGradingForm } from '../../src/features/practice/views/forms.ts';
+import { buildQuestionBlocks } from '../../src/features/practice/views/question.ts';
 
 /** Returns one message per problem so that authors can fix them all at once. */
 export const findQuestionFormatProblems = (question: Question, bank: QuestionBank): string[] =>

@@ -2,18 +2,21 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { ReadOnly } from '../../bot/read-only.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
+import type { LearnerRepository } from '../../infra/db/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { ExerciseAttemptRepository } from '../exercises/index.ts';
-import type { LearningService, PracticeSessionRepository, SessionSummaryStore } from '../practice/index.ts';
+import type { AnswerRepository, LearningService, PracticeSessionRepository } from '../practice/index.ts';
 import type { PuzzleServices } from '../puzzles/index.ts';
 import type { RunStore } from '../run-view/index.ts';
 import type { SeasonRepository } from '../season/index.ts';
 import type { PageViewRepository } from './store/page-views.ts';
 
 /** The repositories that this feature uses. */
-interface CourseStore extends RunStore, SessionSummaryStore {
+interface CourseStore extends RunStore {
+  readonly learners: LearnerRepository;
+  readonly answers: AnswerRepository;
   readonly pageViews: PageViewRepository;
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly seasons: SeasonRepository;

@@ -10,7 +10,7 @@ export type QuizItemArgs = z.output<typeof itemArgs>;
 const formArgs = itemArgs.extend({ questionId: z.string().default('') });
 export type QuizFormArgs = z.output<typeof formArgs>;
 
-/** The items tapped so far in an ordering question (see `ordering.ts`). */
+/** The items tapped so far in an ordering question (see `views/ordering.ts`). */
 const orderArgs = z.object({ listKey: z.string().optional(), letters: z.string().optional() });
 export type OrderingQuestionArgs = z.output<typeof orderArgs>;
 

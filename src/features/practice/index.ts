@@ -1,73 +1,50 @@
 /**
- * Quizzes and spaced repetition (`/quiz` and `/review`). This feature
- * owns the answer log, from which review cards, streaks and leaderboards are derived.
+ * Quizzes and spaced repetition (`/quiz` and `/review`). This feature writes the answer log, and owns the sessions, review
+ * cards and daily totals. The log's table belongs to `leaderboard`, which sums its points.
  *
  * Reading order:
- * 1. `learning.ts` is the service that the commands and other features call.
- * 2. `select.ts` chooses questions, `asking.ts` asks them, `answering.ts` records answers, and `scoring.ts`
- *   scores them. `achievements.ts` credits other work, such as exercises and puzzles.
- * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day, with the rules of `written-reviews.ts`.
- *    `bug-cards.ts` brings back missed kinds of bug, and `deep-dives.ts` the questions that were missed in interviews and
- *    sketches. `after-verdict.ts` leads from a daily question to the reviews.
- * 4. `present.ts`, `forms.ts` and `show.ts` display a question. `ordering.ts` and `draft.ts` handle
- *   multi-step answers. `question-view.ts` describes a question for the web app, whose API is in `api.ts`.
- * 5. `progress.ts` summarizes the log, and `session-summary.ts` closes a session.
- * 6. `commands/` has the two commands. In `store/`, start with `answers.ts`.
+ * 1. `rules/`: `sessions.ts` and `answer-log.ts` have the records. `selection.ts` ranks questions, `scoring.ts` grades an
+ *    answer, `fsrs.ts` schedules its card, and `workload.ts` limits a day's reviews.
+ * 2. `store/`: start with `answers.ts`. `services.ts` declares `LearningService`, which other features call.
+ * 3. `views/`: `choosing.ts` and `due-reviews.ts` find what to ask. `question.ts`, `result.ts` and `session-summary.ts` word
+ *    it for chat, and `web-question.ts` for the web app.
+ * 4. `flows/`: `learning.ts` assembles the service from `asking.ts` and `answering.ts`, and `quiz.ts` takes a learner
+ *    through a session. `achievements.ts` logs other work, such as exercises and puzzles.
+ * 5. `commands/`: `quiz/` handles the buttons of every question, and `review/` asks the ones that are due.
  */
 
-export { recordAchievement, recordFinishedProblem, recordPractice } from './achievements.ts';
-export { offerReviewsOrContinue } from './after-verdict.ts';
-export { formatAnkiExport } from './anki.ts';
-export { findDuePuzzle, toBugCardId } from './bug-cards.ts';
 export {
+  recordAchievement,
+  recordDeepDiveResult,
+  recordFinishedProblem,
+  recordPractice,
+} from './flows/achievements.ts';
+export { createLearningService } from './flows/learning.ts';
+export { saveQuestionRun } from './flows/quiz.ts';
+export { startWeakDrill } from './flows/start.ts';
+export type { LearnerProgress, Review } from './rules/answer-log.ts';
+export { toBugCardId } from './rules/answer-log.ts';
+export {
+  findInterviewQuestion,
   formatDeepDiveCardId,
   isDeepDiveRecalled,
   readTicks,
-  recordDeepDiveResult,
-} from './deep-dives.ts';
-export { buildDraftAnswerBlocks } from './draft.ts';
-export { buildFixStepBlocks, offerFix } from './fix.ts';
-export { buildAnswerFormById, buildAnswerSelectOptions, parseAnswerForm } from './forms.ts';
-export { scheduleCardOnceMissed } from './fsrs/index.ts';
-export { countDaysUntil } from './fsrs/learner-models.ts';
-export { findInterviewQuestion } from './interview-questions.ts';
+} from './rules/deep-dives.ts';
+export { scheduleCardOnceMissed } from './rules/fsrs.ts';
+export { practicePreferences, type StudyGoal } from './rules/preferences.ts';
+export { parseAnswerForm, parseQuizAnswer, quizResponseSchema } from './rules/responses.ts';
+export type { AnsweredQuizItem, QuizItem } from './rules/sessions.ts';
+export { toQuizItemArgs } from './rules/sessions.ts';
 export {
-  type AnsweredQuizItem,
-  createLearningService,
-  type LearningService,
-  type QuizItem,
-} from './learning.ts';
-export {
+  countDaysUntil,
   DAILY_REVIEW_LIMITS,
   estimateReviewMinutes,
   getDailyReviewLimit,
   type ReviewTally,
   tallyReviews,
-} from './load.ts';
-export { buildOrderingQuestionBlocks, parseOrderingProgress } from './ordering.ts';
-export {
-  buildAnswerResultBlocks,
-  buildQuestionBlocks,
-  formatBlockquote,
-  formatFollowUp,
-  formatLetteredOptions,
-  joinMarkdownLines,
-  splitMarkdownIntoBlocks,
-  toQuizItemArgs,
-} from './present.ts';
-export type { LearnerProgress } from './progress.ts';
-export { describeQuestionInput } from './question-view.ts';
-export { parseQuizAnswer, quizResponseSchema } from './response-schema.ts';
-export { practicePreferences, type StudyGoal } from './rules/preferences.ts';
-export {
-  buildComparisonBlocks,
-  buildSayItForm,
-  escapeMemberText,
-  MAX_MEMBER_TEXT_LENGTH,
-  readMemberText,
-  SAY_IT_LABEL,
-} from './say-it.ts';
+} from './rules/workload.ts';
 export type {
+  LearningService,
   LessonQuiz,
   PracticeServices,
   PracticeViewServices,
@@ -75,18 +52,39 @@ export type {
   ReviewPuzzleSource,
   StudyPlanAdvisor,
 } from './services.ts';
-export type { SessionSummaryStore } from './session-summary.ts';
+export type { AnswerRepository, AnswerSummary } from './store/answers.ts';
+export type { CardRepository } from './store/cards.ts';
+export type { QuestionReport, QuestionReportRepository } from './store/question-reports.ts';
+export type { PracticeSessionRepository } from './store/sessions.ts';
+export { formatAnkiExport } from './views/anki.ts';
+export { buildDraftAnswerBlocks } from './views/draft.ts';
+export { findDuePuzzle } from './views/due-reviews.ts';
+export { buildFixStepBlocks, offerFix } from './views/fix.ts';
+export {
+  buildComparisonBlocks,
+  buildSayItForm,
+  escapeMemberText,
+  formatFollowUp,
+  MAX_MEMBER_TEXT_LENGTH,
+  readMemberText,
+  SAY_IT_LABEL,
+} from './views/follow-up.ts';
+export { buildAnswerFormById, buildAnswerSelectOptions } from './views/forms.ts';
+export { buildOrderingQuestionBlocks, parseOrderingProgress } from './views/ordering.ts';
+export {
+  buildQuestionBlocks,
+  formatBlockquote,
+  formatLetteredOptions,
+  joinMarkdownLines,
+  renderQuizItem,
+  splitMarkdownIntoBlocks,
+} from './views/question.ts';
+export { buildAnswerResultBlocks } from './views/result.ts';
 export {
   findPredictionRuns,
   type QuestionViewServices,
   renderFullQuestionRun,
-  renderQuizItem,
   renderRunUpToQuestionMoment,
-  saveQuestionRun,
-} from './show.ts';
-export { startWeakDrill } from './start.ts';
-export type { AnswerRepository, AnswerSummary } from './store/answers.ts';
-export type { CardRepository } from './store/cards.ts';
-export type { QuestionReport, QuestionReportRepository } from './store/question-reports.ts';
-export type { Review } from './store/reviews.ts';
-export type { PracticeSessionRepository } from './store/sessions.ts';
+} from './views/run-images.ts';
+export { offerReviewsOrContinue } from './views/session-summary.ts';
+export { describeQuestionInput } from './views/web-question.ts';

@@ -10,7 +10,7 @@ import { createWorkerQuestionGenerator } from '../../../src/content/questions/jo
 import { listUnits } from '../../../src/content/syllabus.ts';
 import { createDailyScheduler } from '../../../src/features/daily/scheduler.ts';
 import { buildRoutine } from '../../../src/features/help/index.ts';
-import { createLearningService } from '../../../src/features/practice/learning.ts';
+import { createLearningService } from '../../../src/features/practice/flows/learning.ts';
 import { getWorkspaceScope } from '../../../src/infra/db/index.ts';
 import { createBot } from '../../../src/pipeline/index.ts';
 import { withWelcomeMessage } from '../../../src/pipeline/welcome.ts';

@@ -8,9 +8,9 @@ import type { Store } from '../../../src/app/store/index.ts';
 import { openStore } from '../../../src/app/store/index.ts';
 import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/questions/index.ts';
 import { listUnits } from '../../../src/content/syllabus.ts';
-import { toPresentedQuestion } from '../../../src/features/practice/asking.ts';
 import { createLearningService } from '../../../src/features/practice/index.ts';
 import { practicePreferences } from '../../../src/features/practice/rules/preferences.ts';
+import { toPresentedQuestion } from '../../../src/features/practice/rules/sessions.ts';
 import { createChatUser, DAY_MS } from '../../support/database/store.ts';
 import { qualifyForCertificate } from '../../support/exam/exam.ts';
 import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
@@ -53,7 +53,12 @@ async function seedAnswers(learner: Awaited<ReturnType<typeof findLearner>>, day
       const grade = (day + sessionItem.position) % 4 === 3 ? 1 : 3;
       const response = (grade === 3 && right) || { kind: 'recalled' as const };
       await learning.submitAnswer(item, response, { learner, scope: 'page:page', eventKey, now, grade });
-      item = await learning.markShown(sessionItem.session.id, sessionItem.position + 1, now);
+      const next = await store.practiceSessions.markShown(
+        sessionItem.session.id,
+        sessionItem.position + 1,
+        now,
+      );
+      item = next && (await learning.loadItem(next, now));
     }
   }
 }

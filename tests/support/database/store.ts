@@ -3,9 +3,11 @@ import { openStore } from '../../../src/app/store/index.ts';
 import type { ChatEvent, ChatUser } from '../../../src/chat/index.ts';
 import type { NewDailyPost } from '../../../src/features/daily/store/daily-posts.ts';
 import type { ScheduleSettings } from '../../../src/features/daily/store/schedules.ts';
-import type { FsrsCardState } from '../../../src/features/practice/store/cards.ts';
-import type { AnswerGradeAndPoints } from '../../../src/features/practice/store/recording.ts';
-import type { NewAnswer } from '../../../src/features/practice/store/reviews.ts';
+import type {
+  AnswerGradeAndPoints,
+  FsrsCardState,
+  NewAnswer,
+} from '../../../src/features/practice/rules/answer-log.ts';
 import { createDailySchedule } from '../app/daily.ts';
 
 /** A database engine to run the store contract against. */

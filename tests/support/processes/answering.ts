@@ -6,7 +6,7 @@
 import { openStore } from '../../../src/app/store/index.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../src/content/questions/parse.ts';
-import { createLearningService } from '../../../src/features/practice/learning.ts';
+import { createLearningService } from '../../../src/features/practice/flows/learning.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../app/questions.ts';
 
 const [url = '', run = ''] = process.argv.slice(2);

@@ -9,7 +9,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
-import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
+import type { ReplayedCardHistory, Review } from '../../practice/rules/answer-log.ts';
 import { type MergeRules, mergeLearners } from './merge-learners.ts';
 
 /** An `unknown` code may also be one that has expired. */

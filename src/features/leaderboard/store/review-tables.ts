@@ -1,27 +1,12 @@
-/** The review log, which holds the points. `practice/` writes it, and it is defined here so that boards can read it. */
+/**
+ * The answer log. `leaderboard` owns the table, because a board is a sum of its points. `practice` writes the rows and
+ * gives the grades and cards in them their meaning. `merge.ts` lowers points when accounts are linked.
+ */
 
 import { sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import { defineTables } from '../../../infra/db/sql/index.ts';
 import type { PointRule } from '../types.ts';
-
-/** The FSRS ratings are 1 (again), 2 (hard), 3 (good) and 4 (easy). */
-export type FsrsGrade = 1 | 2 | 3 | 4;
-
-/** The FSRS state of one learner's memory of one question. */
-export interface FsrsCardState {
-  readonly due: number;
-  readonly stability: number;
-  readonly difficulty: number;
-  readonly elapsedDays: number;
-  readonly scheduledDays: number;
-  readonly learningSteps: number;
-  readonly reps: number;
-  readonly lapses: number;
-  /** The states are 0 (new), 1 (learning), 2 (review) and 3 (relearning). */
-  readonly state: 0 | 1 | 2 | 3;
-  readonly lastReview: number | null;
-}
 
 export const reviewTables = defineTables((schema) => {
   const { table, id, integer, real, text, json, boolean, index, uniqueIndex } = schema;
@@ -57,16 +42,16 @@ export const reviewTables = defineTables((schema) => {
       /** The score ranges from 0 to 1. */
       score: real().notNull(),
       /** The FSRS grade, from 1 (again) to 4 (easy). */
-      grade: integer().$type<FsrsGrade>().notNull(),
+      grade: integer().notNull(),
       /** The grade that was derived from the answer, before any correction. */
-      derivedGrade: integer().$type<FsrsGrade>().notNull(),
+      derivedGrade: integer().notNull(),
       points: integer().notNull(),
       /** The rule that gave the points, whose limit they count toward. It is null for points from version 3.0 or earlier. */
       pointRule: text().$type<PointRule>(),
       /** The time at which the points count on a board, which for a daily post is when it was posted. It is null without points. */
       creditedAt: integer(),
-      /** The card before this answer, or null if there was none. */
-      cardBefore: json<FsrsCardState>(),
+      /** The FSRS card before this answer, or null if there was none. */
+      cardBefore: json<unknown>(),
       /** When the answer was undone. */
       undoneAt: integer(),
     },

@@ -15,7 +15,8 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
-import { type ReviewRow, STREAK_MODE } from './reviews.ts';
+import { STREAK_MODE } from '../rules/answer-log.ts';
+import type { ReviewRow } from './reviews.ts';
 
 export interface DailyActivity {
   readonly day: string;

@@ -18,22 +18,17 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import type { GroupDaysOff } from '../../leaderboard/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
+import type { FsrsCardState, FsrsGrade } from '../rules/answer-log.ts';
+import { type NewAnswer, type Review, STREAK_MODE } from '../rules/answer-log.ts';
 import {
   activityTables,
   type DailyActivity,
   rebuildDailyActivity,
   subtractFromDailyActivity,
 } from './activity.ts';
-import { deleteCard, type FsrsCardState, type FsrsGrade, saveCards } from './cards.ts';
+import { deleteCard, saveCards } from './cards.ts';
 import type { AnswerSubmission, RecordAnswerResult } from './recording.ts';
-import {
-  type NewAnswer,
-  type Review,
-  type ReviewRow,
-  rowToReview,
-  STREAK_MODE,
-  selectReview,
-} from './reviews.ts';
+import { type ReviewRow, rowToReview, selectReview } from './reviews.ts';
 
 export type AnswerSummary = Pick<Review, 'question' | 'topic' | 'mode' | 'session' | 'day' | 'at' | 'score'>;
 
@@ -225,12 +220,13 @@ export function createAnswerRepository(
       database.transaction(async (tx) => {
         const row = await lockIfLatest(tx, id);
         if (!row) return 'stale';
-        const { learner, question, topic } = row;
+        const review = rowToReview({ ...row, undoneAt: now });
+        const { learner, question, topic, cardBefore } = review;
         await tx.update(reviews).set({ undoneAt: now }).where(eq(reviews.id, id));
-        if (row.cardBefore) await saveCards(tx, [{ ...row.cardBefore, learner, question, topic }]);
+        if (cardBefore) await saveCards(tx, [{ ...cardBefore, learner, question, topic }]);
         else await deleteCard(tx, learner, question);
         await subtractFromDailyActivity(tx, row);
-        return rowToReview({ ...row, undoneAt: now });
+        return review;
       }),
   };
 }

@@ -12,14 +12,7 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import type { FsrsCardState, FsrsGrade } from '../../leaderboard/store/review-tables.ts';
-
-export type { FsrsCardState, FsrsGrade };
-
-export interface ReviewCard extends FsrsCardState {
-  readonly question: string;
-  readonly topic: string;
-}
+import type { FsrsCardState, ReviewCard } from '../rules/answer-log.ts';
 
 export const cardTables = defineTables((schema) => {
   const { table, integer, real, text, primaryKey, index } = schema;

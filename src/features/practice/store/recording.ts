@@ -16,29 +16,21 @@ import {
   prepareBatchQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import type { Credit, EarlierCredit, PointRule } from '../../leaderboard/index.ts';
+import type { EarlierCredit, PointRule } from '../../leaderboard/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
+import type {
+  AnswerGradeAndPoints,
+  FsrsCardState,
+  NewAnswer,
+  PriorAnswerState,
+  Review,
+} from '../rules/answer-log.ts';
 import { addToDailyActivity } from './activity.ts';
-import { cardTables, type FsrsCardState, type FsrsGrade, saveCards } from './cards.ts';
-import { type NewAnswer, type Review, rowToReview, selectReview } from './reviews.ts';
-
-/** The history that grading depends on. It is read in the same transaction that records the answer. */
-export interface PriorAnswerState {
-  readonly card?: FsrsCardState;
-  /** True if the learner has never answered the question, counting answers that were undone. */
-  readonly isFirstAttempt: boolean;
-  /** True if the last answer to the question was undone. */
-  readonly wasUndone: boolean;
-}
+import { cardTables, saveCards } from './cards.ts';
+import { rowToReview, selectReview } from './reviews.ts';
 
 /** Limits span a week, and a weekly post can be answered a week after the time that its points count for. */
 const RECENT_CREDITS_MS = 15 * DAY_MS;
-
-export interface AnswerGradeAndPoints extends Credit {
-  readonly grade: FsrsGrade;
-  /** This is absent for something that earns points but is never reviewed, such as an exercise stage. */
-  readonly card?: FsrsCardState;
-}
 
 /** An answer, and the function that decides its grade, card and points, given the learner's recent credits in its scope. */
 export type AnswerSubmission = readonly [

@@ -13,49 +13,7 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-
-/** `plan` is a quiz in the study plan. */
-type PracticeMode = 'quiz' | 'review' | 'drill' | 'plan' | 'daily';
-
-/** The criteria of a session. They are stored so that the learner can ask for more of the same. */
-export interface QuizFilter {
-  readonly topic?: string;
-  readonly level?: number;
-  readonly count?: number;
-  /** The run that the learner just saw, or the id of a lesson without one. Questions about it come first. */
-  readonly focusRun?: { readonly scenario: string; readonly preset?: string };
-  /** Where questions come from. By default, both sources are used. */
-  readonly source?: 'bank' | 'runs';
-  /** The seed that ordered the options of a question posted to a channel. */
-  readonly shuffleSeed?: string;
-  /** Set if that post had closed, so that the answer is only practice. */
-  readonly isLate?: boolean;
-  /** Present for a daily question that isn't late. `at` is when it was posted, in epoch milliseconds. */
-  readonly post?: { readonly at: number; readonly isSeason: boolean };
-  /** Set for the prediction that a story asks, which `nextButton` also skips. */
-  readonly isInStory?: true;
-  /** The button that ends the session, instead of a plain Continue and the offer of more questions. */
-  readonly nextButton?: { readonly action: string; readonly label: string };
-}
-
-export interface PracticeSession {
-  readonly id: number;
-  readonly learner: number;
-  readonly mode: PracticeMode;
-  readonly questions: readonly string[];
-  readonly filter: QuizFilter;
-  readonly at: number;
-}
-
-/** A question within a session, once it has been shown. */
-export interface PracticeSessionItem {
-  readonly session: PracticeSession;
-  readonly position: number;
-  readonly question: string;
-  readonly at: number;
-  readonly hinted: boolean;
-  readonly draft?: string;
-}
+import type { PracticeMode, PracticeSession, PracticeSessionItem, QuizFilter } from '../rules/sessions.ts';
 
 export const sessionTables = defineTables((schema) => {
   const { table, id, integer, text, json, flag, primaryKey, index } = schema;

@@ -2,8 +2,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { getProblemCatalog, listAgendaQuestions } from '../../../../src/content/problems/index.ts';
 import type { QuestionView, QuizItemRef } from '../../../../src/features/practice/api.ts';
-import { findDeepDive } from '../../../../src/features/practice/deep-dives.ts';
 import { isDeepDiveRecalled, recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
+import { findDeepDive } from '../../../../src/features/practice/rules/deep-dives.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 

@@ -26,13 +26,13 @@ import {
   parseRunExpectation,
 } from '../../../../src/content/questions/run-expectations.ts';
 import { computeStreak } from '../../../../src/features/leaderboard/streak.ts';
+import { createLearningService } from '../../../../src/features/practice/flows/learning.ts';
+import type { FsrsGrade } from '../../../../src/features/practice/rules/answer-log.ts';
 import {
   createFsrsMemoryModel,
   DEFAULT_FSRS_LEARNING_STEPS,
-} from '../../../../src/features/practice/fsrs/index.ts';
-import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { deriveFsrsGrade, isNewOrDue } from '../../../../src/features/practice/scoring.ts';
-import type { FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
+} from '../../../../src/features/practice/rules/fsrs.ts';
+import { deriveFsrsGrade, isNewOrDue } from '../../../../src/features/practice/rules/scoring.ts';
 import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { openStore } from '../../../support/database/engine.ts';

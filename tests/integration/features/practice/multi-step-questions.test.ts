@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { loadCurrentStreak } from '../../../../src/features/leaderboard/streak.ts';
-import { computeReviewWorkload } from '../../../../src/features/practice/load.ts';
+import { computeReviewWorkload } from '../../../../src/features/practice/rules/workload.ts';
 import { getSampleOptionKeys } from '../../../support/app/questions.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { earnPoints, linkAccounts, play } from '../../../support/group/steps.ts';

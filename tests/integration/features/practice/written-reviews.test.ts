@@ -6,7 +6,7 @@ import {
   listSketchQuestions,
 } from '../../../../src/features/interview/whiteboard/sketch.ts';
 import type { PlanOverview } from '../../../../src/features/plan/api.ts';
-import { computeReviewWorkload } from '../../../../src/features/practice/load.ts';
+import { computeReviewWorkload } from '../../../../src/features/practice/rules/workload.ts';
 import { fullBank, type Member, TestGroup } from '../../../support/group/index.ts';
 
 let group: TestGroup;

@@ -1,6 +1,5 @@
 /** Implements `QuizApi` with the same sessions, scoring and scheduling as the quiz's buttons. */
 
-import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
 import {
   type AuthorizationPolicy,
@@ -9,42 +8,26 @@ import {
   PermissionError,
   UserError,
 } from '../../../../bot/command.ts';
-import {
-  ANSWER_OPTIONS_CHANGED_MESSAGE,
-  getOutcomeForScore,
-  getQuestionKindHandler,
-  type LearnerResponse,
-} from '../../../../content/questions/index.ts';
-import type { QuizApi, QuizItemRef, QuizRequest, QuizResponse } from '../../api.ts';
-import { MAX_REPORT_NOTE_LENGTH } from '../../browser.ts';
-import { findDuePuzzle } from '../../bug-cards.ts';
-import { explainFix } from '../../fix.ts';
-import { parseAnswerGradingForm } from '../../forms.ts';
-import type { QuizItem } from '../../learning.ts';
-import { formatReviewBacklog } from '../../load.ts';
-import { isFinalAnswer, isFlashcard, toQuizItemArgs } from '../../present.ts';
-import { buildQuestionView, isRevealed, REVEALED_FLASHCARD_DRAFT } from '../../question-view.ts';
-import { gradeSchema, parseQuizAnswer, quizResponseSchema } from '../../response-schema.ts';
-import type { PracticeContext, PracticeServices } from '../../services.ts';
-import { describeSession } from '../../session-summary.ts';
-import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../../show.ts';
-import {
-  DUE_PUZZLE_MESSAGE,
-  describeNextReview,
-  quizOptionsSchema,
-  REVIEW_LENGTHS,
-  startQuizOrThrow,
-  startWeakDrill,
-} from '../../start.ts';
-import { requireStrongAnswer } from '../../strong-answer.ts';
+import type { QuizApi, QuizItemRef, QuizRequest } from '../../api.ts';
+import { saveQuestionReport } from '../../flows/feedback.ts';
+import { openNextItem, saveWebResponse } from '../../flows/quiz.ts';
+import { startQuizOrThrow, startWeakDrill } from '../../flows/start.ts';
+import { MAX_REPORT_NOTE_LENGTH } from '../../rules/labels.ts';
+import { gradeSchema, quizResponseSchema } from '../../rules/responses.ts';
+import type { QuizItem } from '../../rules/sessions.ts';
 import {
   ALREADY_ANSWERED_MESSAGE,
-  presentNextItem,
-  requireAnsweredQuizItem,
-  submitQuizResponse,
-} from './flow.ts';
-import { saveQuestionReport } from './report.ts';
-import { assertDraftIsEditable } from './written.ts';
+  isFinalAnswer,
+  quizOptionsSchema,
+  REVIEW_LENGTHS,
+  toQuizItemArgs,
+} from '../../rules/sessions.ts';
+import type { PracticeContext, PracticeServices } from '../../services.ts';
+import { explainFix, requireStrongAnswer } from '../../views/fix.ts';
+import { requireAnsweredQuizItem } from '../../views/result.ts';
+import { describeEmptyReview } from '../../views/review.ts';
+import { renderFullQuestionRun, renderRunUpToQuestionMoment } from '../../views/run-images.ts';
+import { buildQuestionView, buildSummaryView } from '../../views/web-question.ts';
 
 const itemSchema = z.object({ sessionId: z.int32().min(0), position: z.int32().min(0) });
 
@@ -110,7 +93,7 @@ export const quizEndpoints = defineEndpoints<QuizApi, PracticeServices>({
     policy: ownerPolicy,
     async run({ response, ...ref }, context) {
       const loaded = await loadItem(ref, context);
-      const item = loaded.review ? loaded : await applyResponse(loaded, response, context);
+      const item = loaded.review ? loaded : await saveWebResponse(loaded, response, context);
       if (item.review && item.review.eventKey !== context.eventKey)
         return buildQuestionView(item, context, ALREADY_ANSWERED_MESSAGE);
       const pointsNotice =
@@ -171,23 +154,15 @@ export const quizEndpoints = defineEndpoints<QuizApi, PracticeServices>({
     input: itemSchema,
     policy: ownerPolicy,
     async run(ref, context) {
-      const following = await presentNextItem(await requireOwnSessionItem(ref, context), context);
+      const following = await openNextItem(await requireOwnSessionItem(ref, context), context);
       return { item: following && toQuizItemArgs(following) };
     },
   },
   'quiz/summary': {
     input: itemSchema,
     policy: ownerPolicy,
-    async run(ref, context) {
-      const { session } = await requireOwnSessionItem(ref, context);
-      const { answers, ...summary } = await describeSession(session, context);
-      const described = answers.map(async ({ position = 0, score, points }) => {
-        const question = await context.learning.getQuestion(session.questions[position] ?? '');
-        const excerpt = question ? getPromptExcerpt(question.prompt) : 'A withdrawn question';
-        return { position, excerpt, outcome: getOutcomeForScore(score), points };
-      });
-      return { ...summary, answers: await Promise.all(described) };
-    },
+    run: async (ref, context) =>
+      buildSummaryView((await requireOwnSessionItem(ref, context)).session, context),
   },
 });
 
@@ -212,49 +187,5 @@ async function startSession(
   const isExtra = mode === 'extra';
   const count = options.count ?? REVIEW_LENGTHS[isExtra ? 'extra' : 'standard'];
   const item = await learning.startReview(learner, count, now(), isExtra);
-  if (item) return { item: toQuizItemArgs(item) };
-  const load = await learning.getReviewLoad(learner, now());
-  const hasBacklog = load.backlogCount > 0 && !isExtra;
-  const puzzle = await findDuePuzzle(learner.id, now(), context.store);
-  if (puzzle) return { message: DUE_PUZZLE_MESSAGE, duePuzzleId: puzzle.id, hasBacklog };
-  if (hasBacklog) return { message: `You’re done for today. ${formatReviewBacklog(load)}`, hasBacklog };
-  return {
-    message:
-      (await describeNextReview(context)) ??
-      'You have nothing to review yet. The questions that you answer in quizzes will come back here.',
-  };
+  return item ? { item: toQuizItemArgs(item) } : describeEmptyReview(isExtra, context);
 }
-
-/**
- * Records the response to an unanswered item, or saves it as a draft if it needs self-grading.
- * @throws UserError if the response is invalid or doesn't fit the question.
- */
-async function applyResponse(
-  item: QuizItem,
-  response: QuizResponse,
-  context: PracticeContext,
-): Promise<QuizItem> {
-  const { question } = item;
-  const kind = getQuestionKindHandler(question);
-  const submit = (answer: LearnerResponse | undefined) => {
-    if (!answer) throw new UserError(ANSWER_OPTIONS_CHANGED_MESSAGE);
-    return submitQuizResponse(item, answer, context);
-  };
-  // Someone who has seen the solution must not earn points with it.
-  if (isRevealed(item))
-    return response.type === 'recalled'
-      ? submitQuizResponse(item, { kind: 'recalled' }, context, response.grade)
-      : item;
-  if (response.type === 'skip') return submit({ kind: 'none' });
-  if (response.type === 'reveal' && isFlashcard(item) && item.sessionItem.draft === undefined)
-    return context.learning.saveDraft(item, REVEALED_FLASHCARD_DRAFT);
-  if (response.type === 'covered' && item.sessionItem.draft !== undefined)
-    return submit(parseAnswerGradingForm(item, { covered: response.keys }));
-  const answer = parseQuizAnswer(question, response);
-  if (!kind.manualGrading) return submit(answer);
-  assertDraftIsEditable(item);
-  return context.learning.saveDraft(item, kind.manualGrading.getText(answer));
-}
-
-const getPromptExcerpt = (prompt: string): string =>
-  truncateAtWord(stripMarkdown(prompt.split('\n')[0] ?? ''), 110);

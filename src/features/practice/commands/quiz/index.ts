@@ -4,7 +4,6 @@ import type { ActionArgs } from '../../../../bot/action-id.ts';
 import type { Command } from '../../../../bot/command.ts';
 import { allowAll, defineCommand } from '../../../../bot/command.ts';
 import { createCommandButton } from '../../../../bot/command-buttons.ts';
-import { createContinueButton } from '../../../../bot/links.ts';
 import { offerSubjects, toSubjectOption } from '../../../../bot/subjects.ts';
 import { buttons, privateReply, type Reply, reply, text } from '../../../../chat/index.ts';
 import {
@@ -12,50 +11,51 @@ import {
   createAnswerFromOptionHashes,
 } from '../../../../content/questions/index.ts';
 import { quizActions } from '../../actions.ts';
-import { offerReviewsOrContinue } from '../../after-verdict.ts';
-import { buildFixBlocks, explainFix } from '../../fix.ts';
-import { parseOrderingProgress } from '../../ordering.ts';
+import { saveWeeklyRating } from '../../flows/feedback.ts';
 import {
-  buildRevealedAnswerBlocks,
-  buildSelfGradeConfirmation,
-  formatBlockquote,
-  offerStrongAnswer,
-} from '../../present.ts';
+  advanceSession,
+  finishQuestion,
+  resumeQuestion,
+  startAnotherPracticeSession,
+  submitAnswerAndShowResult,
+  submitQuizResponse,
+} from '../../flows/quiz.ts';
+import { startQuizOrThrow } from '../../flows/start.ts';
+import { createQuestionNotFoundError, quizOptionsSchema } from '../../rules/sessions.ts';
+import type { PracticeContext, PracticeServices } from '../../services.ts';
+import { listQuizCandidates } from '../../views/choosing.ts';
+import { buildFixReply, requireStrongAnswer } from '../../views/fix.ts';
 import {
   buildComparisonBlocks,
   buildSayItForm,
   MAX_MEMBER_TEXT_LENGTH,
   readMemberText,
-} from '../../say-it.ts';
-import type { PracticeContext, PracticeServices } from '../../services.ts';
-import { renderQuizItem } from '../../show.ts';
-import { listQuizCandidates, quizOptionsSchema, startQuizOrThrow } from '../../start.ts';
-import { requireStrongAnswer } from '../../strong-answer.ts';
+} from '../../views/follow-up.ts';
+import { parseOrderingProgress } from '../../views/ordering.ts';
+import { formatBlockquote, renderQuizItem } from '../../views/question.ts';
+import {
+  buildRevealedAnswerBlocks,
+  buildSelfGradeConfirmation,
+  requireAnsweredQuizItem,
+} from '../../views/result.ts';
+import { offerReviewsOrContinue } from '../../views/session-summary.ts';
 import { quizEndpoints } from './endpoints.ts';
 import {
   createPresentedQuestionHandler,
-  createQuestionNotFoundError,
   createQuizItemHandler,
-  requireAnsweredQuizItem,
-  showAnswerResult,
-  showNextQuestion,
-  showQuizItem,
-  startAnotherPracticeSession,
-  submitAnswerAndShowResult,
-  submitQuizResponse,
-} from './flow.ts';
-import { reviewSessionOwnerPolicy, saveReviewSessionStarRating } from './rating.ts';
+  reviewSessionOwnerPolicy,
+} from './handlers.ts';
 import { questionReportHandlers } from './report.ts';
 import { writtenAnswerHandlers } from './written.ts';
+
+const rewordedQuestionHandler = createQuizItemHandler((item, _interaction, context) =>
+  resumeQuestion(item, context, ANSWER_OPTIONS_CHANGED_MESSAGE),
+);
 
 /**
  * The `/quiz` command. It handles the buttons of every question, whichever command asked it. Their ids have
  * the form `quiz:<action>:<session>:<position>`, so they still work after a restart.
  */
-const rewordedQuestionHandler = createQuizItemHandler((item, _interaction, context) =>
-  showQuizItem(item, context, ANSWER_OPTIONS_CHANGED_MESSAGE),
-);
-
 const quizCommand: Command<PracticeServices> = defineCommand({
   name: 'quiz',
   readOnly: true,
@@ -74,7 +74,7 @@ const quizCommand: Command<PracticeServices> = defineCommand({
       )
       .map(toSubjectOption),
   actions: bindActionHandlers(quizActions, {
-    rate: { policy: reviewSessionOwnerPolicy, ackMode: 'private', run: saveReviewSessionStarRating },
+    rate: { policy: reviewSessionOwnerPolicy, ackMode: 'private', run: saveWeeklyRating },
     answer: createPresentedQuestionHandler((item, context, interaction) => {
       const response = createAnswerFromOptionHashes(item.question, [interaction.args.optionKey]);
       return response
@@ -87,10 +87,10 @@ const quizCommand: Command<PracticeServices> = defineCommand({
     order: createQuizItemHandler((item, { args }, context) => {
       const order = parseOrderingProgress(item, args);
       if (order?.answer) return submitAnswerAndShowResult(item, order.answer, context);
-      return showQuizItem(item, context, order ? undefined : ANSWER_OPTIONS_CHANGED_MESSAGE, order?.placed);
+      return resumeQuestion(item, context, order ? undefined : ANSWER_OPTIONS_CHANGED_MESSAGE, order?.placed);
     }),
     hint: createQuizItemHandler(async (item, { args }, context) =>
-      showQuizItem(
+      resumeQuestion(
         await context.learning.useHint(item),
         context,
         undefined,
@@ -99,20 +99,9 @@ const quizCommand: Command<PracticeServices> = defineCommand({
     ),
     // A separate message leaves the verdict in place, with the button that continues the quiz.
     fix: {
-      ...createQuizItemHandler<ActionArgs<typeof quizActions.fix>>(async (item, { args }, context) => {
-        if (!args.optionKey) return privateReply(...buildFixBlocks(item, context.learning.bank));
-        const { position, session } = item.sessionItem;
-        const { markdown, hasStrongAnswer } = await explainFix(item, args.optionKey, context);
-        const { planAdvisor, learner, now } = context;
-        const puzzleButton = await planAdvisor.findReviewPuzzleButton(item.question.id, learner, now());
-        return privateReply(
-          text(markdown),
-          ...(hasStrongAnswer ? [offerStrongAnswer(item, args.optionKey)] : []),
-          ...(position === session.questions.length - 1
-            ? [buttons(puzzleButton ?? { ...createContinueButton(), ...session.filter.nextButton })]
-            : []),
-        );
-      }),
+      ...createQuizItemHandler<ActionArgs<typeof quizActions.fix>>((item, { args }, context) =>
+        buildFixReply(item, args.optionKey, context),
+      ),
       ackMode: 'private',
     },
     strong: {
@@ -148,7 +137,7 @@ const quizCommand: Command<PracticeServices> = defineCommand({
     ...writtenAnswerHandlers,
     ...questionReportHandlers,
     show: createQuizItemHandler(async (item, _interaction, context) => {
-      if (item.review) return showAnswerResult(item, context);
+      if (item.review) return finishQuestion(item, context);
       const now = context.now();
       return reply(
         ...buildRevealedAnswerBlocks(item, await context.learning.previewDueDates(item, now), now),
@@ -156,9 +145,9 @@ const quizCommand: Command<PracticeServices> = defineCommand({
     }),
     recall: createQuizItemHandler(async (item, interaction, context) => {
       const { grade } = interaction.args;
-      if (item.review) return showNextQuestion(item, context);
+      if (item.review) return advanceSession(item, context);
       const answered = await submitQuizResponse(item, { kind: 'recalled' }, context, grade);
-      const following = await showNextQuestion(answered, context);
+      const following = await advanceSession(answered, context);
       // Undo comes last so that the next question's own buttons are easiest to reach.
       return {
         ...following,
@@ -166,27 +155,27 @@ const quizCommand: Command<PracticeServices> = defineCommand({
       };
     }),
     correct: createQuizItemHandler((item, _interaction, context) =>
-      showAnswerResult(item, context, { isCorrecting: true }),
+      finishQuestion(item, context, { isCorrecting: true }),
     ),
     grade: createQuizItemHandler(async (item, interaction, context) => {
       const answered = requireAnsweredQuizItem(item, context);
       const changed = await context.learning.regrade(answered, interaction.args.grade);
       return changed === 'stale'
-        ? showAnswerResult(answered, context, {
+        ? finishQuestion(answered, context, {
             notice:
               'You’ve answered this question again since then. Change the grade of your latest answer instead.',
           })
-        : showAnswerResult(changed, context);
+        : finishQuestion(changed, context);
     }),
     undo: createQuizItemHandler(async (item, _interaction, context) => {
       const answered = requireAnsweredQuizItem(item, context);
       const undone = await context.learning.undo(answered, context.now());
       const current = undone === 'stale' ? answered : undone;
       return undone === 'stale' && answered.review.undoneAt === undefined
-        ? showAnswerResult(current, context, {
+        ? finishQuestion(current, context, {
             notice: 'You’ve answered this question again since then. Undo your latest answer first.',
           })
-        : showAnswerResult(current, context);
+        : finishQuestion(current, context);
     }),
     again: createQuizItemHandler(
       async ({ question: { id }, sessionItem: { session, position } }, _interaction, context) => {
@@ -194,10 +183,10 @@ const quizCommand: Command<PracticeServices> = defineCommand({
         const rest = session.questions.slice(position + 1);
         const item = await context.learning.startDrill(context.learner, [id, ...rest], context.now());
         if (!item) throw createQuestionNotFoundError();
-        return showQuizItem(item, context);
+        return resumeQuestion(item, context);
       },
     ),
-    next: createPresentedQuestionHandler(showNextQuestion),
+    next: createPresentedQuestionHandler(advanceSession),
     more: createPresentedQuestionHandler(startAnotherPracticeSession),
     /** Starts a quiz from a message that is not itself a question. */
     start: {

@@ -12,25 +12,14 @@ import {
 } from '../../../../content/questions/index.ts';
 import { requestLlmFeedback } from '../../../../infra/llm/opinion.ts';
 import type { QuizFormArgs, quizActions } from '../../actions.ts';
-import { buildDraftAnswerBlocks } from '../../draft.ts';
-import {
-  buildAnswerForm,
-  buildAnswerGradingForm,
-  buildFollowUpAnswerForm,
-  parseAnswerForm,
-  parseAnswerGradingForm,
-} from '../../forms.ts';
-import type { QuizItem } from '../../learning.ts';
-import { isFinalAnswer } from '../../present.ts';
+import { finishQuestion, resumeQuestion, submitAnswerAndShowResult } from '../../flows/quiz.ts';
+import { parseAnswerForm, parseAnswerGradingForm } from '../../rules/responses.ts';
+import type { QuizItem } from '../../rules/sessions.ts';
+import { ALREADY_ANSWERED_MESSAGE, assertDraftIsEditable } from '../../rules/sessions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
-import {
-  ALREADY_ANSWERED_MESSAGE,
-  createQuizItemHandler,
-  quizItemOwnerPolicy,
-  showAnswerResult,
-  showQuizItem,
-  submitAnswerAndShowResult,
-} from './flow.ts';
+import { buildDraftAnswerBlocks } from '../../views/draft.ts';
+import { buildAnswerForm, buildAnswerGradingForm, buildFollowUpAnswerForm } from '../../views/forms.ts';
+import { createQuizItemHandler, quizItemOwnerPolicy } from './handlers.ts';
 
 const createFormOpener = <Args extends QuizFormArgs>(
   buildForm: (args: Args, bank: QuestionBank) => Form | undefined,
@@ -38,12 +27,12 @@ const createFormOpener = <Args extends QuizFormArgs>(
   policy: quizItemOwnerPolicy,
   ackMode: 'form',
   form: ({ args }, { learning }) => buildForm(args, learning.bank),
-  run: createQuizItemHandler((item, _interaction, context) => showQuizItem(item, context)).run,
+  run: createQuizItemHandler((item, _interaction, context) => resumeQuestion(item, context)).run,
 });
 
 export const writtenAnswerHandlers = {
   write: createFormOpener(buildAnswerForm),
-  written: createQuizItemHandler(handleWrittenAnswer),
+  written: createQuizItemHandler(saveWrittenAnswer),
   add: createFormOpener(buildFollowUpAnswerForm),
   added: createQuizItemHandler((item, interaction, context) => {
     const { draft = '' } = item.sessionItem;
@@ -52,13 +41,13 @@ export const writtenAnswerHandlers = {
       throw new UserError('Enter your answer to the follow-up question. Your original answer is saved.');
     // An interrupted event is handled again, so do not append the same text twice.
     const combinedText = draft.endsWith(`\n\n${addition}`) ? draft : `${draft}\n\n${addition}`;
-    return handleWrittenAnswer(item, { ...interaction, fields: { words: combinedText } }, context);
+    return saveWrittenAnswer(item, { ...interaction, fields: { words: combinedText } }, context);
   }),
   /** Shows a language model's opinion of the draft, on request. */
   think: createQuizItemHandler(async (item, _interaction, context) => {
     const { model } = context;
     const { draft } = item.sessionItem;
-    if (item.review || !model || draft === undefined) return showQuizItem(item, context);
+    if (item.review || !model || draft === undefined) return resumeQuestion(item, context);
     return reply(
       ...buildDraftAnswerBlocks(
         item,
@@ -79,7 +68,7 @@ export const writtenAnswerHandlers = {
 /**
  * Rejected free text throws an error, so that the user gets their text back with a button to reopen the form.
  */
-async function handleWrittenAnswer(
+async function saveWrittenAnswer(
   item: QuizItem,
   { fields }: ActionInteraction,
   context: PracticeContext,
@@ -89,15 +78,11 @@ async function handleWrittenAnswer(
   if (!manualGrading) {
     if (typeof response === 'object') return submitAnswerAndShowResult(item, response, context);
     return item.review
-      ? showAnswerResult(item, context, { notice: ALREADY_ANSWERED_MESSAGE })
-      : showQuizItem(item, context, response ?? ANSWER_OPTIONS_CHANGED_MESSAGE);
+      ? finishQuestion(item, context, { notice: ALREADY_ANSWERED_MESSAGE })
+      : resumeQuestion(item, context, response ?? ANSWER_OPTIONS_CHANGED_MESSAGE);
   }
   if (item.review) throw new UserError(ALREADY_ANSWERED_MESSAGE);
   assertDraftIsEditable(item);
   if (typeof response !== 'object') throw new UserError(response ?? ANSWER_OPTIONS_CHANGED_MESSAGE);
-  return showQuizItem(await context.learning.saveDraft(item, manualGrading.getText(response)), context);
-}
-
-export function assertDraftIsEditable(item: QuizItem): void {
-  if (isFinalAnswer(item)) throw new UserError(ALREADY_ANSWERED_MESSAGE);
+  return resumeQuestion(await context.learning.saveDraft(item, manualGrading.getText(response)), context);
 }

@@ -1,0 +1,156 @@
+/**
+ * Builds the chat blocks for a question. Buttons identify an item by session and position, so they work after a restart.
+ * One message is edited in place throughout a session and must stay within every platform's size limit.
+ */
+
+import { getElementOrThrow } from '@quorum/util';
+import {
+  type Button,
+  buttons,
+  code,
+  footnote,
+  heading,
+  type MessageBlock,
+  text,
+} from '../../../chat/index.ts';
+import {
+  getOptionKeys,
+  getQuestionKindHandler,
+  OPTION_LETTERS,
+  type Question,
+} from '../../../content/questions/index.ts';
+import { quizActions } from '../actions.ts';
+import type { QuizItem } from '../rules/sessions.ts';
+import { isFlashcard, toQuizItemArgs } from '../rules/sessions.ts';
+import { buildOrderingQuestionBlocks, toOrderingQuestionArgs } from './ordering.ts';
+import { type ReplyViewServices, renderRunUpToQuestionMoment, wouldLeaveChannel } from './run-images.ts';
+
+/** No platform splits a message of this length, and it leaves room for footnotes. */
+export const MAX_QUIZ_MESSAGE_LENGTH = 1800;
+/** The prompt and the explanation are never truncated below this length. */
+export const MIN_QUESTION_EXCERPT_LENGTH = 150;
+
+export const buildReportQuestionButton = (item: QuizItem): Button => ({
+  action: quizActions.report.id(toQuizItemArgs(item)),
+  label: 'Report',
+});
+
+/** For an ordering question, `placed` lists the items that have been placed so far. */
+export function buildQuestionBlocks(
+  item: QuizItem,
+  notice?: string,
+  placed: readonly number[] = [],
+): MessageBlock[] {
+  const { question, sessionItem, displayOrder } = item;
+  const kind = getQuestionKindHandler(question);
+  const hint = sessionItem.hinted ? kind.getHint(question, displayOrder) : undefined;
+  const { isInStory, nextButton } = sessionItem.session.filter;
+  const blocks: MessageBlock[] = [
+    isInStory && question.subject ? heading(question.subject) : footnote(formatQuestionHeaderLine(item)),
+    ...splitMarkdownIntoBlocks(question.prompt),
+  ];
+  const optionList = formatLetteredOptions(question, displayOrder);
+  if (optionList !== '' && kind.selectionMode !== 'each') blocks.push(text(optionList));
+  if (hint) blocks.push(text(`Hint: ${hint.text}`));
+  if (notice !== undefined) blocks.push(text(`**${notice}**`));
+  const answerArgs = toQuizItemArgs(item);
+  const secondaryButtons: Button[] =
+    isInStory && nextButton
+      ? [{ action: nextButton.action, label: 'Skip' }]
+      : [
+          {
+            action: quizActions.hint.id({
+              ...toQuizItemArgs(item),
+              ...(placed.length > 0 && toOrderingQuestionArgs(item, placed)),
+            }),
+            label: 'Hint',
+            disabled: sessionItem.hinted,
+          },
+          isFlashcard(item)
+            ? { action: quizActions.show.id(toQuizItemArgs(item)), label: 'Show answer' }
+            : { action: quizActions.skip.id(answerArgs), label: 'I don’t know' },
+          buildReportQuestionButton(item),
+        ];
+  if (kind.selectionMode === 'each')
+    blocks.push(
+      ...buildOrderingQuestionBlocks(item, placed, (order) =>
+        quizActions.order.id({ ...toQuizItemArgs(item), ...order }),
+      ),
+      buttons(...secondaryButtons),
+    );
+  else if (kind.selectionMode === 'one')
+    blocks.push(
+      buttons(
+        ...displayOrder.map((optionIndex, i) => ({
+          action: quizActions.answer.id({
+            ...answerArgs,
+            optionKey: getElementOrThrow(getOptionKeys(question), optionIndex),
+          }),
+          label: OPTION_LETTERS.charAt(i),
+          disabled: hint?.ruledOutPartIndex === optionIndex,
+        })),
+      ),
+      buttons(...secondaryButtons),
+    );
+  else
+    blocks.push(
+      buttons(
+        {
+          action: quizActions.write.id({ ...answerArgs, questionId: question.id }),
+          label: 'Answer',
+          style: 'primary',
+        },
+        ...secondaryButtons,
+      ),
+    );
+  return blocks;
+}
+
+export function formatQuestionHeaderLine({ question, sessionItem }: QuizItem): string {
+  const { questions } = sessionItem.session;
+  const positionText = questions.length > 1 ? ` · ${sessionItem.position + 1} of ${questions.length}` : '';
+  return `${question.topic} · level ${question.level}${positionText}`;
+}
+
+/** Lists the options or items by letter. Returns an empty string for other kinds of question. */
+export const formatLetteredOptions = (question: Question, displayOrder: readonly number[]): string => {
+  const parts = getQuestionKindHandler(question).getParts(question);
+  return displayOrder.map((optionIndex, i) => `**${OPTION_LETTERS[i]}** ${parts[optionIndex]}`).join('\n');
+};
+
+/** Joins with blank lines if there is a block quote, because only a blank line ends one. */
+export const joinMarkdownLines = (...textLines: readonly string[]): string =>
+  textLines.join(textLines.some((line) => line.includes('\n> ')) ? '\n\n' : '\n');
+
+/** Converts Markdown into text blocks, with a code block for each fenced section. */
+export function splitMarkdownIntoBlocks(markdown: string): MessageBlock[] {
+  return markdown
+    .split(/^(```[^\n]*\n[\s\S]*?\n```)\s*$/m)
+    .map((part) => part.trim())
+    .filter((part) => part !== '')
+    .map((part) => {
+      const fence = /^```(\S*)[^\n]*\n([\s\S]*?)\n```$/.exec(part);
+      return fence ? code(getElementOrThrow(fence, 2), fence[1] || undefined) : text(part);
+    });
+}
+
+export const formatBlockquote = (content: string): string =>
+  content
+    .split('\n')
+    .map((line) => `> ${line}`)
+    .join('\n');
+
+export async function renderQuizItem(
+  item: QuizItem,
+  services: ReplyViewServices,
+  notice?: string,
+  placed?: readonly number[],
+): Promise<MessageBlock[]> {
+  const { question } = item;
+  return [
+    ...(question.outcomes && wouldLeaveChannel(services)
+      ? []
+      : await renderRunUpToQuestionMoment(question, services)),
+    ...buildQuestionBlocks(item, notice, placed),
+  ];
+}
