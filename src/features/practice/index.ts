@@ -22,8 +22,7 @@ export {
 export { createLearningService } from './flows/learning.ts';
 export { saveQuestionRun } from './flows/quiz.ts';
 export { startWeakDrill } from './flows/start.ts';
-export type { LearnerProgress, Review } from './rules/answer-log.ts';
-export { toBugCardId } from './rules/answer-log.ts';
+export { type LearnerProgress, type Review, toBugCardId } from './rules/answer-log.ts';
 export {
   findInterviewQuestion,
   formatDeepDiveCardId,
@@ -33,8 +32,7 @@ export {
 export { scheduleCardOnceMissed } from './rules/fsrs.ts';
 export { practicePreferences, type StudyGoal } from './rules/preferences.ts';
 export { parseAnswerForm, parseQuizAnswer, quizResponseSchema } from './rules/responses.ts';
-export type { AnsweredQuizItem, QuizItem } from './rules/sessions.ts';
-export { toQuizItemArgs } from './rules/sessions.ts';
+export { type AnsweredQuizItem, type QuizItem, toQuizItemArgs } from './rules/sessions.ts';
 export {
   countDaysUntil,
   DAILY_REVIEW_LIMITS,

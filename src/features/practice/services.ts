@@ -2,8 +2,7 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
-import type { Messenger } from '../../chat/adapter.ts';
-import type { Button, Platform } from '../../chat/index.ts';
+import type { Button } from '../../chat/index.ts';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import type {
   LearnerResponse,
@@ -263,8 +262,6 @@ export interface PracticeServices {
   now(): number;
   /** Returns a random number in [0, 1). */
   random(): number;
-  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
-  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -5,12 +5,16 @@ import { canSender } from '../../../bot/assistant-policy.ts';
 import type { RequestContext } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
-import type { LearnerRepository } from '../../../infra/db/index.ts';
-import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
+import { getWorkspaceScope, type Learner, type LearnerRepository } from '../../../infra/db/index.ts';
 import { type Award, decideAward, type Work } from '../../leaderboard/index.ts';
 import type { SeasonRepository } from '../../season/index.ts';
-import type { AnswerGradeAndPoints, PriorAnswerState } from '../rules/answer-log.ts';
-import { ACHIEVEMENT_TYPES, type NewAnswer, STREAK_MODE } from '../rules/answer-log.ts';
+import {
+  ACHIEVEMENT_TYPES,
+  type AnswerGradeAndPoints,
+  type NewAnswer,
+  type PriorAnswerState,
+  STREAK_MODE,
+} from '../rules/answer-log.ts';
 import { DEEP_DIVE_TOPIC, formatDeepDiveCardId } from '../rules/deep-dives.ts';
 import { type FsrsMemoryModel, scheduleCardOnceMissed } from '../rules/fsrs.ts';
 import type { AnswerRepository } from '../store/answers.ts';

@@ -3,8 +3,12 @@
 import { requireDefined } from '@quorum/util';
 import { isGeneratedQuestionId, type Question, toReviewCardId } from '../../../content/questions/index.ts';
 import { buildDeepDiveQuestion } from '../rules/deep-dives.ts';
-import type { PracticeSession, PracticeSessionItem } from '../rules/sessions.ts';
-import { type QuizItem, toPresentedQuestion } from '../rules/sessions.ts';
+import {
+  type PracticeSession,
+  type PracticeSessionItem,
+  type QuizItem,
+  toPresentedQuestion,
+} from '../rules/sessions.ts';
 import type { LearningStore, LearningViewServices, PracticeSessionService } from '../services.ts';
 import { chooseInstances, chooseQuizQuestions, chooseReviewQuestions } from '../views/choosing.ts';
 import { collectDueReviews } from '../views/due-reviews.ts';
@@ -80,8 +84,15 @@ export function createPracticeSessionService(
       return buildQuizItem(sessionItem, question, at);
     },
     async startQuiz(learner, filter, now, random, { isPreferred } = {}) {
-      const questions = await chooseQuizQuestions(learner, filter, now, random, services, isPreferred);
-      return openSession(learner, 'quiz', questions, filter, now);
+      const chosen = await chooseQuizQuestions(learner, filter, now, random, services, isPreferred);
+      const ids = chosen.map(({ id }) => id);
+      return openSession(
+        learner,
+        'quiz',
+        await chooseInstances(learner, ids, now, services, random),
+        filter,
+        now,
+      );
     },
     async startReview(learner, count, now, shouldExceedLimit = false) {
       const questions = await chooseReviewQuestions(learner, count, now, shouldExceedLimit, services);

@@ -1,12 +1,11 @@
 /** Saves a learner's report on a question, and their rating of a week's reviews. */
 
 import type { ActionArgs } from '../../../bot/action-id.ts';
-import type { ActionInteraction } from '../../../bot/command.ts';
-import { UserError } from '../../../bot/command.ts';
+import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
 import type { Reply } from '../../../chat/index.ts';
 import { toReviewCardId } from '../../../content/questions/index.ts';
-import { quizActions } from '../actions.ts';
+import type { quizActions } from '../actions.ts';
 import type { QuestionReportInput } from '../api.ts';
 import { MAX_REPORT_NOTE_LENGTH, REPORT_REASONS } from '../rules/labels.ts';
 import { createQuestionNotFoundError } from '../rules/sessions.ts';

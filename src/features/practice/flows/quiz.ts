@@ -2,26 +2,28 @@
 
 import { UserError } from '../../../bot/command.ts';
 import { footnote, type Reply, reply, text } from '../../../chat/index.ts';
-import type { LearnerResponse, Question } from '../../../content/questions/index.ts';
-import { ANSWER_OPTIONS_CHANGED_MESSAGE, getQuestionKindHandler } from '../../../content/questions/index.ts';
+import {
+  ANSWER_OPTIONS_CHANGED_MESSAGE,
+  getQuestionKindHandler,
+  type LearnerResponse,
+  type Question,
+} from '../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { simulateActions } from '../../run-view/index.ts';
 import type { QuizResponse } from '../api.ts';
 import type { FsrsGrade } from '../rules/answer-log.ts';
 import { practicePreferences } from '../rules/preferences.ts';
 import { parseAnswerGradingForm, parseQuizAnswer } from '../rules/responses.ts';
-import type {
-  AnsweredQuizItem,
-  PracticeSession,
-  PracticeSessionItem,
-  PresentedQuestion,
-  QuizItem,
-} from '../rules/sessions.ts';
 import {
   ALREADY_ANSWERED_MESSAGE,
+  type AnsweredQuizItem,
   assertDraftIsEditable,
   isFlashcard,
   isRevealed,
+  type PracticeSession,
+  type PracticeSessionItem,
+  type PresentedQuestion,
+  type QuizItem,
   REVEALED_FLASHCARD_DRAFT,
 } from '../rules/sessions.ts';
 import type { PracticeContext } from '../services.ts';

@@ -1,7 +1,12 @@
 /** Merges two histories of the same question when accounts are linked. */
 
-import type { FsrsCardState, ReplayedCardHistory, Review } from './answer-log.ts';
-import { isAchievementId, isBugCardId } from './answer-log.ts';
+import {
+  type FsrsCardState,
+  isAchievementId,
+  isBugCardId,
+  type ReplayedCardHistory,
+  type Review,
+} from './answer-log.ts';
 import { isDeepDiveId } from './deep-dives.ts';
 import { applyGradeToCard, type FsrsMemoryModel, scheduleCardOnceMissed } from './fsrs.ts';
 import { isNewOrDue } from './scoring.ts';

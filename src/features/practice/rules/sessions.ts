@@ -2,10 +2,11 @@
 
 import * as z from 'zod';
 import { UserError } from '../../../bot/command.ts';
-import type { AnswerOutcome, LearnerResponse } from '../../../content/questions/index.ts';
 import {
+  type AnswerOutcome,
   getQuestionKindHandler,
   getShuffledOptionOrder,
+  type LearnerResponse,
   type Question,
 } from '../../../content/questions/index.ts';
 import type { QuizItemArgs } from '../actions.ts';

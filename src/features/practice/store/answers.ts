@@ -5,21 +5,26 @@ import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { learnerTables, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import { parseWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/scope.ts';
-import type { GroupCommit } from '../../../infra/db/sql/index.ts';
 import {
   type Database,
   type DatabaseConnection,
   equalsPlaceholder,
   fetchFirstRow,
   fetchFirstRowOrThrow,
+  type GroupCommit,
   omitNulls,
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { GroupDaysOff } from '../../leaderboard/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
-import type { FsrsCardState, FsrsGrade } from '../rules/answer-log.ts';
-import { type NewAnswer, type Review, STREAK_MODE } from '../rules/answer-log.ts';
+import {
+  type FsrsCardState,
+  type FsrsGrade,
+  type NewAnswer,
+  type Review,
+  STREAK_MODE,
+} from '../rules/answer-log.ts';
 import {
   activityTables,
   type DailyActivity,

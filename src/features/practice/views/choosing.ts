@@ -36,26 +36,8 @@ async function loadExcludedIds(
   return new Set([...hiddenIds, ...reservedQuestionIds]);
 }
 
-/** Returns the instance IDs of a quiz's questions, in the order in which they are asked. */
+/** Returns a quiz's questions and generators, in the order in which they are asked. */
 export async function chooseQuizQuestions(
-  learner: Learner,
-  filter: QuizFilter,
-  now: number,
-  random: () => number,
-  services: LearningViewServices,
-  isPreferred?: (questionId: string) => boolean,
-): Promise<string[]> {
-  const selected = await selectQuizQuestions(learner, filter, now, random, services, isPreferred);
-  return chooseInstances(
-    learner,
-    selected.map(({ id }) => id),
-    now,
-    services,
-    random,
-  );
-}
-
-async function selectQuizQuestions(
   learner: Learner,
   filter: QuizFilter,
   now: number,

@@ -10,8 +10,8 @@ import type { ModelTurnResult } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { quizActions } from '../actions.ts';
 import { DEEP_DIVE_POINTS_PROMPT } from '../rules/labels.ts';
-import type { QuizItem } from '../rules/sessions.ts';
-import { isFinalAnswer, toQuizItemArgs } from '../rules/sessions.ts';
+import { isFinalAnswer, type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
+import { formatFollowUp } from './follow-up.ts';
 import { buildPointSelectOptions } from './forms.ts';
 import {
   buildQuestionBlocks,
@@ -63,7 +63,7 @@ export function buildDraftAnswerBlocks(
     ...splitMarkdownIntoBlocks(question.prompt),
     text(formatBlockquote(truncateAtWord(draftText, maxDraftLength))),
     text(pointsText),
-    ...(followUp === undefined ? [] : [text(`An interviewer might ask next: *${followUp}*`)]),
+    ...(followUp === undefined ? [] : [text(formatFollowUp(followUp))]),
     ...(modelName !== undefined && opinion !== undefined ? [buildOpinionBlock(modelName, opinion)] : []),
     footnote(
       `Each quote shows where your answer seems to cover a rubric point, based on keywords. You decide which points you covered.${truncationNote}`,

@@ -3,8 +3,7 @@
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type Button, buttons, type Form, type MessageBlock, text } from '../../../chat/index.ts';
 import { quizActions } from '../actions.ts';
-import type { QuizItem } from '../rules/sessions.ts';
-import { toQuizItemArgs } from '../rules/sessions.ts';
+import { type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
 
 export const SAY_IT_LABEL = 'Say it in two sentences';
 /** Two long sentences fit, and so do six answers in one Discord message. */

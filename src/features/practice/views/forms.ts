@@ -16,8 +16,7 @@ import {
   type Question,
   type QuestionBank,
 } from '../../../content/questions/index.ts';
-import type { QuizFormArgs } from '../actions.ts';
-import { quizActions } from '../actions.ts';
+import { type QuizFormArgs, quizActions } from '../actions.ts';
 import { buildDeepDiveQuestion } from '../rules/deep-dives.ts';
 import { MAX_REPORT_NOTE_LENGTH, REPORT_REASONS } from '../rules/labels.ts';
 import { formatLetteredOptions } from './question.ts';

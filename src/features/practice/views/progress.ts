@@ -4,8 +4,7 @@ import { sumBy } from 'es-toolkit/math';
 import type { Learner } from '../../../infra/db/index.ts';
 import { loadCurrentStreak } from '../../leaderboard/index.ts';
 import { getWeekSpan } from '../../season/index.ts';
-import type { LearnerProgress } from '../rules/answer-log.ts';
-import { isCardLearningOrRelearning } from '../rules/answer-log.ts';
+import { isCardLearningOrRelearning, type LearnerProgress } from '../rules/answer-log.ts';
 import type { LearningViewServices } from '../services.ts';
 
 export async function loadLearnerProgress(

@@ -20,8 +20,7 @@ import {
   type Question,
 } from '../../../content/questions/index.ts';
 import { quizActions } from '../actions.ts';
-import type { QuizItem } from '../rules/sessions.ts';
-import { isFlashcard, toQuizItemArgs } from '../rules/sessions.ts';
+import { isFlashcard, type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
 import { buildOrderingQuestionBlocks, toOrderingQuestionArgs } from './ordering.ts';
 import { type ReplyViewServices, renderRunUpToQuestionMoment, wouldLeaveChannel } from './run-images.ts';
 

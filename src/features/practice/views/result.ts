@@ -21,8 +21,7 @@ import {
 import { quizActions, reviewActions } from '../actions.ts';
 import type { FsrsGrade } from '../rules/answer-log.ts';
 import { describeDeepDiveOutcome } from '../rules/labels.ts';
-import type { AnsweredQuizItem, QuizItem } from '../rules/sessions.ts';
-import { isFinalAnswer, toQuizItemArgs } from '../rules/sessions.ts';
+import { type AnsweredQuizItem, isFinalAnswer, type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
 import { isWrittenQuestion } from '../rules/written-reviews.ts';
 import type { PracticeViewContext } from '../services.ts';
 import { buildFixStepBlocks, offerFix } from './fix.ts';
@@ -36,8 +35,7 @@ import {
   MIN_QUESTION_EXCERPT_LENGTH,
   splitMarkdownIntoBlocks,
 } from './question.ts';
-import type { SessionSummary } from './session-summary.ts';
-import { offerReviewsOrContinue } from './session-summary.ts';
+import { offerReviewsOrContinue, type SessionSummary } from './session-summary.ts';
 
 /** Builds the short verdict that leads on to a story's takeaway. **Details** has the usual result. */
 export function buildStoryVerdictBlocks(

@@ -1,7 +1,14 @@
 /** Renders a question with its run, if it was generated from one or is a prediction. */
 
-import type { ComparedRunConfigs, RunConfig, ScenarioRegistry } from '@quorum/sim';
-import { createRunConfig, formatTitledHeadline, formatVirtualTime, type RunSummary } from '@quorum/sim';
+import {
+  type ComparedRunConfigs,
+  createRunConfig,
+  formatTitledHeadline,
+  formatVirtualTime,
+  type RunConfig,
+  type RunSummary,
+  type ScenarioRegistry,
+} from '@quorum/sim';
 import { InvalidInputError } from '@quorum/util';
 import { buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';

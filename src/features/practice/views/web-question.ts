@@ -12,8 +12,14 @@ import {
 } from '../../../content/questions/index.ts';
 import type { QuestionInput, QuestionSolution, QuestionView, QuizApi, QuizOption } from '../api.ts';
 import type { FsrsGrade } from '../rules/answer-log.ts';
-import type { PracticeSession, QuizItem } from '../rules/sessions.ts';
-import { isFinalAnswer, isFlashcard, isRevealed, toPresentedQuestion } from '../rules/sessions.ts';
+import {
+  isFinalAnswer,
+  isFlashcard,
+  isRevealed,
+  type PracticeSession,
+  type QuizItem,
+  toPresentedQuestion,
+} from '../rules/sessions.ts';
 import type { PracticeViewContext } from '../services.ts';
 import { GRADE_LABELS, linkifySource } from './result.ts';
 import { findQuestionRun } from './run-images.ts';

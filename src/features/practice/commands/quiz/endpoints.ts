@@ -14,10 +14,10 @@ import { openNextItem, saveWebResponse } from '../../flows/quiz.ts';
 import { startQuizOrThrow, startWeakDrill } from '../../flows/start.ts';
 import { MAX_REPORT_NOTE_LENGTH } from '../../rules/labels.ts';
 import { gradeSchema, quizResponseSchema } from '../../rules/responses.ts';
-import type { QuizItem } from '../../rules/sessions.ts';
 import {
   ALREADY_ANSWERED_MESSAGE,
   isFinalAnswer,
+  type QuizItem,
   quizOptionsSchema,
   REVIEW_LENGTHS,
   toQuizItemArgs,

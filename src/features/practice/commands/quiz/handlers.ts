@@ -9,10 +9,11 @@ import {
 import type { Reply } from '../../../../chat/index.ts';
 import type { QuizItemArgs } from '../../actions.ts';
 import { skipWithdrawnQuestion } from '../../flows/quiz.ts';
-import type { PracticeSessionItem, QuizItem } from '../../rules/sessions.ts';
 import {
   createQuestionNotFoundError,
+  type PracticeSessionItem,
   type PresentedQuestion,
+  type QuizItem,
   toPresentedQuestion,
 } from '../../rules/sessions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';

@@ -1,8 +1,7 @@
 import type * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../../bot/action-id.ts';
-import type { Command } from '../../../../bot/command.ts';
-import { allowAll, defineCommand } from '../../../../bot/command.ts';
+import { allowAll, type Command, defineCommand } from '../../../../bot/command.ts';
 import { createCommandButton } from '../../../../bot/command-buttons.ts';
 import { offerSubjects, toSubjectOption } from '../../../../bot/subjects.ts';
 import { buttons, privateReply, type Reply, reply, text } from '../../../../chat/index.ts';

@@ -1,8 +1,12 @@
 /** Lets learners report a question and set it aside. Operators read the reports with `quorum reports`. */
 
 import type { ActionHandlers } from '../../../../bot/action-handlers.ts';
-import type { ActionHandler } from '../../../../bot/command.ts';
-import { type ActionInteraction, allowAll, getFormFieldValue } from '../../../../bot/command.ts';
+import {
+  type ActionHandler,
+  type ActionInteraction,
+  allowAll,
+  getFormFieldValue,
+} from '../../../../bot/command.ts';
 import { buttons, footnote, type MessageBlock, privateReply, reply, text } from '../../../../chat/index.ts';
 import { quizActions } from '../../actions.ts';
 import { saveQuestionReport } from '../../flows/feedback.ts';

@@ -1,10 +1,13 @@
 /** Handles answers that are typed into a form. Free text remains a draft until it is marked. */
 
 import type { ActionHandlers } from '../../../../bot/action-handlers.ts';
-import type { ActionHandler } from '../../../../bot/command.ts';
-import { type ActionInteraction, getFormFieldValue, UserError } from '../../../../bot/command.ts';
-import type { Form } from '../../../../chat/index.ts';
-import { footnote, type Reply, reply } from '../../../../chat/index.ts';
+import {
+  type ActionHandler,
+  type ActionInteraction,
+  getFormFieldValue,
+  UserError,
+} from '../../../../bot/command.ts';
+import { type Form, footnote, type Reply, reply } from '../../../../chat/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   getQuestionKindHandler,
@@ -14,8 +17,7 @@ import { requestLlmFeedback } from '../../../../infra/llm/opinion.ts';
 import type { QuizFormArgs, quizActions } from '../../actions.ts';
 import { finishQuestion, resumeQuestion, submitAnswerAndShowResult } from '../../flows/quiz.ts';
 import { parseAnswerForm, parseAnswerGradingForm } from '../../rules/responses.ts';
-import type { QuizItem } from '../../rules/sessions.ts';
-import { ALREADY_ANSWERED_MESSAGE, assertDraftIsEditable } from '../../rules/sessions.ts';
+import { ALREADY_ANSWERED_MESSAGE, assertDraftIsEditable, type QuizItem } from '../../rules/sessions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { buildDraftAnswerBlocks } from '../../views/draft.ts';
 import { buildAnswerForm, buildAnswerGradingForm, buildFollowUpAnswerForm } from '../../views/forms.ts';

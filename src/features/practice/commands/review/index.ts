@@ -1,7 +1,6 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
-import type { Command } from '../../../../bot/command.ts';
-import { allowAll, defineCommand } from '../../../../bot/command.ts';
+import { allowAll, type Command, defineCommand } from '../../../../bot/command.ts';
 import type { Reply } from '../../../../chat/index.ts';
 import { reviewActions } from '../../actions.ts';
 import { REVIEW_LENGTHS } from '../../rules/sessions.ts';
@@ -47,7 +46,6 @@ async function startReviewSession(
   context: PracticeContext,
   shouldExceedLimit = false,
 ): Promise<Reply> {
-  const { learning, learner, now } = context;
-  const item = await learning.startReview(learner, count, now(), shouldExceedLimit);
+  const item = await context.learning.startReview(context.learner, count, context.now(), shouldExceedLimit);
   return buildReviewReply(item, shouldExceedLimit, context);
 }
