@@ -1,9 +1,9 @@
 /** The checks that don't depend on who a member is: the access token, form seals, rate limits and who sees a message. */
 
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
-import { BlockList, isIPv6 } from 'node:net';
 import { getConnInfo } from '@hono/node-server/conninfo';
 import type { Context } from 'hono';
+import ipaddr from 'ipaddr.js';
 import { LRUCache } from 'lru-cache';
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
 import { isDirectChannel } from '../../src/chat/web-store.ts';
@@ -155,35 +155,18 @@ export function createSlidingWindowLimiter(
  * private network.
  */
 export function getClientNetworkId(c: Context, services: WebServices): string {
-  const peer = unwrapIpv4(getConnInfo(c).remote.address ?? '');
-  const isTrustedProxy =
-    matchesLoopbackHost(peer) ||
-    (isBehindTlsProxy(services) && PRIVATE_NETWORKS.check(peer, isIPv6(peer) ? 'ipv6' : 'ipv4'));
+  const peer = parseAddress(getConnInfo(c).remote.address ?? '');
+  const trustedRanges = isBehindTlsProxy(services) ? ['loopback', 'private', 'uniqueLocal'] : ['loopback'];
+  const isTrustedProxy = typeof peer !== 'string' && trustedRanges.includes(peer.range());
   const forwardedFor = isTrustedProxy
     ? c.req.header('x-forwarded-for')?.split(',').at(-1)?.trim()
     : undefined;
-  const network = getNetworkPrefix(unwrapIpv4(forwardedFor || peer));
+  const client = forwardedFor ? parseAddress(forwardedFor) : peer;
+  // Each customer can choose the last 64 bits of an IPv6 address freely (RFC 6177).
+  const network = client instanceof ipaddr.IPv6 ? client.parts.slice(0, 4).join(':') : client;
   return createHmac('sha256', services.secret).update(`source\n${network}`).digest('base64url').slice(0, 16);
 }
 
-/** The private address ranges from RFC 1918 and RFC 4193. */
-const PRIVATE_NETWORKS = new BlockList();
-PRIVATE_NETWORKS.addSubnet('10.0.0.0', 8);
-PRIVATE_NETWORKS.addSubnet('172.16.0.0', 12);
-PRIVATE_NETWORKS.addSubnet('192.168.0.0', 16);
-PRIVATE_NETWORKS.addSubnet('fc00::', 7, 'ipv6');
-
-const unwrapIpv4 = (address: string) => address.replace(/^::ffff:(?=\d+\.)/i, '');
-
-/** Drops the last 64 bits of an IPv6 address, because each customer can choose those freely (RFC 6177). */
-function getNetworkPrefix(address: string): string {
-  if (!isIPv6(address)) return address;
-  const [head = [], tail] = address
-    .split('::')
-    .map((part) => part.split(':').filter((group) => group !== ''));
-  const missing = tail === undefined ? 0 : 8 - head.length - tail.length;
-  return [...head, ...Array(missing).fill('0'), ...(tail ?? [])]
-    .slice(0, 4)
-    .map((g) => Number.parseInt(g, 16))
-    .join(':');
-}
+/** Unwraps an IPv4 address that is mapped into IPv6. Text that is not an address is returned as it is. */
+const parseAddress = (text: string): ipaddr.IPv4 | ipaddr.IPv6 | string =>
+  ipaddr.isValid(text) ? ipaddr.process(text) : text;

@@ -41,6 +41,8 @@ const EXTERNAL_PACKAGES = [
   'sharp',
   '@jitl/*',
   'piscina',
+  // This reads `__filename`, which an ES module lacks.
+  'write-file-atomic',
   // These large clients are loaded only when they are configured.
   'pg-boss',
   'discord.js',
@@ -115,21 +117,20 @@ const withoutCanvas = {
 };
 
 /** A server that is already running never reads a partial file. */
-function writeAtomically(file, contents) {
-  const temporary = `${file}.${process.pid}.tmp`;
-  fs.mkdirSync(path.dirname(file), { recursive: true });
-  fs.writeFileSync(temporary, contents);
-  fs.renameSync(temporary, file);
+async function writeAtomically(file, contents) {
+  // This script must get as far as its own messages on Node 20, and before `npm ci`.
+  const { writeFileAtomically } = await import('../../src/lib/atomic-file.ts');
+  writeFileAtomically(file, contents, { fsync: false });
 }
 
 /** Writes esbuild's output files and deletes everything else in `folder`. */
-function writeFolder(folder, files) {
-  for (const file of files) writeAtomically(file.path, file.contents);
+async function writeFolder(folder, files) {
+  for (const file of files) await writeAtomically(file.path, file.contents);
   const written = new Set(files.map((file) => file.path));
   // Children come first, so that a folder is seen empty. The content loader would take a leftover folder for a command.
   for (const name of fs.readdirSync(folder, { recursive: true }).sort().reverse()) {
     const entry = path.join(folder, name);
-    if (written.has(entry) || entry.endsWith('.tmp')) continue;
+    if (written.has(entry)) continue;
     const isFolder = fs.statSync(entry, { throwIfNoEntry: false })?.isDirectory();
     if (!isFolder || fs.readdirSync(entry).length === 0) fs.rmSync(entry, { recursive: true, force: true });
   }
@@ -180,7 +181,7 @@ async function bundleServer(esbuild, outdir) {
   });
   // src/infra/disk-cache.ts ignores whatever another build has cached.
   const buildId = hash('sha256', outputFiles.map((file) => file.hash).join());
-  writeFolder(outdir, [
+  await writeFolder(outdir, [
     ...outputFiles,
     { path: path.join(outdir, 'build-id'), contents: buildId },
     { path: path.join(outdir, 'package-lock.json'), contents: createHostLockFile() },
@@ -209,7 +210,7 @@ async function bundleClient(esbuild, outdir) {
     write: false,
     logLevel: 'warning',
   });
-  writeFolder(assetFolder, outputFiles);
+  await writeFolder(assetFolder, outputFiles);
   const outputs = Object.entries(metafile.outputs);
   for (const name of ['icon.svg', 'gate.html', 'index.html']) {
     const template = fs.readFileSync(path.join(CLIENT_FOLDER, name), 'utf8');
@@ -220,7 +221,7 @@ async function bundleClient(esbuild, outdir) {
       if (!file) throw new Error(`${name} refers to ${placeholder}, which is not an entry point.`);
       return `assets/${path.basename(file)}`;
     });
-    writeAtomically(path.join(outdir, name), contents);
+    await writeAtomically(path.join(outdir, name), contents);
   }
 }
 
@@ -290,8 +291,8 @@ try {
     await bundle(esbuild, path.join(PROJECT_ROOT, folder));
     await esbuild.stop();
   }
-  writeAtomically(DIGEST_FILE, digest);
-  writeAtomically(STAMP_FILE, fingerprint);
+  await writeAtomically(DIGEST_FILE, digest);
+  await writeAtomically(STAMP_FILE, fingerprint);
 } catch (error) {
   // esbuild has no error code for the death of its process.
   const isKilled = /The service (was stopped|is no longer running)/.test(error.message);

@@ -1,5 +1,6 @@
 /** Validates and reads files that users upload with a form or command. */
-import { decodeText } from '../lib/decode-text.ts';
+import { joinWithOr } from '@quorum/util';
+import { decodeText, UnreadableTextError } from '../lib/decode-text.ts';
 import { UserError } from './user-error.ts';
 
 /** Limits on an uploaded file. They are shown next to the upload field and enforced when the file is read. */
@@ -65,11 +66,15 @@ export async function readTextAttachment(
   const file = await readBinaryAttachment(files, accepts);
   if (file === undefined) return undefined;
   const [name, createError] = [quoteFileName(file.name), createFileErrorFactory(accepts)];
-  const text = tryDecodeText(file.bytes);
-  if (text === undefined)
+  let text: string;
+  try {
+    text = decodeText(file.bytes, name);
+  } catch (error) {
+    if (!(error instanceof UnreadableTextError)) throw error;
     throw createError(
-      `${name} is not a UTF-8 or UTF-16 text file. You can change the encoding with “Save as” in your editor.`,
+      `${name} is not a UTF-8 or UTF-16 text file: ${error.reason}. You can change the encoding with “Save as” in your editor.`,
     );
+  }
   if (text.trim() === '') throw createError(`${name} is empty.`);
   return { name: file.name, text };
 }
@@ -109,16 +114,6 @@ export async function readBinaryAttachment(
 /** Thrown when a file exceeds the size limit while it is being read. */
 export class AttachmentTooLargeError extends AttachmentReadError {}
 
-function tryDecodeText(bytes: Uint8Array): string | undefined {
-  try {
-    const text = decodeText(bytes, { fatal: true });
-    // A binary file can decode by chance, but text never contains a NUL character.
-    return text.includes('\0') ? undefined : text;
-  } catch {
-    return undefined;
-  }
-}
-
 /** Quotes a file name as inline code so that it cannot inject markup. */
 const quoteFileName = (name: string): string =>
   `\`${
@@ -129,6 +124,3 @@ const quoteFileName = (name: string): string =>
   }\``;
 
 const formatKilobytes = (bytes: number): string => `${Math.ceil(bytes / 1000).toLocaleString('en-US')} kB`;
-
-const joinWithOr = (items: readonly string[]): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} or ${items.at(-1)}`;

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { capitalize, InvalidInputError, parseChoice } from '@quorum/util';
 import { ConfigError } from '../lib/config-error.ts';
+import { UnreadableTextError } from '../lib/decode-text.ts';
 
 /** A guarantee, target or grade failed. */
 export const EXIT_FAILURE = 1;
@@ -179,6 +180,7 @@ const READ_ERROR_DESCRIPTIONS: Readonly<Record<string, string>> = {
 
 /** Says why a file could not be read, as a phrase that follows a colon. */
 export function describeReadError(error: unknown): string {
+  if (error instanceof UnreadableTextError) return `${error.reason}. Save it as UTF-8 text`;
   const { code, message } = error as NodeJS.ErrnoException;
   return READ_ERROR_DESCRIPTIONS[code ?? ''] ?? code ?? message;
 }

@@ -100,18 +100,10 @@ export function writeParagraphs(paragraphs: readonly (string | false | undefined
   writeOutput(text.split('\n').map(sanitizeForTerminal).join('\n'), out);
 }
 
-/** @throws UsageError if the file cannot be read or is not text. */
-function readTextFile(file: string, advice?: string): string {
-  const text = readInputFile(file, advice);
-  if (text.includes('\0'))
-    throw new UsageError(`Cannot read ${file}: it is not text. Save it as UTF-8 or UTF-16.`);
-  return text;
-}
-
 export function readDesignFile(file: string): string {
   if (isProblemPath(file))
     throw new UsageError(`${file} is a problem, not a design. Name the problem first, and then the design.`);
-  return extractDesign(readTextFile(file), { keepsLineNumbers: true });
+  return extractDesign(readInputFile(file), { keepsLineNumbers: true });
 }
 
 /** @throws UsageError for the first mistake in the design's text. */
@@ -168,7 +160,7 @@ export async function loadProblem(name: string, isFollowUp = false): Promise<Loa
     const target = await requireJudgedTarget(problem, followUp);
     return { target: { ...target, isProven: !target.specification.sizingOnly }, diagnostics: [] };
   }
-  const text = readTextFile(source, 'To start a problem, use `quorum design template`.');
+  const text = readInputFile(source, 'To start a problem, use `quorum design template`.');
   const { problem, errors, warnings } = parseProblem(text);
   return {
     text,

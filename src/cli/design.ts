@@ -12,7 +12,7 @@ import {
 } from './command-line.ts';
 import { formatBrief, formatProblemList, requireProblemText } from './design-brief.ts';
 import { type OutputOptions, requireTarget, writeParagraphs } from './design-input.ts';
-import { readInputFile } from './input-file.ts';
+import { readDrawingFile } from './input-file.ts';
 
 const DETAILS = `
 Exit status: 2 for bad input. judge and check-problem exit with 1 if the design is not accepted, or if
@@ -52,7 +52,7 @@ export function configureCliCommand(command: Command): void {
     .action(async (file, { page, problem }) => {
       const { convertDrawing } = await import('./design-import.ts');
       writeOutput(
-        await convertDrawing(readInputFile(file), page - 1, problem, design.opts()),
+        await convertDrawing(readDrawingFile(file), page - 1, problem, design.opts()),
         design.opts().out,
       );
     });

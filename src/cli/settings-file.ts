@@ -1,6 +1,6 @@
 /** Reads and writes `.env` in Quorum's home folder. docs/reference/configuration.md states the rules. */
-import { existsSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
+import { writeFileAtomically } from '../lib/atomic-file.ts';
 import { ConfigError } from '../lib/config-error.ts';
 import { readTextFile } from '../lib/text-file.ts';
 import { describeReadError } from './command-line.ts';
@@ -80,14 +80,9 @@ export function saveSettings(file: string, settings: Readonly<Record<string, str
       ? text.replace(assignment, (_, start) => `${start}=${value}`)
       : `${text}${name}=${value}\n`;
   }
-  // Renaming onto a symbolic link would replace the link and leave its target out of date.
-  const target = existsSync(file) ? realpathSync(file) : file;
-  const temporary = `${target}.${process.pid}.tmp`;
   try {
-    writeFileSync(temporary, text, { mode: 0o600, flag: 'wx', flush: true });
-    renameSync(temporary, target);
+    writeFileAtomically(file, text, { mode: 0o600 });
   } catch (error) {
-    if (existsSync(temporary)) rmSync(temporary);
     throw new ConfigError(
       `Cannot save ${file}: ${describeReadError(error)}. Nothing was changed. Its folder must be writable and have free space.`,
     );

@@ -16,7 +16,12 @@ import { InvalidInputError, normalizeText } from '@quorum/util';
 import { type Canvas, convertCanvasToDiagram } from './canvas.ts';
 import { readDrawio } from './drawio.ts';
 import { readExcalidraw } from './excalidraw.ts';
-import { DRAWING_TOO_LARGE_MESSAGE, detectDrawingFormat, MAX_DRAWING_BYTES } from './formats.ts';
+import {
+  DRAWING_TOO_LARGE_MESSAGE,
+  detectDrawingFormat,
+  IMAGE_DRAWING_MESSAGE,
+  MAX_DRAWING_BYTES,
+} from './formats.ts';
 import { readMermaidDiagram } from './mermaid/read.ts';
 import { extractObsidianScene } from './obsidian.ts';
 import { checkDiagramSize, type ParsedDiagram } from './parsed-diagram.ts';
@@ -76,10 +81,7 @@ export function listPageNames(text: string): readonly string[] {
  */
 function readCanvas(text: string, pageIndex: number): Canvas | undefined {
   const format = detectDrawingFormat(text);
-  if (format === 'image')
-    throw new InvalidInputError(
-      'An image or other binary file has no boxes and arrows that can be read. Save the drawing as an `.excalidraw` or `.drawio` file instead.',
-    );
+  if (format === 'image') throw new InvalidInputError(IMAGE_DRAWING_MESSAGE);
   if (text.length > MAX_DRAWING_BYTES) throw new InvalidInputError(DRAWING_TOO_LARGE_MESSAGE);
   if (format === 'excalidraw') return readExcalidraw(text.trim());
   if (format === 'obsidian') return readExcalidraw(extractObsidianScene(normalizeText(text)));

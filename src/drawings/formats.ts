@@ -13,6 +13,9 @@ const MAX_DRAWING_SIZE_TEXT = `${MAX_DRAWING_BYTES / 1_000_000} MB`;
 const SIZE_ADVICE = 'Remove its images, or copy only the shapes that you need and paste them.';
 export const DRAWING_TOO_LARGE_MESSAGE = `A drawing can have at most ${MAX_DRAWING_SIZE_TEXT}. ${SIZE_ADVICE}`;
 export const DRAWING_EXPANDS_TOO_FAR_MESSAGE = `This compressed drawing expands to more than ${MAX_DRAWING_SIZE_TEXT}, which is the limit. ${SIZE_ADVICE}`;
+export const IMAGE_DRAWING_MESSAGE =
+  'An image or other binary file has no boxes and arrows that can be read. Save the drawing as an `.excalidraw` or `.drawio` file instead.';
+export const BINARY_DRAWING_MESSAGE = `${IMAGE_DRAWING_MESSAGE} UTF-16 text needs a byte order mark.`;
 
 /** Returns the format of a text that is not a design or a text diagram. */
 export function detectDrawingFormat(

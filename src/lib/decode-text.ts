@@ -1,18 +1,34 @@
 /** Turns the bytes of a user's file into text. The command line, chat and the browser all decode files here. */
-import { normalizeText } from '@quorum/util';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { InvalidInputError, normalizeText } from '@quorum/util';
 
-/** Without a byte order mark, UTF-16 shows in the zero byte of a first character that is ASCII. */
-function detectEncoding([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
+export class UnreadableTextError extends InvalidInputError {
+  /** What is wrong, as a phrase that follows a colon. */
+  readonly reason: string;
+  /** Whether the file has a zero byte, which text never does. */
+  readonly isBinary: boolean;
+
+  constructor(fileName: string, line: number, isBinary: boolean) {
+    const reason = isBinary
+      ? `line ${line} has a zero byte, as in a binary or compressed file, or in UTF-16 without a byte order mark`
+      : `line ${line} has a character that is damaged or in another encoding`;
+    super(`Cannot read ${fileName}: ${reason}. Save it as UTF-8 text.`);
+    this.reason = reason;
+    this.isBinary = isBinary;
+  }
 }
 
 /**
- * Decodes UTF-8, or UTF-16 in either byte order, which is what `>` writes in Windows PowerShell 5.1.
+ * Decodes UTF-8, or UTF-16 with a byte order mark, which is what `>` writes in Windows PowerShell 5.1.
  *
- * @param options.fatal Whether to refuse invalid bytes. By default they become U+FFFD, which is harmless in a comment.
  * @returns The text, with no byte order mark and with `\n` line endings.
- * @throws TypeError if `fatal` is set and the bytes are invalid.
+ * @throws UnreadableTextError for anything else.
  */
-export const decodeText = (bytes: Uint8Array, options?: { readonly fatal: boolean }): string =>
-  normalizeText(new TextDecoder(detectEncoding(bytes), options).decode(bytes));
+export function decodeText(bytes: Uint8Array, fileName: string): string {
+  // This is the Encoding Standard's “decode” (https://encoding.spec.whatwg.org/#decode). Invalid bytes become U+FFFD.
+  const text = normalizeText(legacyHookDecode(bytes));
+  const isBinary = text.includes('\0');
+  const index = text.indexOf(isBinary ? '\0' : '\uFFFD');
+  if (index >= 0) throw new UnreadableTextError(fileName, text.slice(0, index).split('\n').length, isBinary);
+  return text;
+}

@@ -23,7 +23,13 @@ import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
 import { getElementOrThrow } from '@quorum/util';
 import type { Command as ChatCommand } from '../../src/bot/command.ts';
-import { EXIT_FAILURE, runCliProgram, UsageError, writeOutput } from '../../src/cli/command-line.ts';
+import {
+  describeReadError,
+  EXIT_FAILURE,
+  runCliProgram,
+  UsageError,
+  writeOutput,
+} from '../../src/cli/command-line.ts';
 import { loadCurriculum } from '../../src/content/lessons/curriculum.ts';
 import { loadGlossary } from '../../src/content/lessons/glossary.ts';
 import { loadQuestionBank, type QuestionBank } from '../../src/content/questions/bank.ts';
@@ -135,9 +141,9 @@ function printReport(lines: readonly string[], problems: readonly string[] = [])
 function readAnswersFile(file: string): string {
   try {
     return readTextFile(file);
-  } catch {
+  } catch (error) {
     throw new UsageError(
-      `Cannot read ${file}. --answers needs a file with a label and an answer on each line.`,
+      `Cannot read ${file}: ${describeReadError(error)}. --answers needs a file with a label and an answer on each line.`,
     );
   }
 }

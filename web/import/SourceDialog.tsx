@@ -2,11 +2,12 @@ import './import.css';
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { listPageNames } from '../../src/drawings/drawing.ts';
 import {
+  BINARY_DRAWING_MESSAGE,
   DRAWING_FILE_EXTENSIONS,
   DRAWING_TOO_LARGE_MESSAGE,
   MAX_DRAWING_BYTES,
 } from '../../src/drawings/formats.ts';
-import { decodeText } from '../../src/lib/decode-text.ts';
+import { decodeText, UnreadableTextError } from '../../src/lib/decode-text.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 
@@ -43,10 +44,13 @@ export function useImportSource<Source, Result>(
     if (!file) return;
     if (file.size > MAX_DRAWING_BYTES) open(undefined, DRAWING_TOO_LARGE_MESSAGE);
     else
-      file.arrayBuffer().then(
-        (bytes) => open(decodeText(new Uint8Array(bytes))),
-        (failure) => open(undefined, failure),
-      );
+      file
+        .arrayBuffer()
+        .then((bytes) => open(decodeText(new Uint8Array(bytes), file.name)))
+        .catch((failure) => {
+          const isBinary = failure instanceof UnreadableTextError && failure.isBinary;
+          open(undefined, isBinary ? BINARY_DRAWING_MESSAGE : failure);
+        });
   };
   const openReceivedFile = useEffectEvent(openFile);
   useEffect(() => {

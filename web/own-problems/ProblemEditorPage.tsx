@@ -113,9 +113,7 @@ function ProblemEditor({ saved }: { readonly saved: OwnProblem | undefined }) {
       throw new Error(
         `That file is too large. A problem has at most ${formatThousands(MAX_PROBLEM_CHARS)} characters.`,
       );
-    const source = decodeText(new Uint8Array(await file.arrayBuffer()));
-    if (source.includes('\0')) throw new Error('That file isn’t text. Choose a `.problem` file.');
-    await startFrom(source);
+    await startFrom(decodeText(new Uint8Array(await file.arrayBuffer()), file.name));
   }
   async function remove() {
     if (saved) await designApi.call('design/delete-problem', { id: saved.id });

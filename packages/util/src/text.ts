@@ -1,5 +1,6 @@
 /** Shortens, normalizes and compares text. */
 
+import { distance } from 'fastest-levenshtein';
 import { InvalidInputError } from './errors.ts';
 
 /** Returns the candidate closest to a word by edit distance, if it is close enough to be a likely typo. */
@@ -27,21 +28,8 @@ export function parseChoice<const T extends string>(text: string, name: string, 
   );
 }
 
-// biome-ignore-start lint/style/noNonNullAssertion: Each row of the table has an entry for every prefix of `b`.
 /** Computes the Levenshtein distance between two strings. */
-export function computeEditDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const substitution = row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(substitution, row[j]! + 1, next[j - 1]! + 1));
-    }
-    row = next;
-  }
-  return row[b.length]!;
-}
-// biome-ignore-end lint/style/noNonNullAssertion: See the start of the range.
+export const computeEditDistance: (a: string, b: string) => number = distance;
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -1,11 +1,13 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, readdir, readFile, rename } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { attempt } from 'es-toolkit';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { CACHE_FOLDER } from '../../infra/installation.ts';
+import { writeFileAtomically } from '../../lib/atomic-file.ts';
 import { createTempDirectory } from '../lines/launch.ts';
 
 /** Runs a program outside the sandbox. Pass it only trusted input. */
@@ -71,16 +73,10 @@ async function buildHarness(home: string): Promise<Uint8Array> {
       ...sources,
     );
     await runSystemTool(join(home, 'bin/jar'), 'cf', jar, '-C', path, 'quorum');
-    await cacheJar(jar, cachePath).catch(() => {});
-    return await readFile(jar);
+    const bytes = await readFile(jar);
+    attempt(() => writeFileAtomically(cachePath, bytes));
+    return bytes;
   } finally {
     remove();
   }
-}
-
-async function cacheJar(jar: string, cachePath: string): Promise<void> {
-  const tempPath = `${cachePath}.${crypto.randomUUID()}`;
-  await mkdir(dirname(cachePath), { recursive: true });
-  await copyFile(jar, tempPath);
-  await rename(tempPath, cachePath);
 }

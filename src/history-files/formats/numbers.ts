@@ -15,16 +15,12 @@ export class ExactNumber {
 /** Works like JSON.parse, but returns an `ExactNumber` for any long number that a double would change. */
 export function parseJsonKeepingLongNumbers(json: string): unknown {
   if (!/\d[\d.]{15}/.test(json)) return JSON.parse(json);
-  // Long numbers become strings with a marker prefix that the reviver recognizes. A string that already
-  // starts with the marker gets it twice.
-  const marked = json.replace(/"(?:[^"\\]|\\.)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (token) => {
-    if (token.startsWith('"')) return token.startsWith('"\\u0001') ? `"\\u0001${token.slice(1)}` : token;
-    return token.length < 16 || String(Number(token)) === token ? token : `"\\u0001=${token}"`;
-  });
-  return JSON.parse(marked, (_, value) => {
-    if (typeof value !== 'string' || !value.startsWith('\u0001')) return value;
-    return value.startsWith('\u0001=') ? new ExactNumber(value.slice(2)) : value.slice(1);
-  });
+  // TypeScript's library doesn't declare the reviver's third parameter yet.
+  return JSON.parse(json, (_, value, { source = '' }: { source?: string } = {}) =>
+    typeof value === 'number' && source.length >= 16 && String(value) !== source
+      ? new ExactNumber(source)
+      : value,
+  );
 }
 
 /** Compares two decimal numbers exactly, returning a negative number, zero, or a positive number. */

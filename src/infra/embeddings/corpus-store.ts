@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeFileAtomically } from '../../lib/atomic-file.ts';
 import { EMBEDDING_FILES } from './files.ts';
-import { saveAtomically } from './installation.ts';
 
 /** Keeps the vectors of large, fixed sets of texts across restarts. Neither method rejects. */
 export interface CorpusStore {
@@ -34,7 +34,7 @@ export function createCorpusStore(modelFolder: string): CorpusStore {
         vectors.map(({ buffer, byteOffset, byteLength }) => new Uint8Array(buffer, byteOffset, byteLength)),
       );
       try {
-        saveAtomically(getPath(name), Buffer.concat([computeChecksum(texts, vectorBytes), vectorBytes]));
+        writeFileAtomically(getPath(name), Buffer.concat([computeChecksum(texts, vectorBytes), vectorBytes]));
       } catch {
         // The folder may be read-only, in which case the corpus is embedded again after each start.
       }

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { sumBy } from 'es-toolkit/math';
+import { writeFileAtomically } from '../../lib/atomic-file.ts';
 import {
   listInvalidFiles,
   type ModelFile,
   ModelSetupError,
   type ModelSource,
   matchesChecksum,
-  saveAtomically,
 } from './installation.ts';
 
 export interface ModelDownloadOptions {
@@ -41,7 +41,12 @@ export async function downloadModelFiles(modelFolder: string, options: ModelDown
         `Could not download ${file.path} from ${url.host}: ${describeFetchError(error)}.`,
       );
     });
-    saveAtomically(join(modelFolder, file.path), contents);
+    const path = join(modelFolder, file.path);
+    try {
+      writeFileAtomically(path, contents);
+    } catch (error) {
+      throw new ModelSetupError(`Could not write ${path} (${(error as NodeJS.ErrnoException).code}).`);
+    }
   }
 }
 

@@ -1,8 +1,8 @@
 /** Describes the model's folder, which holds its files, and the packages that run it in `runtime/`. */
-import { hash, randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { projectRoot } from '../content-loader.ts';
 
 export interface ModelFile {
@@ -62,24 +62,4 @@ export async function verifyInstallation(modelFolder: string, { files }: ModelSo
     throw new ModelSetupError(`The runtime in ${modelFolder} was installed for another version of Quorum.`);
   const [invalid] = await listInvalidFiles(modelFolder, files);
   if (invalid) throw new ModelSetupError(`${invalid.path} in ${modelFolder} is missing or damaged.`);
-}
-
-/**
- * Writes a file so that no reader ever sees a part of it.
- *
- * @throws ModelSetupError if it can't be written.
- */
-export function saveAtomically(path: string, contents: Buffer): void {
-  const temporary = `${path}.${randomUUID()}.tmp`;
-  try {
-    mkdirSync(dirname(path), { recursive: true });
-    try {
-      writeFileSync(temporary, contents);
-      renameSync(temporary, path);
-    } finally {
-      rmSync(temporary, { force: true });
-    }
-  } catch (error) {
-    throw new ModelSetupError(`Could not write ${path} (${(error as NodeJS.ErrnoException).code}).`);
-  }
 }

@@ -2,11 +2,12 @@
  * The fonts of every diagram. They ship with the project, in `assets/fonts` and two npm packages, so a machine without
  * any fonts draws the same images. They are TrueType files because librsvg cannot use WOFF.
  */
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
+import { writeFileAtomically } from '../../lib/atomic-file.ts';
 import { projectRoot } from '../content-loader.ts';
 import { CACHE_FOLDER } from '../installation.ts';
 import { FONT_FAMILY, type FontWeight } from './font-family.ts';
@@ -106,11 +107,8 @@ function writeConfigTo(directory: string, folders: readonly string[]): string {
     '',
   ].join('\n');
   const file = join(directory, 'fonts.conf');
-  if (!hasContent(file, text)) {
-    // The file is replaced atomically, because another process may be reading it.
-    writeFileSync(`${file}.${process.pid}`, text);
-    renameSync(`${file}.${process.pid}`, file);
-  }
+  // Another process may be reading the file.
+  if (!hasContent(file, text)) writeFileAtomically(file, text);
   return file;
 }
 

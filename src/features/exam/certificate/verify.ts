@@ -3,8 +3,8 @@
  * signature with their own key.
  */
 
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { tryParseJson } from '@quorum/util';
-import { decodeText } from '../../../lib/decode-text.ts';
 import { extractCredentialFromPng, isPng } from './baking.ts';
 import { credentialSchema, getCredentialDetails, UNPROCTORED_NOTICE } from './credential.ts';
 import { isDocumentSignedBy } from './proof.ts';
@@ -28,7 +28,8 @@ export async function verifyCertificateFile(
   file: Uint8Array,
   { keys, revoked }: IssuerKeysAndRevocations,
 ): Promise<CertificateCheckResult> {
-  const text = isPng(file) ? extractCredentialFromPng(file) : decodeText(file);
+  // `decodeText` would refuse a name that contains U+FFFD. Here, the signature exposes any misreading.
+  const text = isPng(file) ? extractCredentialFromPng(file) : legacyHookDecode(file);
   if (text === undefined)
     return {
       status: 'unreadable',

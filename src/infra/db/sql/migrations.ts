@@ -1,9 +1,8 @@
 /** Applies drizzle-kit's migrations under a lock. drizzle's own migrator lets two processes apply them at once. */
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { sql } from 'drizzle-orm';
 import { type MigrationMeta, readMigrationFiles } from 'drizzle-orm/migrator';
+import { projectRoot } from '../../../lib/built-path.ts';
 import { DatabaseOpenError } from '../index.ts';
 import type { DatabaseConnection, Transaction } from './connection.ts';
 import type { Database } from './database.ts';
@@ -24,7 +23,7 @@ export const RESTORE_IN_PROGRESS_MARKER_TABLE = 'unfinished_restore';
 const journal = sql.identifier(MIGRATIONS_TABLE);
 
 export const readMigrations = (dialect: SqlDialect): MigrationMeta[] =>
-  readMigrationFiles({ migrationsFolder: findMigrationsFolder(dialect) });
+  readMigrationFiles({ migrationsFolder: join(projectRoot, 'migrations', dialect) });
 
 /**
  * Applies all pending migrations in one transaction.
@@ -164,13 +163,4 @@ export async function listTableNames(db: DatabaseConnection): Promise<string[]> 
     }),
   );
   return tables.map(({ name }) => name);
-}
-
-/** Searches upward, because this code runs at different depths in the source tree and in a build. */
-function findMigrationsFolder(dialect: SqlDialect): string {
-  const path = `migrations/${dialect}`;
-  for (let folder = dirname(fileURLToPath(import.meta.url)); ; folder = dirname(folder)) {
-    if (existsSync(join(folder, path, 'meta/_journal.json'))) return join(folder, path);
-    if (folder === dirname(folder)) throw new DatabaseOpenError(`the migrations (${path}) are missing`);
-  }
 }
