@@ -11,9 +11,6 @@ import { type Contract, findContract } from '../catalog/contracts.ts';
 import { listInTransaction } from '../notation/branches.ts';
 import { findTable, listStatements } from '../notation/names.ts';
 import {
-  type Condition,
-  type Expression,
-  type FlowDesign,
   flattenStatements,
   hasSqlMeaning,
   isTableStatement,
@@ -24,9 +21,8 @@ import {
   listReferences,
   listSortKeys,
   listTerms,
-  type Statement,
-  type TableStatement,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Condition, Expression, FlowDesign, Statement, TableStatement } from '../notation/syntax.ts';
 
 export const listClockReads = (statement: Statement) =>
   listTerms(listExpressions(statement)).filter((term) => term.kind === 'now');

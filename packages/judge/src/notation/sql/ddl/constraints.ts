@@ -2,8 +2,10 @@
 import { formatTruncatedInlineCode } from '@quorum/util';
 import { intersection, uniq } from 'es-toolkit';
 import { readCondition, readKey } from '../../expressions.ts';
-import { type Condition, listOperands, listTerms } from '../../syntax.ts';
-import { isWord, MAX_TOKENS_PER_LINE, NotationSyntaxError, type TokenReader } from '../../tokens.ts';
+import { listOperands, listTerms } from '../../queries.ts';
+import type { Condition } from '../../syntax.ts';
+import { NotationSyntaxError, type TokenReader } from '../../token-reader.ts';
+import { isWord, MAX_TOKENS_PER_LINE } from '../../tokens.ts';
 import {
   type Constraint,
   createLimitation,
