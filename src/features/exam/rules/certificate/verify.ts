@@ -9,7 +9,6 @@ import { extractCredentialFromPng, isPng } from './baking.ts';
 import { credentialSchema, getCredentialDetails, UNPROCTORED_NOTICE } from './credential.ts';
 import { isDocumentSignedBy } from './proof.ts';
 import type { IssuerKeysAndRevocations } from './publication.ts';
-import { decodeText } from '../../../../lib/decode-text.ts';
 
 export interface CertificateCheckResult {
   readonly status: 'valid' | 'refused' | 'unreadable';
