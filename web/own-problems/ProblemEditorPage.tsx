@@ -10,6 +10,8 @@ import { useLocation, useSearchParams } from 'wouter';
 import type { OwnProblem } from '../../src/features/design/api.ts';
 import { getWorkspacePath, MAX_SAVED_PROBLEM_LENGTH } from '../../src/features/design/browser.ts';
 import { decodeText } from '../../src/lib/decode-text.ts';
+import { designApi } from '../api/design.ts';
+import { OwnProblemBadge } from '../components/Badges.tsx';
 import { goToLine } from '../components/CodeEditor.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
@@ -18,14 +20,12 @@ import { IconButton } from '../components/IconButton.tsx';
 import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { SplitPanes } from '../components/SplitPanes.tsx';
 import { Tabs } from '../components/Tabs.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { designApi } from '../design/api.ts';
 import { DesignTextEditor } from '../design/DesignTextEditor.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { downloadFile } from '../lib/download.ts';
 import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
-import { OwnProblemBadge } from '../problems/Badges.tsx';
+import { showToast } from '../lib/toasts.ts';
 import { BriefPreview, FormatReference, Templates } from './EditorPanels.tsx';
 import { problemLanguage } from './language.ts';
 import { getEditorPath } from './paths.ts';
@@ -113,9 +113,7 @@ function ProblemEditor({ saved }: { readonly saved: OwnProblem | undefined }) {
       throw new Error(
         `That file is too large. A problem has at most ${formatThousands(MAX_PROBLEM_CHARS)} characters.`,
       );
-    const source = decodeText(new Uint8Array(await file.arrayBuffer()));
-    if (source.includes('\0')) throw new Error('That file isn’t text. Choose a `.problem` file.');
-    await startFrom(source);
+    await startFrom(decodeText(new Uint8Array(await file.arrayBuffer()), file.name));
   }
   async function remove() {
     if (saved) await designApi.call('design/delete-problem', { id: saved.id });

@@ -2,15 +2,13 @@
 import { cloneDeepWith } from 'es-toolkit';
 import { computesFromColumn } from '../notation/access.ts';
 import {
-  type Condition,
-  type Expression,
-  type Flow,
   flattenStatements,
   listConjuncts,
   listOperands,
   listTerms,
   listTestedColumns,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { Condition, Expression, Flow } from '../notation/syntax.ts';
 
 /** Each level of `or` multiplies the plans. A deeper one is taken to pass every row. */
 const MAX_OR_DEPTH = 2;
