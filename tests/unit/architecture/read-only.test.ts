@@ -1,0 +1,63 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { ROOT } from './project.ts';
+
+const READS = [
+  'context.store.learners.get',
+  'context.store.schedules.listDue',
+  'context.learning.getQuestion',
+  "context.messenger('slack')?.checkCanPost",
+  'context.workers.run',
+  'context.learner.name',
+];
+const WRITES = [
+  'context.store.transaction',
+  'context.store.learners.getOrCreate',
+  'context.store.learners.updatePreferences',
+  'context.store.outbox.enqueue',
+  'context.learning.submitAnswer',
+  "context.messenger('slack')?.post",
+  'context.cluster',
+  'context satisfies DailyContext',
+];
+
+it('the compiler refuses a write in a view, and accepts a read', { tags: 'slow' }, () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorum-view-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const services = JSON.stringify(join(ROOT, 'src/features/daily/services.ts'));
+  const lines = [
+    `import type { DailyContext, DailyViewContext } from ${services};`,
+    // The same lines compile with the full services, so no error comes from a misspelling.
+    'export function flow(context: DailyContext) {',
+    ...WRITES.map((line) => `${line};`),
+    '}',
+    'export function view(context: DailyViewContext) {',
+    ...READS,
+    ...WRITES,
+    '}',
+  ];
+  writeFileSync(join(folder, 'view.mts'), lines.join('\n'));
+  writeFileSync(
+    join(folder, 'tsconfig.json'),
+    JSON.stringify({
+      extends: join(ROOT, 'tsconfig.json'),
+      compilerOptions: { typeRoots: [join(ROOT, 'node_modules/@types')] },
+      include: ['view.mts'],
+    }),
+  );
+
+  const { stdout } = spawnSync(
+    process.execPath,
+    [join(ROOT, 'node_modules/typescript/bin/tsc'), '--pretty', 'false'],
+    {
+      cwd: folder,
+      encoding: 'utf8',
+    },
+  );
+
+  const refused = [...stdout.matchAll(/^view\.mts\((\d+),/gm)].map(([, line]) => lines[Number(line) - 1]);
+  expect(refused).toEqual(WRITES);
+});
