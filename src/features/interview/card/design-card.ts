@@ -298,8 +298,7 @@ async function buildClosingCard(team: TeamInterview, services: StoreServices): P
   const { drawing, attachmentUrls } = await loadInterviewDrawing(team, { store: services.store });
   const hasDrawing = !isDrawingEmpty(drawing) || attachmentUrls.length > 0;
   const [owing, authors] = partition(feedbackAuthors, owesFeedback);
-  // A comment is from version 3.0, and so is no news.
-  const arrivalTimes = authors.flatMap(({ feedback }) => (feedback && !feedback.comment ? feedback.at : []));
+  const arrivalTimes = authors.flatMap(({ feedback }) => feedback?.at ?? []);
   const hasLapsed = feedbackStage === 'closed' && owing.length > 0;
   const isReminder =
     feedbackStage === 'reminded' &&

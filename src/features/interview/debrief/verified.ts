@@ -7,13 +7,13 @@ import { uniqBy } from 'es-toolkit';
 import type { Problem } from '../../../content/problems/index.ts';
 import { breakLinks, type DesignSubmission } from '../../design/index.ts';
 import { listEstimates } from '../rules/agenda.ts';
-import type { InterviewState } from '../rules/design.ts';
+import type { EstimateResult, InterviewState } from '../rules/design.ts';
 import { summarizeVerdict } from '../whiteboard/submission.ts';
 
 const MAX_EARLIER_BUGS = 2;
 
 export function describeEstimates({ estimates }: InterviewState, problem: Problem): string[] {
-  const listWith = (outcome: string) =>
+  const listWith = (outcome: EstimateResult['outcome']) =>
     listEstimates(problem).filter(({ name }) =>
       estimates.some((one) => one.name === name && one.outcome === outcome),
     );

@@ -100,7 +100,7 @@ async function awardPoints(
   const id = `interview:${getRoundKey(first)}:${first.at}` as const;
   const soloKey = `${id}:solo`;
   if (countedAs === 'solo') {
-    // Version 3.0 didn't log a solo interview under its problem, so the log alone can't tell a repeat.
+    // A repeat of a problem earns nothing, and stays out of the answer log.
     const isRepeat =
       problem !== null &&
       (await store.attendance.listByLearner(learner.id)).some(

@@ -106,12 +106,6 @@ async function buildNotice(
   recipient: ChatUser,
   services: InterviewServices,
 ): Promise<MessageBlock[]> {
-  if (kind === 'matching-ended')
-    return [
-      text(
-        'You were waiting for a practice partner, but matching by availability has ended. Use `/mock start` in a channel, and press *Propose a time*. I’ll tell you when someone joins.',
-      ),
-    ];
   const { id: lobbyId, startsAt, channelRef, stage } = lobby;
   const people = await loadPeople(lobby, services);
   const others = people

@@ -50,8 +50,7 @@ export function searchPrinciples(query: string): readonly Principle[] {
   return getPrinciples().filter(({ name }) => toPrincipleSlug(name) === closest);
 }
 
-/** `data` and `metric` are no longer asked, but stored rounds and posted buttons refer to them. */
-type StoryPart = 'situation' | 'action' | 'data' | 'result' | 'metric' | 'scope' | 'reflection';
+type StoryPart = 'situation' | 'action' | 'result' | 'scope' | 'reflection';
 /** A part of the story, the index of one of the principle's probes, or the position of a language model's question. */
 export type FollowUpId = StoryPart | `probe-${number}` | `model-${number}`;
 
@@ -72,17 +71,9 @@ const PART_PROMPTS: Readonly<Record<StoryPart, Prompt>> = {
     rephrased:
       'Leave the team aside for a moment. Which decision of yours mattered most, and how did you make it?',
   },
-  data: {
-    text: 'What data or evidence did you base your approach on?',
-    rephrased: 'What did you measure, read or observe that told you this was the right thing to do?',
-  },
   result: {
     text: 'What exactly changed in the end, from what to what, and how did you measure it?',
     rephrased: 'Compare before and after. How do you know that the difference came from your work?',
-  },
-  metric: {
-    text: 'Can you put a number on that result? An honest estimate is fine.',
-    rephrased: 'Compare before and after in time, money, errors or people affected. How big was the change?',
   },
   scope: {
     text: 'Who outside your own team was the hardest to bring along, and how did you go about it?',

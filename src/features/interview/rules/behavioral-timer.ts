@@ -30,14 +30,17 @@ export function tickStories(
 ): { state: BehavioralRoundState; call?: TimeCall } {
   const { amazon, isEnded } = state;
   if (isEnded) return { state };
-  const { lastSeenAt = now, downtimeMs = 0, storiesEndAt = 0 } = amazon ?? {};
-  const isTimed = amazon && !amazon.isTimeAnnounced && !amazon.pausedAt && isHoldingThread(state, lastSeenAt);
+  const isTimed =
+    amazon && !amazon.isTimeAnnounced && !amazon.pausedAt && isHoldingThread(state, amazon.lastSeenAt);
   const seen = updateAmazonPart(state, { lastSeenAt: now });
-  const outageMs = measureOutageMs(lastSeenAt, now);
-  if (isTimed && outageMs > 0)
+  const outageMs = isTimed ? measureOutageMs(amazon.lastSeenAt, now) : 0;
+  if (outageMs > 0)
     // Nobody could be heard meanwhile, so the silence starts over.
     return {
-      state: updateAmazonPart({ ...seen, activeAt: now }, { downtimeMs: downtimeMs + outageMs }),
+      state: updateAmazonPart(
+        { ...seen, activeAt: now },
+        { downtimeMs: (amazon?.downtimeMs ?? 0) + outageMs },
+      ),
       call: callOutage(outageMs),
     };
   if (isRoundOver(state, now))
@@ -46,7 +49,7 @@ export function tickStories(
       call: { kind: 'end', text: 'This round ended after a day without activity.' },
     };
   if (!isTimed) return { state };
-  if (now < storiesEndAt) return { state: seen };
+  if (now < amazon.storiesEndAt) return { state: seen };
   return {
     state: updateAmazonPart(seen, { isTimeAnnounced: true }),
     call: { kind: 'limit', text: describeStoryTime(state, now) },

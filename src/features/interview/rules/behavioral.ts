@@ -44,7 +44,7 @@ export interface BehavioralStory {
   /** What the candidate wrote, with the follow-up that was open at the time. */
   readonly messages: readonly { readonly text: string; readonly followUp?: FollowUpId }[];
   readonly askedFollowUps: readonly FollowUpId[];
-  /** The wording of the follow-ups that a language model asked. */
+  /** The wording of the follow-ups that aren't in the code or the bank, such as a language model's. */
   readonly modelFollowUps?: Readonly<Partial<Record<FollowUpId, string>>>;
   /** The ids of the criteria that the candidate says the story lacks. It is absent until they have assessed it. */
   readonly gaps?: readonly string[];
@@ -64,8 +64,8 @@ interface AmazonPart extends ProblemChoice {
   /** When the time for the stories runs out. It moves by however long a language model takes, or a pause lasts. */
   readonly storiesEndAt: number;
   readonly isTimeAnnounced?: true | undefined;
-  /** The timekeeper's latest tick, which a round from version 5.0 gets at its first. A gap means that the bot was offline. */
-  readonly lastSeenAt?: number;
+  /** The timekeeper's latest tick. A gap means that the bot was offline. */
+  readonly lastSeenAt: number;
   /** How long the timer ran while the bot was offline, until that is refunded. */
   readonly downtimeMs?: number;
   /** When the bot paused the timer because it had lost the thread. Any move resumes it, and so does the thread's return. */

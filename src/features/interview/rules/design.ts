@@ -134,8 +134,7 @@ export interface ModelReview {
 export interface EstimateResult {
   /** Such as `storage per year`. */
   readonly name: string;
-  /** Only interviews from before figures had fields have the last two, which count neither way. */
-  readonly outcome: 'right' | 'wrong' | 'undetermined' | 'skipped';
+  readonly outcome: 'right' | 'wrong';
 }
 
 interface WrittenDesign {

@@ -27,7 +27,10 @@ export const isLobbyOpen = (lobby: Lobby, now: number): boolean =>
 export const needsProblem = ({ setup }: Lobby): boolean =>
   setup.isUndecided === true && setup.round !== 'behavioral';
 
-/** Version 3.0 didn't record where a solo slot was booked, so its first notice supplies the channel. */
+/**
+ * Version 3.0 didn't record where a solo slot was booked. No migration can, because only the platform knows a direct
+ * message's channel, so the lobby's first notice supplies it.
+ */
 export const lacksChannel = ({ channelRef }: Lobby): boolean => channelRef.channel === '';
 
 /** Starting this early is probably a slip, so it takes a confirmation. */

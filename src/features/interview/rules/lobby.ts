@@ -59,7 +59,7 @@ const NEWS_KINDS = ['joined', 'left', 'changed', 'proposed', 'opened', 'started-
 export type NewsKind = (typeof NEWS_KINDS)[number];
 
 export interface LobbyNotice {
-  readonly kind: NewsKind | 'agreed' | 'reminder' | 'canceled' | 'missed' | 'matching-ended';
+  readonly kind: NewsKind | 'agreed' | 'reminder' | 'canceled' | 'missed';
   /** The recipient or, for news, whoever made it. */
   readonly learner: number | null;
 }

@@ -13,8 +13,6 @@ export interface InterviewFeedback {
   readonly change?: string;
   /** Only the candidate reads this, because the rest of the panel may not have been given the focus. */
   readonly focusResult?: FocusResult;
-  /** Only feedback from version 3.0 or earlier has this. */
-  readonly comment?: string;
   /** In epoch milliseconds. */
   readonly at: number;
 }

@@ -85,7 +85,7 @@ export const listCandidateMessages = (lines: readonly TranscriptLine[]): string[
 
 /** What an interview keeps of the candidate's drawing. The live one is in their draft. */
 interface DrawingRecord {
-  /** The drawing at the end. An interview that is running, or that ended before version 4.0, has none. */
+  /** The drawing at the end. Only a running interview has none. */
   readonly final?: Drawing;
   /** What the last drawing from chat added to the whiteboard, so that the next can take its place. The end clears it. */
   readonly imported?: Drawing;

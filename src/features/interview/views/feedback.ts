@@ -20,10 +20,10 @@ async function loadFeedback(record: InterviewRecord, context: InterviewViewConte
   if (record.learner === context.learner.id && !isInterviewOver(record.state)) return [];
   const { participants } = await loadInterviewDisplayNames(record, context, { includesFormer: true });
   return listReadableFeedback(participants, { candidate: record.learner, reader: context.learner.id }).map(
-    ({ name, role, feedback: { hire, worked, change, comment } }) => ({
+    ({ name, role, feedback: { hire, worked, change } }) => ({
       title: `Feedback from ${name}${role === 'observer' ? ' (observer)' : ''}: ${hire ? 'Hire' : 'No hire'}`,
-      parts: Object.entries({ [PRAISE_LABEL]: worked, 'What to change': change, Comment: comment }).flatMap(
-        ([label, words]) => (words ? { label, words } : []),
+      parts: Object.entries({ [PRAISE_LABEL]: worked, 'What to change': change }).flatMap(([label, words]) =>
+        words ? { label, words } : [],
       ),
     }),
   );

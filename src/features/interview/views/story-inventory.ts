@@ -94,7 +94,7 @@ export function buildStoryInventory(
     assessment: findLatestAssessment(story, rounds),
   }));
   const unsaved = rounds
-    // Version 5.0 kept a deleted story's practice rounds, which must not bring it back.
+    // A practice round retells a saved story, so it is never a story of its own.
     .filter(({ state }) => state.savedStoryId === undefined)
     .flatMap(listTellings)
     .filter((telling) => !records.some((story) => isTellingOf(story, telling)))

@@ -54,8 +54,8 @@ describe('follow-ups', () => {
     expect(listOpenFollowUps([], findQuestion('action-too-slow')!, 3)).toContain('probe-1');
   });
 
-  it('continues a story from an earlier version without repeating a follow-up', () => {
-    expect(listOpenFollowUps(['data', 'result'], question, 3)).toEqual(['probe-0', 'reflection']);
+  it('takes over from a model without repeating a follow-up', () => {
+    expect(listOpenFollowUps(['model-0', 'result'], question, 3)).toEqual(['probe-0', 'reflection']);
   });
 });
 
