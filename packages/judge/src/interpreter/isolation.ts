@@ -16,9 +16,8 @@ import {
   listOperands,
   listReferences,
   listTerms,
-  type StatementOf,
-  type TableStatement,
-} from '../notation/syntax.ts';
+} from '../notation/queries.ts';
+import type { StatementOf, TableStatement } from '../notation/syntax.ts';
 import type { Fields } from '../problem/specification.ts';
 import type { WorldAccess } from './access.ts';
 import type { CommittedTransaction, PredicateRead, RowWrite, Snapshot, WorldLayout } from './layout.ts';

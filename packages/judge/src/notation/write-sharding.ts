@@ -6,9 +6,6 @@
 import { cloneDeepWith, isEqual, uniq } from 'es-toolkit';
 import { findTable, listCounterColumns, listStatements } from './names.ts';
 import {
-  type Condition,
-  type Expression,
-  type FlowDesign,
   getPartitionKey,
   isNull,
   isTableStatement,
@@ -19,9 +16,8 @@ import {
   listOperands,
   listReferences,
   listTestedColumns,
-  type Table,
-  type TableStatement,
-} from './syntax.ts';
+} from './queries.ts';
+import type { Condition, Expression, FlowDesign, Table, TableStatement } from './syntax.ts';
 
 const ONLY_SHARD: Expression = { kind: 'literal', value: 0 };
 

@@ -5,17 +5,18 @@ import { eq, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
   bindSqlInteger,
-  buildBatchInsert,
   buildBatchTableSql,
   defineTables,
   getUpsertIncomingValue,
+  insertBatchInto,
   prepareBatchQuery,
   sqlGreatest,
   sqlLeast,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
-import { type ReviewRow, STREAK_MODE } from './reviews.ts';
+import { STREAK_MODE } from '../rules/answer-log.ts';
+import type { ReviewRow } from './reviews.ts';
 
 export interface DailyActivity {
   readonly day: string;
@@ -55,7 +56,7 @@ type CountedReview = Pick<ReviewRow, 'learner' | 'day' | 'at' | 'points' | 'scor
 const addToTotals = prepareBatchQuery((db) => {
   const { activity } = activityTables(db);
   const { answers, right, points, firstAnswerAt, lastAnswerAt } = activity;
-  return buildBatchInsert(db, activity).onConflictDoUpdate({
+  return insertBatchInto(db, activity).onConflictDoUpdate({
     target: [activity.learner, activity.day],
     set: {
       answers: sql`${answers} + ${getUpsertIncomingValue(answers)}`,

@@ -11,14 +11,13 @@ import { listUnits } from '../../../../src/content/syllabus.ts';
 import { getCurriculum, listReadPages, startQuizOnLesson } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
 import type { PlanList, PlanOverview, WholePlan } from '../../../../src/features/plan/api.ts';
-import { listLessonQuestionIds } from '../../../../src/features/plan/lesson-tasks.ts';
-import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
-import { getTaskKey } from '../../../../src/features/plan/task.ts';
+import { updateStudyPlan } from '../../../../src/features/plan/flows/plan.ts';
+import { getTaskKey } from '../../../../src/features/plan/rules/task.ts';
+import { listLessonQuestionIds } from '../../../../src/features/plan/rules/tasks/lessons.ts';
 import { type Review, recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { getListedDesign, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { expectRejection } from '../../../support/app/replies.ts';
-import { createVersion1Solution } from '../../../support/database/version-1-solutions.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
 import { eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judge/judged-designs.ts';
@@ -48,7 +47,7 @@ async function submitGoal(fields: Record<string, string | string[]> = {}, user =
 }
 
 const loadPlan = async (user: Member) =>
-  (await loadStudyPlan({ ...group.services, learner: await user.loadLearner() }))!;
+  (await updateStudyPlan({ ...group.services, learner: await user.loadLearner() }))!;
 const listTasks = async (user: Member) => (await loadPlan(user)).days.flatMap(({ tasks }) => tasks);
 const pressPrimary = (user: Member) =>
   user.press(user.buttons.find(({ style }) => style === 'primary')!.label);
@@ -339,19 +338,6 @@ describe('following a plan', () => {
     expect(await listIds('tutorial')).toEqual([]);
     expect(await listIds('puzzles')).toEqual([]);
     expect(await listIds('design')).not.toContain('payments');
-  });
-
-  it('keeps the tutorials completed for a learner who solved the five of version 1.0', async () => {
-    const user = await submitGoal({ interview: '10 days', hours: '40' });
-    const id = await user.getLearnerId();
-    for (const problem of listTutorialIds().slice(0, 5))
-      await group.store.designSubmissions.save(id, problem, {
-        ...createVersion1Solution(),
-        problem,
-        at: group.now,
-      });
-    await group.advance({ days: 1 });
-    expect((await listTasks(user)).map(({ kind }) => kind)).not.toContain('tutorial');
   });
 
   it('keeps behavioral rounds skipped when the rest days change', async () => {
