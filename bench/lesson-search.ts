@@ -1,5 +1,5 @@
 import { openConfiguredEmbeddingModel } from '../src/cli/configured-model.ts';
-import { getLessonSearch } from '../src/features/course/course.ts';
+import { getLessonSearch } from '../src/features/course/rules/curriculum.ts';
 import { readSearchQueries } from '../tests/support/models/search-queries.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { loadCourseContent, measureAskAccuracy } from '../tools/eval/ask.ts';

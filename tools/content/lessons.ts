@@ -7,7 +7,7 @@ import type { Command } from '../../src/bot/command.ts';
 import type { Curriculum, Lesson } from '../../src/content/lessons/curriculum.ts';
 import type { LessonPage } from '../../src/content/lessons/pages.ts';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';
-import { formatMoments, parseSimulateCommandLine } from '../../src/features/course/embedded-run.ts';
+import { formatMoments, parseSimulateCommandLine } from '../../src/features/course/views/embedded-run.ts';
 
 interface SimulationContext {
   readonly scenarios: ScenarioRegistry;

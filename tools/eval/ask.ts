@@ -9,8 +9,8 @@ import {
   getCurriculum,
   getGlossary,
   getLessonSearch,
-} from '../../src/features/course/course.ts';
-import { recognizeRequest } from '../../src/features/course/requests.ts';
+} from '../../src/features/course/rules/curriculum.ts';
+import { recognizeRequest } from '../../src/features/course/rules/requests.ts';
 import { loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
 import type { EmbeddingModel } from '../../src/infra/embeddings/index.ts';
 import { formatRate, readCaseLines } from './cases.ts';

@@ -16,29 +16,29 @@
  */
 
 export type { Lesson } from '../../content/lessons/curriculum.ts';
-export { estimateReadingMinutes } from './article.ts';
+export { findQuestionSection } from './question-section.ts';
 export {
   type CourseContent,
   getCurriculum,
   getGlossary,
   getLessonQuestions,
   getLessonSearch,
-} from './course.ts';
-export { buildFigureBlock, renderFigure } from './figures.ts';
-export { loadAnswerPolicy, WITHHELD_ANSWER_MESSAGE } from './learner-search.ts';
-export {
-  buildReadLessonActionId,
-  buildReadUnitActionId,
-  getUnreadPages,
-} from './progress.ts';
-export { findQuestionSection } from './question-section.ts';
+} from './rules/curriculum.ts';
 export {
   createLessonFinder,
   describeQuizOutcome,
   getLessonQuiz,
   listReadPages,
   startQuizOnLesson,
-} from './read-pages.ts';
-export { isSeparateRequest, matchRequest } from './requests.ts';
+} from './rules/read-pages.ts';
+export { isSeparateRequest, matchRequest } from './rules/requests.ts';
+export { createSubjectResolver } from './rules/subjects.ts';
 export type { AnswerPolicyViewStore, CourseServices } from './services.ts';
-export { createSubjectResolver } from './subjects.ts';
+export { estimateReadingMinutes } from './views/article.ts';
+export { buildFigureBlock, renderFigure } from './views/figures.ts';
+export {
+  buildReadLessonActionId,
+  buildReadUnitActionId,
+  getUnreadPages,
+} from './views/progress.ts';
+export { loadAnswerPolicy, WITHHELD_ANSWER_MESSAGE } from './views/search.ts';

@@ -6,7 +6,7 @@ import { type MessageBlock, toPlainText } from '../../../src/chat/index.ts';
 import { getProblemCatalog, listAgendaQuestions, loadRubric } from '../../../src/content/problems/index.ts';
 import { listJudgedTitles, requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 import { loadRecordingLibrary } from '../../../src/content/recordings/index.ts';
-import { getGlossary } from '../../../src/features/course/course.ts';
+import { getGlossary } from '../../../src/features/course/rules/curriculum.ts';
 import { NEW_DISCUSSION } from '../../../src/features/interview/rules/design.ts';
 import type { InterviewContext } from '../../../src/features/interview/services.ts';
 import { buildInterviewerGuide } from '../../../src/features/interview/views/guide.ts';

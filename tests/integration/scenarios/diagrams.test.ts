@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../src/bot/command.ts';
 import { loadCurriculum } from '../../../src/content/lessons/curriculum.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
-import { parseSimulateCommandLine } from '../../../src/features/course/embedded-run.ts';
+import { parseSimulateCommandLine } from '../../../src/features/course/views/embedded-run.ts';
 import { loadCommands, loadScenarios } from '../../../src/infra/content-loader.ts';
 import type { DiagramLayout } from '../../../src/infra/render/diagram-layout.ts';
 import {

@@ -1,11 +1,11 @@
 import { createScenarioRegistry } from '@quorum/sim';
 import { expect, it } from 'vitest';
-import { getCurriculum } from '../../../../src/features/course/course.ts';
+import { getCurriculum } from '../../../../src/features/course/rules/curriculum.ts';
 import {
   isSeparateRequest,
   matchRequest,
   recognizeRequest,
-} from '../../../../src/features/course/requests.ts';
+} from '../../../../src/features/course/rules/requests.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
 
 const QUESTIONS_BY_COMMAND = {

@@ -10,10 +10,14 @@ import { NO_QUESTION_GENERATORS } from '../../../../src/content/questions/genera
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { askActions, learnActions } from '../../../../src/features/course/actions.ts';
 import type { CourseApi } from '../../../../src/features/course/api.ts';
-import { getCurriculum, getGlossary, getLessonSearch } from '../../../../src/features/course/course.ts';
-import { parseSimulateCommandLine } from '../../../../src/features/course/embedded-run.ts';
 import { listReadPages } from '../../../../src/features/course/index.ts';
-import { recognizeRequest } from '../../../../src/features/course/requests.ts';
+import {
+  getCurriculum,
+  getGlossary,
+  getLessonSearch,
+} from '../../../../src/features/course/rules/curriculum.ts';
+import { recognizeRequest } from '../../../../src/features/course/rules/requests.ts';
+import { parseSimulateCommandLine } from '../../../../src/features/course/views/embedded-run.ts';
 import { createTokenBudget } from '../../../../src/infra/llm/token-budget.ts';
 import { startWorkers } from '../../../../src/infra/start-workers.ts';
 import { getLanguageModelSettings, readConfig } from '../../../../src/lib/config.ts';

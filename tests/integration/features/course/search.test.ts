@@ -3,9 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { UsageError } from '../../../../src/cli/command-line.ts';
-import { loadListedQuestions } from '../../../../src/features/course/answers.ts';
-import { getCurriculum, getGlossary, getLessonSearch } from '../../../../src/features/course/course.ts';
-import { createLessonSearch } from '../../../../src/features/course/search.ts';
+import {
+  getCurriculum,
+  getGlossary,
+  getLessonSearch,
+} from '../../../../src/features/course/rules/curriculum.ts';
+import { loadListedQuestions } from '../../../../src/features/course/rules/search/answers.ts';
+import { createLessonSearch } from '../../../../src/features/course/rules/search/lesson-search.ts';
 import type { EmbeddingModel } from '../../../../src/infra/embeddings/index.ts';
 import { loadCourseContent, measureAskAccuracy, readAskCases } from '../../../../tools/eval/ask.ts';
 import {

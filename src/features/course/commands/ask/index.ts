@@ -12,14 +12,10 @@ import type { GlossaryEntry } from '../../../../content/lessons/glossary.ts';
 import { isOneEditAway } from '../../../../content/questions/index.ts';
 import { USAGE_LIMIT_TEXT } from '../../../../infra/llm/token-budget.ts';
 import { askActions } from '../../actions.ts';
-import { getGlossary, getLessonSearch } from '../../course.ts';
-import { generateAnswer } from '../../generated-answer.ts';
-import { loadAnswerPolicy, searchForLearner, WITHHELD_ANSWER_MESSAGE } from '../../learner-search.ts';
-import { buildLessonQuizActionId } from '../../progress.ts';
-import { MAX_QUESTION_LENGTH, recognizeRequest } from '../../requests.ts';
+import { generateAnswer } from '../../flows/generated-answer.ts';
+import { getGlossary, getLessonSearch } from '../../rules/curriculum.ts';
+import { MAX_QUESTION_LENGTH, recognizeRequest } from '../../rules/requests.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
-import { ALL_TOPICS_BUTTON } from '../learn/home.ts';
-import { admitDoubt, offerAction } from './offers.ts';
 import {
   createPageButton,
   formatLocationTitle,
@@ -27,7 +23,11 @@ import {
   listTitles,
   type PageOpenAction,
   quoteAnswer,
-} from './quote.ts';
+} from '../../views/answer.ts';
+import { ALL_TOPICS_BUTTON } from '../../views/home.ts';
+import { admitDoubt, offerAction } from '../../views/offers.ts';
+import { buildLessonQuizActionId } from '../../views/progress.ts';
+import { loadAnswerPolicy, searchForLearner, WITHHELD_ANSWER_MESSAGE } from '../../views/search.ts';
 
 const EXAMPLE = 'can a Raft leader return stale data?';
 const MAX_PASTED_LENGTH = 20_000;

@@ -2,14 +2,14 @@ import { stripMarkdown } from '@quorum/util';
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
-import { buildArticle, buildExcerpt, drawFigure, summarizeLesson } from '../../article.ts';
-import { getCurriculum, getGlossary, type Lesson } from '../../course.ts';
-import { searchForLearner } from '../../learner-search.ts';
-import { getUnreadPages } from '../../progress.ts';
-import { loadReadPages } from '../../read-pages.ts';
-import { MAX_QUESTION_LENGTH } from '../../requests.ts';
+import { getCurriculum, getGlossary, type Lesson } from '../../rules/curriculum.ts';
+import { loadReadPages } from '../../rules/read-pages.ts';
+import { MAX_QUESTION_LENGTH } from '../../rules/requests.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
-import { loadUnitReading } from './unit.ts';
+import { buildArticle, buildExcerpt, drawFigure, summarizeLesson } from '../../views/article.ts';
+import { getUnreadPages } from '../../views/progress.ts';
+import { searchForLearner } from '../../views/search.ts';
+import { loadUnitReading } from '../../views/unit.ts';
 
 const idSchema = z.string().max(100);
 

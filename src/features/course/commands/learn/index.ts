@@ -13,19 +13,19 @@ import { type Reply, reply } from '../../../../chat/index.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
 import type { LessonPageArgs } from '../../actions.ts';
 import { learnActions } from '../../actions.ts';
-import { getCurriculum } from '../../course.ts';
-import { buildReadLessonActionId, getLastOpenedPage } from '../../progress.ts';
-import { startQuizOnLesson } from '../../read-pages.ts';
+import { getCurriculum } from '../../rules/curriculum.ts';
+import { startQuizOnLesson } from '../../rules/read-pages.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
-import { courseEndpoints } from './endpoints.ts';
-import { ALL_TOPICS_BUTTON, buildCourseHome, buildTopicProgressBlocks } from './home.ts';
+import { ALL_TOPICS_BUTTON, buildCourseHome, buildTopicProgressBlocks } from '../../views/home.ts';
 import {
   buildRelatedLessons,
   findLessonPageForPreset,
   type LessonPageRef,
   renderAndBookmarkLessonPage,
-} from './lesson.ts';
-import { renderUnitSection } from './unit.ts';
+} from '../../views/lesson.ts';
+import { buildReadLessonActionId, getLastOpenedPage } from '../../views/progress.ts';
+import { renderUnitSection } from '../../views/unit.ts';
+import { courseEndpoints } from './endpoints.ts';
 
 const createViewHandler = <Args>(
   ackMode: BoundAction['ackMode'],

@@ -2,13 +2,13 @@
 
 import type { ScenarioRegistry } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
-import { type Curriculum, type Lesson, loadCurriculum } from '../../content/lessons/curriculum.ts';
-import { loadGlossary } from '../../content/lessons/glossary.ts';
-import type { Question, QuestionBank } from '../../content/questions/index.ts';
-import type { LessonSearch } from './search.ts';
+import { type Curriculum, type Lesson, loadCurriculum } from '../../../content/lessons/curriculum.ts';
+import { loadGlossary } from '../../../content/lessons/glossary.ts';
+import type { Question, QuestionBank } from '../../../content/questions/index.ts';
+import type { LessonSearch } from './search/lesson-search.ts';
 
-export type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
-export type { LessonPage } from '../../content/lessons/pages.ts';
+export type { Curriculum, Lesson } from '../../../content/lessons/curriculum.ts';
+export type { LessonPage } from '../../../content/lessons/pages.ts';
 
 export interface CourseContent {
   readonly scenarios: ScenarioRegistry;
@@ -50,6 +50,6 @@ export const getLessonQuestions = memoizePerContent(
 export const getGlossary = memoizePerContent((content) => loadGlossary(getCurriculum(content)));
 
 export const getLessonSearch = memoizePerContent(async (content): Promise<LessonSearch> => {
-  const { createLessonSearch } = await import('./search.ts');
+  const { createLessonSearch } = await import('./search/lesson-search.ts');
   return createLessonSearch(getCurriculum(content), content.learning.bank, getGlossary(content));
 });

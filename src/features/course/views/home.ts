@@ -6,7 +6,7 @@ import {
   crossFeatureActions,
   fitButtonLabel,
   SET_UP_PLAN_BUTTON,
-} from '../../../../bot/links.ts';
+} from '../../../bot/links.ts';
 import {
   type Button,
   buttons,
@@ -15,15 +15,15 @@ import {
   type MessageBlock,
   type SelectOption,
   text,
-} from '../../../../chat/index.ts';
-import type { QuestionTopic } from '../../../../content/questions/index.ts';
-import { listUnits } from '../../../../content/syllabus.ts';
-import { countDaysUntil } from '../../../practice/index.ts';
-import { askActions, learnActions } from '../../actions.ts';
-import { getCurriculum, type Lesson } from '../../course.ts';
-import { buildReadLessonActionId, getLastOpenedPage, getUnreadPages } from '../../progress.ts';
-import { loadReadPages } from '../../read-pages.ts';
-import type { CourseContext } from '../../services.ts';
+} from '../../../chat/index.ts';
+import type { QuestionTopic } from '../../../content/questions/index.ts';
+import { listUnits } from '../../../content/syllabus.ts';
+import { countDaysUntil } from '../../practice/index.ts';
+import { askActions, learnActions } from '../actions.ts';
+import { getCurriculum, type Lesson } from '../rules/curriculum.ts';
+import { loadReadPages } from '../rules/read-pages.ts';
+import type { CourseContext } from '../services.ts';
+import { buildReadLessonActionId, getLastOpenedPage, getUnreadPages } from './progress.ts';
 
 export const ALL_TOPICS_BUTTON: Button = { action: learnActions.home.id(), label: 'All topics' };
 

@@ -17,11 +17,11 @@ import {
   uniqBy,
   xor,
 } from 'es-toolkit';
-import type { Subject, SubjectResolution, SubjectResolver } from '../../bot/subjects.ts';
-import { isExerciseForLesson } from '../../content/lessons/curriculum.ts';
-import { getWordStem, type QuestionTopic } from '../../content/questions/index.ts';
-import { readSynonyms } from '../../content/scenario-resolver.ts';
-import { listExerciseMetadata } from '../../grader/library.ts';
+import type { Subject, SubjectResolution, SubjectResolver } from '../../../bot/subjects.ts';
+import { isExerciseForLesson } from '../../../content/lessons/curriculum.ts';
+import { getWordStem, type QuestionTopic } from '../../../content/questions/index.ts';
+import { readSynonyms } from '../../../content/scenario-resolver.ts';
+import { listExerciseMetadata } from '../../../grader/library.ts';
 import {
   type CourseContent,
   getCurriculum,
@@ -30,8 +30,8 @@ import {
   type Lesson,
   type LessonPage,
   memoizePerContent,
-} from './course.ts';
-import { extractSearchStems, tokenizeForSearch } from './terms.ts';
+} from './curriculum.ts';
+import { extractSearchStems, tokenizeForSearch } from './search/terms.ts';
 
 /**
  * The kinds of name, strongest first. A `title` is that of a whole lesson or topic, or its ID. A `term` belongs to one

@@ -1,18 +1,18 @@
 /** Decides which sections count as read. Someone who passes a lesson's quiz has no need to read the lesson. */
 import { clamp, once } from 'es-toolkit';
-import { getGeneratorScenarioId } from '../../content/generator-id.ts';
-import type { Lesson } from '../../content/lessons/curriculum.ts';
-import { listUnits } from '../../content/syllabus.ts';
-import type { AnswerSummary, LessonQuiz } from '../practice/index.ts';
+import { getGeneratorScenarioId } from '../../../content/generator-id.ts';
+import type { Lesson } from '../../../content/lessons/curriculum.ts';
+import { listUnits } from '../../../content/syllabus.ts';
+import type { AnswerSummary, LessonQuiz } from '../../practice/index.ts';
+import type { CourseContext } from '../services.ts';
+import type { LessonPageView } from '../store/page-views.ts';
 import {
   type CourseContent,
   getCurriculum,
   getLessonQuestions,
   getQuestionLessons,
   memoizePerContent,
-} from './course.ts';
-import type { CourseContext } from './services.ts';
-import type { LessonPageView } from './store/page-views.ts';
+} from './curriculum.ts';
 
 /** A quiz has five questions. In a longer one, the same share must be right. */
 const PASS_MARK = { count: 4, share: 0.8 };

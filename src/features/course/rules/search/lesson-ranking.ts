@@ -2,7 +2,7 @@
 
 import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
-import type { Lesson } from '../../content/lessons/curriculum.ts';
+import type { Lesson } from '../../../../content/lessons/curriculum.ts';
 import type { LessonPassage, PassageSearchHit } from './passages.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';
 import type { ConceptWeigher, PhraseLookup } from './text-index.ts';

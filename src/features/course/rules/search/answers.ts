@@ -4,13 +4,17 @@
  */
 import { join } from 'node:path';
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
-import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
-import type { Glossary } from '../../content/lessons/glossary.ts';
-import { type LessonPage, splitPageIntoQuotableParts } from '../../content/lessons/pages.ts';
-import { type Problem, readAgendaAnswers } from '../../content/problems/index.ts';
-import { getQuestionKindHandler, type Question, type QuestionBank } from '../../content/questions/index.ts';
-import { projectRoot } from '../../infra/content-loader.ts';
-import { readTextFile } from '../../lib/text-file.ts';
+import type { Curriculum, Lesson } from '../../../../content/lessons/curriculum.ts';
+import type { Glossary } from '../../../../content/lessons/glossary.ts';
+import { type LessonPage, splitPageIntoQuotableParts } from '../../../../content/lessons/pages.ts';
+import { type Problem, readAgendaAnswers } from '../../../../content/problems/index.ts';
+import {
+  getQuestionKindHandler,
+  type Question,
+  type QuestionBank,
+} from '../../../../content/questions/index.ts';
+import { projectRoot } from '../../../../infra/content-loader.ts';
+import { readTextFile } from '../../../../lib/text-file.ts';
 import { EMPHASIS_PATTERN, getStoryText } from './passages.ts';
 
 /**

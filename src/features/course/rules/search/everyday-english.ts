@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { chunk } from 'es-toolkit/array';
-import { projectRoot } from '../../infra/content-loader.ts';
-import { readTextFile } from '../../lib/text-file.ts';
+import { projectRoot } from '../../../../infra/content-loader.ts';
+import { readTextFile } from '../../../../lib/text-file.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';
 import type { PhraseLookup } from './text-index.ts';
 

@@ -5,10 +5,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { getElementOrThrow } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
-import type { Curriculum } from '../../content/lessons/curriculum.ts';
-import type { Glossary } from '../../content/lessons/glossary.ts';
-import { getProblemCatalog } from '../../content/problems/index.ts';
-import type { QuestionBank } from '../../content/questions/index.ts';
+import type { Curriculum } from '../../../../content/lessons/curriculum.ts';
+import type { Glossary } from '../../../../content/lessons/glossary.ts';
+import { getProblemCatalog } from '../../../../content/problems/index.ts';
+import type { QuestionBank } from '../../../../content/questions/index.ts';
 import {
   type Answer,
   type AnswerDraft,

@@ -1,8 +1,8 @@
 /** Tokenization and synonym expansion for the lesson search. */
 import { join } from 'node:path';
-import { getWordStem, SYNONYM_GLOSSARY } from '../../content/questions/index.ts';
-import { projectRoot } from '../../infra/content-loader.ts';
-import { readTextFile } from '../../lib/text-file.ts';
+import { getWordStem, SYNONYM_GLOSSARY } from '../../../../content/questions/index.ts';
+import { projectRoot } from '../../../../infra/content-loader.ts';
+import { readTextFile } from '../../../../lib/text-file.ts';
 
 /** Function words and generic question words, which say nothing about the subject. */
 const STOP_WORDS = new Set(

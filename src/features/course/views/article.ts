@@ -2,14 +2,14 @@
 
 import { getElementOrThrow, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { memoize, sumBy } from 'es-toolkit';
-import { UserError } from '../../bot/command.ts';
-import { isExerciseForLesson, type Lesson } from '../../content/lessons/curriculum.ts';
-import type { LessonPage } from '../../content/lessons/pages.ts';
-import { getProblemCatalog } from '../../content/problems/index.ts';
-import { listExerciseMetadata } from '../../grader/library.ts';
-import { encodeImage } from '../../infra/render/index.ts';
-import type { ColorTheme } from '../../infra/render/palette.ts';
-import { buildRunImageBlock } from '../run-view/index.ts';
+import { UserError } from '../../../bot/command.ts';
+import { isExerciseForLesson, type Lesson } from '../../../content/lessons/curriculum.ts';
+import type { LessonPage } from '../../../content/lessons/pages.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { listExerciseMetadata } from '../../../grader/library.ts';
+import { encodeImage } from '../../../infra/render/index.ts';
+import type { ColorTheme } from '../../../infra/render/palette.ts';
+import { buildRunImageBlock } from '../../run-view/index.ts';
 import type {
   ArticleRun,
   ArticleTerm,
@@ -18,11 +18,11 @@ import type {
   LessonFigure,
   LessonSummary,
   TitledItem,
-} from './api.ts';
-import { getCurriculum, getGlossary } from './course.ts';
+} from '../api.ts';
+import { getCurriculum, getGlossary } from '../rules/curriculum.ts';
+import type { CourseContext } from '../services.ts';
 import { drawLessonSimulation, formatCaption, parseSimulateCommandLine } from './embedded-run.ts';
 import { renderFigure } from './figures.ts';
-import type { CourseContext } from './services.ts';
 
 /** Technical text is read more slowly than ordinary prose, and each diagram adds half a minute. */
 const WORDS_PER_MINUTE = 200;

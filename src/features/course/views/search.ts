@@ -1,10 +1,10 @@
 /** Searches for a learner, without giving away an answer that counts toward a ranking or a certificate. */
 import { DAY_MS } from '@quorum/util';
-import { loadExposure } from '../season/index.ts';
-import type { Answer } from './answers.ts';
-import { getLessonSearch } from './course.ts';
-import type { LessonSearchResult } from './search.ts';
-import type { AnswerPolicyViewStore, CourseContext, CourseViewContext } from './services.ts';
+import { loadExposure } from '../../season/index.ts';
+import { getLessonSearch } from '../rules/curriculum.ts';
+import type { Answer } from '../rules/search/answers.ts';
+import type { LessonSearchResult } from '../rules/search/lesson-search.ts';
+import type { AnswerPolicyViewStore, CourseContext, CourseViewContext } from '../services.ts';
 
 export const WITHHELD_ANSWER_MESSAGE =
   'That answer is unavailable while it’s part of an exam, an interview or an open question.';

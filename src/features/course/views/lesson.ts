@@ -1,8 +1,8 @@
 /** Renders a lesson page, with its diagram and self-check, and the list of related lessons. */
 
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
-import { buildCommandButtons } from '../../../../bot/command-buttons.ts';
-import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../../bot/links.ts';
+import { buildCommandButtons } from '../../../bot/command-buttons.ts';
+import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import {
   type Button,
   buildTextIfNotEmpty,
@@ -12,21 +12,21 @@ import {
   type MessageBlock,
   type Reply,
   text,
-} from '../../../../chat/index.ts';
-import { isExerciseForLesson } from '../../../../content/lessons/curriculum.ts';
-import { listExerciseMetadata } from '../../../../grader/library.ts';
-import { buildRunImageBlock } from '../../../run-view/index.ts';
-import { learnActions } from '../../actions.ts';
-import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
+} from '../../../chat/index.ts';
+import { isExerciseForLesson } from '../../../content/lessons/curriculum.ts';
+import { listExerciseMetadata } from '../../../grader/library.ts';
+import { buildRunImageBlock } from '../../run-view/index.ts';
+import { learnActions } from '../actions.ts';
+import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../rules/curriculum.ts';
+import type { CourseContext } from '../services.ts';
 import {
   drawLessonSimulation,
   parseSimulateCommandLine,
   runAndRenderLessonSimulation,
-} from '../../embedded-run.ts';
-import { buildFigureBlock } from '../../figures.ts';
-import { buildLessonQuizActionId, buildReadLessonActionId } from '../../progress.ts';
-import type { CourseContext } from '../../services.ts';
+} from './embedded-run.ts';
+import { buildFigureBlock } from './figures.ts';
 import { ALL_TOPICS_BUTTON, buildSelectMenuIfNotEmpty } from './home.ts';
+import { buildLessonQuizActionId, buildReadLessonActionId } from './progress.ts';
 
 export interface LessonPageRef {
   readonly lesson: Lesson;

@@ -1,8 +1,8 @@
 /** Finds evidence that a question is about something that the course doesn't teach, even if it shares a term with it. */
 import { join } from 'node:path';
 import { sumBy } from 'es-toolkit/math';
-import { projectRoot } from '../../infra/content-loader.ts';
-import { readTextFile } from '../../lib/text-file.ts';
+import { projectRoot } from '../../../../infra/content-loader.ts';
+import { readTextFile } from '../../../../lib/text-file.ts';
 import { extractSearchStems, toBigrams } from './terms.ts';
 import type { PhraseLookup } from './text-index.ts';
 

@@ -3,7 +3,7 @@
 import { PUZZLE_LEVELS } from '@quorum/judge/puzzle-play';
 import { resolveRunRequest } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
-import { createCommandButton, createSubcommandButton } from '../../../../bot/command-buttons.ts';
+import { createCommandButton, createSubcommandButton } from '../../../bot/command-buttons.ts';
 import {
   canOpenInBrowser,
   createBookInterviewButton,
@@ -12,18 +12,18 @@ import {
   ROUTINE_BUTTON,
   SET_UP_PLAN_BUTTON,
   TODAYS_QUESTION_BUTTON,
-} from '../../../../bot/links.ts';
-import { type Button, buttons, type ChannelRef, type Reply, reply, text } from '../../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import type { Problem } from '../../../../content/problems/index.ts';
-import { resolveScenario, suggestStories } from '../../../../content/scenario-resolver.ts';
-import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { resumePuzzleInChat } from '../../../puzzles/index.ts';
-import { ALL_SIMULATIONS_BUTTON, offerSimulations, saveAndShowRun } from '../../../run-view/index.ts';
-import { findSeasonSpan } from '../../../season/index.ts';
-import { learnActions } from '../../actions.ts';
-import { findNamedProblem, type LearnerRequest } from '../../requests.ts';
-import type { CourseContext } from '../../services.ts';
+} from '../../../bot/links.ts';
+import { type Button, buttons, type ChannelRef, type Reply, reply, text } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { resolveScenario, suggestStories } from '../../../content/scenario-resolver.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { resumePuzzleInChat } from '../../puzzles/index.ts';
+import { ALL_SIMULATIONS_BUTTON, offerSimulations, saveAndShowRun } from '../../run-view/index.ts';
+import { findSeasonSpan } from '../../season/index.ts';
+import { learnActions } from '../actions.ts';
+import { findNamedProblem, type LearnerRequest } from '../rules/requests.ts';
+import type { CourseContext } from '../services.ts';
 
 const { daily, exercise, judge, mock, plan, quiz } = crossFeatureActions;
 

@@ -1,10 +1,10 @@
 /** Works out where a learner is in a lesson, and builds the actions that lead there. */
 
 import { getElementOrThrow } from '@quorum/util';
-import type { Lesson } from '../../content/lessons/curriculum.ts';
-import type { LessonPage } from '../../content/lessons/pages.ts';
-import { learnActions } from './actions.ts';
-import type { LessonPageView } from './store/page-views.ts';
+import type { Lesson } from '../../../content/lessons/curriculum.ts';
+import type { LessonPage } from '../../../content/lessons/pages.ts';
+import { learnActions } from '../actions.ts';
+import type { LessonPageView } from '../store/page-views.ts';
 
 export const getUnreadPages = (lesson: Lesson, readings: readonly LessonPageView[]): LessonPage[] =>
   lesson.pages.filter(

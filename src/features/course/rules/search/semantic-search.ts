@@ -1,8 +1,8 @@
 /** Compares a question with every passage by meaning, and blends the result with the keyword search. */
 
 import { getElementOrThrow, stripMarkdown } from '@quorum/util';
-import type { Lesson } from '../../content/lessons/curriculum.ts';
-import { cosineSimilarity, type EmbeddingModel } from '../../infra/embeddings/index.ts';
+import type { Lesson } from '../../../../content/lessons/curriculum.ts';
+import { cosineSimilarity, type EmbeddingModel } from '../../../../infra/embeddings/index.ts';
 import type { LessonPassage, PassageSearchHit } from './passages.ts';
 
 /** The cosine similarity between a question and each passage. */

@@ -1,10 +1,10 @@
 /** Renders the hand-drawn figures and recorded charts of lessons and model answers. */
-import type { MessageBlock } from '../../chat/index.ts';
-import { type AuthoredFigure, readFigureSource } from '../../content/figures.ts';
-import type { ImageWithAltText } from '../../infra/render/index.ts';
-import { figureRenderJob } from '../../infra/render/jobs.ts';
-import type { ColorTheme } from '../../infra/render/palette.ts';
-import type { WorkerPool } from '../../infra/workers/pool.ts';
+import type { MessageBlock } from '../../../chat/index.ts';
+import { type AuthoredFigure, readFigureSource } from '../../../content/figures.ts';
+import type { ImageWithAltText } from '../../../infra/render/index.ts';
+import { figureRenderJob } from '../../../infra/render/jobs.ts';
+import type { ColorTheme } from '../../../infra/render/palette.ts';
+import type { WorkerPool } from '../../../infra/workers/pool.ts';
 
 /** Without a theme, it uses that of the current request. */
 export async function renderFigure(

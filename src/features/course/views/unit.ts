@@ -1,15 +1,15 @@
 /** Leads a reader through a unit's sections, which come from several lessons. It skips those that they have read. */
 import { getElementOrThrow } from '@quorum/util';
-import { UserError } from '../../../../bot/command.ts';
-import { createBrowserButtons, createContinueButton } from '../../../../bot/links.ts';
-import { type Button, buttons, footnote, type Reply } from '../../../../chat/index.ts';
-import { findUnit } from '../../../../content/syllabus.ts';
-import { learnActions } from '../../actions.ts';
-import { getCurriculum } from '../../course.ts';
-import { buildReadLessonActionId } from '../../progress.ts';
-import { loadReadPages } from '../../read-pages.ts';
-import type { CourseContext } from '../../services.ts';
+import { UserError } from '../../../bot/command.ts';
+import { createBrowserButtons, createContinueButton } from '../../../bot/links.ts';
+import { type Button, buttons, footnote, type Reply } from '../../../chat/index.ts';
+import { findUnit } from '../../../content/syllabus.ts';
+import { learnActions } from '../actions.ts';
+import { getCurriculum } from '../rules/curriculum.ts';
+import { loadReadPages } from '../rules/read-pages.ts';
+import type { CourseContext } from '../services.ts';
 import { type LessonPageRef, renderAndBookmarkPageBody, renderPageImages } from './lesson.ts';
+import { buildReadLessonActionId } from './progress.ts';
 
 /** @throws UserError if there is no such unit, or it has nothing to read. */
 export async function loadUnitReading(

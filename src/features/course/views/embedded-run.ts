@@ -12,20 +12,20 @@ import {
   type ToldStory,
 } from '@quorum/sim';
 import { getElementOrThrow, InvalidInputError, requireDefined, truncateAtWord } from '@quorum/util';
-import { parseArgumentLine, tokenizeArguments } from '../../bot/argument-parser.ts';
-import { crossFeatureActions } from '../../bot/links.ts';
-import { type Button, footnote, type MessageBlock, text } from '../../chat/index.ts';
-import type { LessonDiagram } from '../../content/lessons/pages.ts';
-import type { ColorTheme } from '../../infra/render/palette.ts';
+import { parseArgumentLine, tokenizeArguments } from '../../../bot/argument-parser.ts';
+import { crossFeatureActions } from '../../../bot/links.ts';
+import { type Button, footnote, type MessageBlock, text } from '../../../chat/index.ts';
+import type { LessonDiagram } from '../../../content/lessons/pages.ts';
+import type { ColorTheme } from '../../../infra/render/palette.ts';
 import {
   buildRunImageBlock,
   chooseRunsToCompareJob,
   runOverviewJob,
   runTimelineImageJob,
   simulationSummaryJob,
-} from '../run-view/index.ts';
-import type { CourseContext } from './services.ts';
-import { extractSearchStems } from './terms.ts';
+} from '../../run-view/index.ts';
+import { extractSearchStems } from '../rules/search/terms.ts';
+import type { CourseContext } from '../services.ts';
 
 interface EmbeddedRun {
   readonly blocks: MessageBlock[];

@@ -1,9 +1,9 @@
 /** Tells a request, such as "give me a mock interview", from a question about the course's content. */
 
 import { getUnitSeconds, SECONDS_PER_DAY } from '@quorum/util';
-import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
+import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { findAskedCommand, findGroupCommand, findNamedFeature } from './bot-questions.ts';
-import { type CourseContent, getLessonSearch } from './course.ts';
+import { type CourseContent, getLessonSearch } from './curriculum.ts';
 
 export const MAX_QUESTION_LENGTH = 400;
 

@@ -1,12 +1,12 @@
 /** The short passages by which the search finds a question's lesson. What it quotes is in `answers.ts`. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
-import type { Glossary } from '../../content/lessons/glossary.ts';
-import { type LessonPage, splitPageIntoQuotableParts } from '../../content/lessons/pages.ts';
-import type { Question, QuestionBank } from '../../content/questions/index.ts';
-import { projectRoot } from '../../infra/content-loader.ts';
-import { readTextFile } from '../../lib/text-file.ts';
+import type { Curriculum, Lesson } from '../../../../content/lessons/curriculum.ts';
+import type { Glossary } from '../../../../content/lessons/glossary.ts';
+import { type LessonPage, splitPageIntoQuotableParts } from '../../../../content/lessons/pages.ts';
+import type { Question, QuestionBank } from '../../../../content/questions/index.ts';
+import { projectRoot } from '../../../../infra/content-loader.ts';
+import { readTextFile } from '../../../../lib/text-file.ts';
 import type { SearchHit } from './text-index.ts';
 
 /**

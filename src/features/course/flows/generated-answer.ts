@@ -3,8 +3,8 @@
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import * as z from 'zod';
-import type { LanguageModel } from '../../infra/llm/index.ts';
-import type { Answer } from './answers.ts';
+import type { LanguageModel } from '../../../infra/llm/index.ts';
+import type { Answer } from '../rules/search/answers.ts';
 
 interface GeneratedAnswer {
   /** One line without links, mentions or headings. */

@@ -1,14 +1,14 @@
 /** Presents an answer, and the titles of others. */
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
-import { crossFeatureActions, fitButtonLabel } from '../../../../bot/links.ts';
-import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../../chat/index.ts';
-import { askActions, learnActions } from '../../actions.ts';
-import type { Answer } from '../../answers.ts';
-import type { Lesson, LessonPage } from '../../course.ts';
-import { runAndRenderLessonSimulation } from '../../embedded-run.ts';
-import { buildFigureBlock } from '../../figures.ts';
-import { buildLessonQuizActionId } from '../../progress.ts';
-import type { CourseContext } from '../../services.ts';
+import { crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
+import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { askActions, learnActions } from '../actions.ts';
+import type { Lesson, LessonPage } from '../rules/curriculum.ts';
+import type { Answer } from '../rules/search/answers.ts';
+import type { CourseContext } from '../services.ts';
+import { runAndRenderLessonSimulation } from './embedded-run.ts';
+import { buildFigureBlock } from './figures.ts';
+import { buildLessonQuizActionId } from './progress.ts';
 
 /** The most characters of an answer and its title that a channel sees. */
 const MAX_EXCERPT_LENGTH = 480;
