@@ -1,6 +1,8 @@
 import * as z from 'zod';
 import { defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
+import type { Lesson } from '../../content/lessons/curriculum.ts';
+import type { LessonPage } from '../../content/lessons/pages.ts';
 
 const pageArgs = z.object({ lessonId: z.string().default(''), pageId: z.string().optional() });
 export type LessonPageArgs = z.output<typeof pageArgs>;
@@ -27,3 +29,10 @@ export const askActions = defineActions('ask', {
   /** Quotes an answer that a reply offered by its title. */
   show: z.object({ answerId: z.string() }),
 });
+
+export const buildReadLessonActionId = (lesson: Lesson, page?: LessonPage): string =>
+  learnActions.read.id({ lessonId: lesson.id, pageId: page?.id });
+/** In the web app, the same reading is at `/reading/<id>`. */
+export const buildReadUnitActionId = (unitId: string): string => learnActions.unit.id({ unitId });
+export const buildLessonQuizActionId = ({ id, topic }: Lesson): string =>
+  learnActions.quiz.id({ topicId: topic.id, lessonId: id });

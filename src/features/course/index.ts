@@ -3,22 +3,22 @@
  * search index are loaded on first use.
  *
  * Reading order:
- * 1. `course.ts` caches the lessons and the glossary, which `src/content/lessons` loads.
- * 2. `read-pages.ts` decides what counts as read, and `progress.ts` finds a reader's place in a lesson.
- * 3. `search.ts` scores the passages from `passages.ts` in a `text-index.ts`. `semantic-search.ts` adds the local model's
- *    scores, and `lesson-ranking.ts` ranks the lessons. `answer-ranking.ts` then picks what to quote from `answers.ts`, and
- *    `learner-search.ts` withholds what would be cheating. `generated-answer.ts` lets a language model answer instead,
- *    and `requests.ts` recognizes messages that ask for an action or, with `bot-questions.ts`, about the bot.
- *    `subjects.ts` finds the lesson that a subject names, for `/learn`, `/quiz` and `/exercise`.
- * 4. `embedded-run.ts` shows a simulation inside a lesson, and `figures.ts` a hand-drawn figure.
- * 5. `article.ts` presents a whole lesson to the web app, whose contract is in `api.ts`.
- * 6. `commands/` has the two commands, and `store/` records which pages a learner has read.
+ * 1. `rules/`: `curriculum.ts` caches the lessons and the glossary, and `read-pages.ts` decides what counts as read.
+ *    `requests.ts` tells a request from a question, and `subjects.ts` finds the lesson that a subject names. In `search/`,
+ *    `lesson-search.ts` ranks the lessons by their `passages.ts`, and then picks what to quote from `answers.ts`.
+ * 2. `store/` records which pages a learner has opened.
+ * 3. `views/`: `home.ts`, `lesson.ts` and `unit.ts` are the screens of `/learn`, and `article.ts` is a lesson in the web
+ *    app. For `/ask`, `search.ts` withholds what would be cheating, and `answer.ts` and `offers.ts` word the replies.
+ * 4. `flows/`: `lesson.ts` saves the reader's position. `ask.ts` answers a message, and passes a request to `request.ts`.
+ * 5. `commands/` has the two commands, and `learn/endpoints.ts` implements `api.ts`.
  */
 
 export type { Lesson } from '../../content/lessons/curriculum.ts';
-export { findQuestionSection } from './question-section.ts';
+export { buildReadLessonActionId, buildReadUnitActionId } from './actions.ts';
+export { startQuizOnLesson } from './flows/lesson.ts';
 export {
   type CourseContent,
+  findQuestionSection,
   getCurriculum,
   getGlossary,
   getLessonQuestions,
@@ -28,17 +28,12 @@ export {
   createLessonFinder,
   describeQuizOutcome,
   getLessonQuiz,
+  getUnreadPages,
   listReadPages,
-  startQuizOnLesson,
 } from './rules/read-pages.ts';
 export { isSeparateRequest, matchRequest } from './rules/requests.ts';
 export { createSubjectResolver } from './rules/subjects.ts';
 export type { AnswerPolicyViewStore, CourseServices } from './services.ts';
 export { estimateReadingMinutes } from './views/article.ts';
 export { buildFigureBlock, renderFigure } from './views/figures.ts';
-export {
-  buildReadLessonActionId,
-  buildReadUnitActionId,
-  getUnreadPages,
-} from './views/progress.ts';
 export { loadAnswerPolicy, WITHHELD_ANSWER_MESSAGE } from './views/search.ts';

@@ -4,14 +4,7 @@ import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import * as z from 'zod';
 import type { LanguageModel } from '../../../infra/llm/index.ts';
-import type { Answer } from '../rules/search/answers.ts';
-
-interface GeneratedAnswer {
-  /** One line without links, mentions or headings. */
-  readonly text: string;
-  /** One supplied passage for each page that the model cited. There is at least one. */
-  readonly citations: readonly Answer[];
-}
+import type { Answer, GeneratedAnswer } from '../rules/search/answers.ts';
 
 const MAX_PASSAGES = 4;
 const MAX_PASSAGE_LENGTH = 1600;

@@ -5,6 +5,7 @@ import { requireDefined } from '@quorum/util';
 import { type Curriculum, type Lesson, loadCurriculum } from '../../../content/lessons/curriculum.ts';
 import { loadGlossary } from '../../../content/lessons/glossary.ts';
 import type { Question, QuestionBank } from '../../../content/questions/index.ts';
+import { listUnits } from '../../../content/syllabus.ts';
 import type { LessonSearch } from './search/lesson-search.ts';
 
 export type { Curriculum, Lesson } from '../../../content/lessons/curriculum.ts';
@@ -53,3 +54,18 @@ export const getLessonSearch = memoizePerContent(async (content): Promise<Lesson
   const { createLessonSearch } = await import('./search/lesson-search.ts');
   return createLessonSearch(getCurriculum(content), content.learning.bank, getGlossary(content));
 });
+
+/**
+ * Returns the section that the syllabus or the question's header names, or `undefined` if neither does. Nothing is
+ * guessed, because a section that shares a question's words often doesn't teach its answer.
+ */
+export function findQuestionSection(question: Question, course: Curriculum) {
+  const section =
+    listUnits()
+      .flatMap(({ questions }) => questions)
+      .find(({ id }) => id === question.id)?.section ?? question.section;
+  if (!section) return undefined;
+  const lesson = course.get(section.lessonId);
+  const page = lesson?.pages.find(({ id }) => id === section.pageId);
+  return lesson && page && { lesson, page };
+}

@@ -1,11 +1,12 @@
 /** Decides which sections count as read. Someone who passes a lesson's quiz has no need to read the lesson. */
+
+import { getElementOrThrow } from '@quorum/util';
 import { clamp, once } from 'es-toolkit';
 import { getGeneratorScenarioId } from '../../../content/generator-id.ts';
 import type { Lesson } from '../../../content/lessons/curriculum.ts';
+import type { LessonPage } from '../../../content/lessons/pages.ts';
 import { listUnits } from '../../../content/syllabus.ts';
 import type { AnswerSummary, LessonQuiz } from '../../practice/index.ts';
-import type { CourseContext } from '../services.ts';
-import type { LessonPageView } from '../store/page-views.ts';
 import {
   type CourseContent,
   getCurriculum,
@@ -31,16 +32,6 @@ export function getLessonQuiz(lesson: Lesson, content: CourseContent): LessonQui
     filter: { topic: lesson.topic.id, focusRun: { scenario: lesson.scenario?.id ?? lesson.id } },
     isPreferred: (id) => findLesson(id) === lesson,
   };
-}
-
-/** @returns The quiz's first item, or `undefined` if there are no questions. */
-export function startQuizOnLesson(
-  lesson: Lesson,
-  context: CourseContent & Pick<CourseContext, 'learning' | 'learner' | 'now' | 'random'>,
-) {
-  const { learning, learner, now, random } = context;
-  const { filter, isPreferred } = getLessonQuiz(lesson, context);
-  return learning.startQuiz(learner, { ...filter, count: 5 }, now(), random, { isPreferred });
 }
 
 /**
@@ -72,16 +63,6 @@ export function listReadPages(
       pages.map((page) => ({ lesson: id, page: page.id, at })),
     ),
   ];
-}
-
-/** Reads the requester's records, and returns what `listReadPages` makes of them. */
-export async function loadReadPages(context: CourseContext): Promise<LessonPageView[]> {
-  const { store, learner } = context;
-  const [pageViews, answers] = await Promise.all([
-    store.pageViews.listByLearner(learner.id),
-    store.answers.listSummaries(learner.id),
-  ]);
-  return listReadPages(pageViews, answers, context);
 }
 
 /**
@@ -136,4 +117,25 @@ function findPassTime(
 ): number | undefined {
   const right = answers.filter(({ score }) => score >= 1);
   return right.length < getPassMark(answers.length, minRightCount) ? undefined : right[minRightCount - 1]?.at;
+}
+
+export interface LessonPageView {
+  readonly lesson: string;
+  /** The page's id is derived from its title, so it stays valid when other pages are added. */
+  readonly page: string;
+  /** When the page was last opened, in epoch milliseconds. */
+  readonly at: number;
+  /** When it was first opened, if it has been opened again since. */
+  readonly firstAt?: number | null;
+}
+
+export const getUnreadPages = (lesson: Lesson, readings: readonly LessonPageView[]): LessonPage[] =>
+  lesson.pages.filter(
+    (page) => page.isRequired && !readings.some((r) => r.lesson === lesson.id && r.page === page.id),
+  );
+
+/** Returns the page that was opened last, or the first page if there is none or it no longer exists. */
+export function getLastOpenedPage(lesson: Lesson, readings: readonly LessonPageView[]): LessonPage {
+  const last = readings.find((reading) => reading.lesson === lesson.id);
+  return lesson.pages.find((page) => page.id === last?.page) ?? getElementOrThrow(lesson.pages, 0);
 }

@@ -8,16 +8,7 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-
-export interface LessonPageView {
-  readonly lesson: string;
-  /** The page's id is derived from its title, so it stays valid when other pages are added. */
-  readonly page: string;
-  /** When the page was last opened, in epoch milliseconds. */
-  readonly at: number;
-  /** When it was first opened, if it has been opened again since. */
-  readonly firstAt?: number | null;
-}
+import type { LessonPageView } from '../rules/read-pages.ts';
 
 export const pageViewTables = defineTables((schema) => {
   const { table, integer, text, primaryKey } = schema;

@@ -1,14 +1,33 @@
-/** Presents an answer, and the titles of others. */
+/** What `/ask` says: a quoted or generated answer, a definition, and the titles of other answers. */
+
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
-import { crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
-import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { askActions, learnActions } from '../actions.ts';
+import { createCommandButton } from '../../../bot/command-buttons.ts';
+import { crossFeatureActions, fitButtonLabel, ROUTINE_BUTTON } from '../../../bot/links.ts';
+import {
+  type Button,
+  buttons,
+  type Form,
+  footnote,
+  heading,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  reply,
+  text,
+} from '../../../chat/index.ts';
+import type { GlossaryEntry } from '../../../content/lessons/glossary.ts';
+import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
+import { askActions, buildLessonQuizActionId, learnActions } from '../actions.ts';
 import type { Lesson, LessonPage } from '../rules/curriculum.ts';
-import type { Answer } from '../rules/search/answers.ts';
-import type { CourseContext } from '../services.ts';
-import { runAndRenderLessonSimulation } from './embedded-run.ts';
+import { MAX_QUESTION_LENGTH } from '../rules/requests.ts';
+import type { Answer, GeneratedAnswer } from '../rules/search/answers.ts';
+import type { CourseViewContext } from '../services.ts';
+import type { EmbeddedRun } from './embedded-run.ts';
 import { buildFigureBlock } from './figures.ts';
-import { buildLessonQuizActionId } from './progress.ts';
+import { admitDoubt } from './offers.ts';
+import { searchForLearner } from './search.ts';
+
+export const EXAMPLE_QUESTION = 'can a Raft leader return stale data?';
 
 /** The most characters of an answer and its title that a channel sees. */
 const MAX_EXCERPT_LENGTH = 480;
@@ -24,19 +43,19 @@ interface PageLocation {
   readonly page?: LessonPage;
 }
 
-/**
- * Quotes an answer whole, with the picture that it refers to. `summary` is what a channel sees of it.
- *
- * @param question The learner's words, which choose the event to highlight in a run.
- */
+/** Quotes an answer whole, with its run or the figure that it refers to. `summary` is what a channel sees of it. */
 export async function quoteAnswer(
   answer: Answer,
-  question: string,
+  run: EmbeddedRun | undefined,
   openAction: PageOpenAction,
-  context: CourseContext,
+  context: CourseViewContext,
 ): Promise<{ blocks: MessageBlock[]; summary: MessageBlock[] }> {
   const { title, source, markdown, pictureOffset: offset = markdown.length } = answer;
-  const picture = await drawPicture(answer, question, context);
+  const { figure } = getAnswerPicture(answer);
+  const picture = run ?? {
+    blocks: figure ? [await buildFigureBlock(figure, context.workers)] : [],
+    openButtons: [],
+  };
   const fullTitle = answer.question
     ? `${source} · Quiz question`
     : title === source
@@ -65,16 +84,11 @@ export async function quoteAnswer(
   };
 }
 
-async function drawPicture(
-  { page, pictureOffset, runCommand }: Answer,
-  question: string,
-  context: CourseContext,
-): Promise<{ blocks: MessageBlock[]; openButtons: Button[] }> {
-  const { diagram, figure } = (pictureOffset !== undefined && page) || {};
-  if (figure) return { blocks: [await buildFigureBlock(figure, context.workers)], openButtons: [] };
-  if (runCommand) return runAndRenderLessonSimulation(runCommand, diagram ?? question, context);
-  return { blocks: [], openButtons: [] };
-}
+/** Returns the diagram or figure of the answer's page, if the answer refers to it. */
+export const getAnswerPicture = ({
+  page,
+  pictureOffset,
+}: Answer): Partial<Pick<LessonPage, 'diagram' | 'figure'>> => (pictureOffset !== undefined && page) || {};
 
 function createSourceButtons(
   { lesson, page, problem }: Answer,
@@ -106,7 +120,7 @@ function buildExcerpt({ markdown, question }: Answer, maxLength: number): Messag
   return [text(excerpts.join('\n\n')), ...(isCut ? [footnote('Press Details for the whole answer.')] : [])];
 }
 
-export const createPageButton = (
+const createPageButton = (
   { lesson, page }: PageLocation,
   openAction: PageOpenAction,
   label: string,
@@ -115,13 +129,13 @@ export const createPageButton = (
   label,
 });
 
-export const formatLocationTitle = ({ lesson, page }: PageLocation): string =>
+const formatLocationTitle = ({ lesson, page }: PageLocation): string =>
   page && page !== lesson.pages[0]
     ? `${lesson.isFundamental ? lesson.title : (lesson.scenario?.title ?? lesson.topic.title)} · ${page.title}`
     : lesson.title;
 
 /** Numbers the titles, because a button's label has room for only their first words. */
-export const listTitles = (introduction: string, answers: readonly Answer[]): MessageBlock[] => [
+const listTitles = (introduction: string, answers: readonly Answer[]): MessageBlock[] => [
   text(
     [
       introduction,
@@ -141,3 +155,115 @@ export const listTitles = (introduction: string, answers: readonly Answer[]): Me
 
 export const listOtherAnswers = (answers: readonly Answer[]): MessageBlock[] =>
   answers.length === 0 ? [] : listTitles('See also:', answers.slice(0, MAX_OTHER_ANSWERS));
+
+export async function showDefinition(
+  { term, synonyms, definition, location }: GlossaryEntry,
+  question: string,
+  openAction: PageOpenAction,
+  context: CourseViewContext,
+): Promise<Reply> {
+  const { answers } = await searchForLearner(question, context);
+  const notes = [
+    ...(synonyms.length > 0 ? [`Also called: ${synonyms.join(', ')}.`] : []),
+    location ? `Taught in ${formatLocationTitle(location)}.` : 'There is no lesson on this topic yet.',
+  ];
+  const entry = [
+    heading(term),
+    text(definition),
+    footnote(notes.join(' ')),
+    ...(location
+      ? [
+          buttons(
+            { ...createPageButton(location, openAction, 'Read the lesson'), style: 'primary' },
+            { action: buildLessonQuizActionId(location.lesson), label: 'Quiz me' },
+          ),
+        ]
+      : []),
+  ];
+  const others = listOtherAnswers(answers.filter(({ page }) => !page || page !== location?.page));
+  return others.length === 0 ? reply(...entry) : { blocks: [...entry, ...others], summary: entry };
+}
+
+export const buildQuestionPrompt = (): Reply =>
+  privateReply(
+    text(
+      `Type your question after the command, as in \`/ask ${EXAMPLE_QUESTION}\` You can also mention me in a message.`,
+    ),
+    buttons({ action: askActions.form.id(), label: 'Ask a question', style: 'primary' }),
+  );
+
+export const buildQuestionForm = (): Form => ({
+  action: askActions.here.id(),
+  title: 'Ask a question',
+  submit: 'Ask',
+  fields: [
+    {
+      kind: 'line',
+      name: 'question',
+      label: 'Your question',
+      hint: `For example: ${EXAMPLE_QUESTION}`,
+      required: true,
+      maxLength: MAX_QUESTION_LENGTH,
+    },
+  ],
+});
+
+export const admitUnclearQuestion = (closest: Answer | undefined): Reply =>
+  closest
+    ? admitDoubt({ action: askActions.show.id({ answerId: closest.id }), label: 'Closest lesson' })
+    : admitDoubt();
+
+export const listGuesses = (answers: readonly Answer[]): MessageBlock[] =>
+  listTitles('I didn’t find a clear answer. Is one of these what you mean?', answers.slice(0, 4));
+
+/** Returns a sentence with a leading space, or an empty string if there are no words. */
+function formatUnknownWords(words: readonly string[]): string {
+  const quoted = words
+    .slice(0, 3)
+    .map((word) => `“${truncateAtWord(word, 24)}”`)
+    .join(' or ');
+  return quoted && ` No lesson mentions ${quoted}.`;
+}
+
+export const buildCaveat = (unknownWords: readonly string[]): MessageBlock[] =>
+  unknownWords.length > 0 ? [footnote(formatUnknownWords(unknownWords).trim())] : [];
+
+export const buildNoAnswerReply = (unknownWords: readonly string[]): Reply =>
+  reply(
+    text(
+      `I couldn’t find an answer.${formatUnknownWords(unknownWords)} Try a technical term such as *quorum* or *hot partition*.`,
+    ),
+    buttons(ROUTINE_BUTTON, createCommandButton('/learn', 'Browse the lessons')),
+  );
+
+export const USAGE_LIMIT_FOOTNOTE: MessageBlock = footnote(
+  `${USAGE_LIMIT_TEXT}, so I’m quoting the lessons. The limit resets at midnight UTC.`,
+);
+
+export const buildGeneratedReply = (
+  written: GeneratedAnswer,
+  modelName: string,
+  answers: readonly Answer[],
+  openAction: PageOpenAction,
+): Reply =>
+  reply(
+    text(written.text),
+    footnote(
+      `A language model (${modelName}) wrote this from your question and the sources below. It can be wrong, so check them.`,
+    ),
+    buttons(
+      ...written.citations.flatMap(({ lesson, page }) =>
+        lesson
+          ? createPageButton(
+              { lesson, page },
+              openAction,
+              fitButtonLabel(
+                `Source: ${formatLocationTitle({ lesson, page })}`,
+                `Source: ${(page ?? lesson).title}`,
+              ),
+            )
+          : [],
+      ),
+    ),
+    ...listOtherAnswers(answers.filter((answer) => !written.citations.includes(answer))),
+  );

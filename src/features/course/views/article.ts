@@ -20,7 +20,7 @@ import type {
   TitledItem,
 } from '../api.ts';
 import { getCurriculum, getGlossary } from '../rules/curriculum.ts';
-import type { CourseContext } from '../services.ts';
+import type { CourseViewContext } from '../services.ts';
 import { drawLessonSimulation, formatCaption, parseSimulateCommandLine } from './embedded-run.ts';
 import { renderFigure } from './figures.ts';
 
@@ -54,7 +54,7 @@ export function summarizeLesson({ id, title, scenario, pages }: Lesson): LessonS
   };
 }
 
-export function buildArticle(lesson: Lesson, context: CourseContext): LessonArticle {
+export function buildArticle(lesson: Lesson, context: CourseViewContext): LessonArticle {
   const { lessons } = getCurriculum(context);
   const [previous, next] = [-1, 1].map((step) => lessons[lessons.indexOf(lesson) + step]);
   return {
@@ -74,7 +74,7 @@ export function buildArticle(lesson: Lesson, context: CourseContext): LessonArti
 export const buildExcerpt = (
   lesson: Lesson,
   pages: readonly LessonPage[],
-  context: CourseContext,
+  context: CourseViewContext,
 ): LessonExcerpt => ({
   ...toTitledItem(lesson),
   sections: pages.map((page) => ({
@@ -88,7 +88,7 @@ export const buildExcerpt = (
   runs: pages.flatMap((page) => listRuns(page, context)),
 });
 
-const listRuns = (page: LessonPage, context: CourseContext): ArticleRun[] =>
+const listRuns = (page: LessonPage, context: CourseViewContext): ArticleRun[] =>
   page.runCommands.flatMap((command, i) => {
     if (!page.markdown.includes(`\`${command}\``)) return [];
     const { runConfig: config, against } = parseSimulateCommandLine(command, context);
@@ -98,7 +98,7 @@ const listRuns = (page: LessonPage, context: CourseContext): ArticleRun[] =>
 /** A short ordinary word, such as "term" or "index", often means something else outside the lesson that defines it. */
 const isDistinctiveName = (name: string): boolean => name.length >= 10 || /[ -]|.[A-Z\d]/.test(name);
 
-function listTerms(lesson: Lesson, context: CourseContext): ArticleTerm[] {
+function listTerms(lesson: Lesson, context: CourseViewContext): ArticleTerm[] {
   const text = lesson.pages.map(({ markdown }) => markdown.toLowerCase()).join('\n');
   return getGlossary(context).entries.flatMap(
     ({ term, synonyms, ambiguous, notIn, definition, lessonId, location }) => {
@@ -117,7 +117,7 @@ function listTerms(lesson: Lesson, context: CourseContext): ArticleTerm[] {
 }
 
 /** Returns the problems whose rubrics refer to the lesson most often. */
-function listRelatedProblems(lesson: Lesson, context: CourseContext): TitledItem[] {
+function listRelatedProblems(lesson: Lesson, context: CourseViewContext): TitledItem[] {
   const curriculum = getCurriculum(context);
   return getProblemCatalog()
     .problems.map((problem) => ({
@@ -140,7 +140,7 @@ export async function drawFigure(
   lesson: Lesson,
   figureId: string,
   theme: ColorTheme,
-  context: CourseContext,
+  context: CourseViewContext,
 ): Promise<LessonFigure> {
   const page = lesson.pages.find(({ id }) => id === figureId);
   if (page?.figure) {

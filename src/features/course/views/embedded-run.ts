@@ -11,7 +11,7 @@ import {
   resolveRunRequest,
   type ToldStory,
 } from '@quorum/sim';
-import { getElementOrThrow, InvalidInputError, requireDefined, truncateAtWord } from '@quorum/util';
+import { getElementOrThrow, requireDefined, truncateAtWord } from '@quorum/util';
 import { parseArgumentLine, tokenizeArguments } from '../../../bot/argument-parser.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, footnote, type MessageBlock, text } from '../../../chat/index.ts';
@@ -25,9 +25,9 @@ import {
   simulationSummaryJob,
 } from '../../run-view/index.ts';
 import { extractSearchStems } from '../rules/search/terms.ts';
-import type { CourseContext } from '../services.ts';
+import type { CourseViewContext } from '../services.ts';
 
-interface EmbeddedRun {
+export interface EmbeddedRun {
   readonly blocks: MessageBlock[];
   /** The buttons that open the run in full. */
   readonly openButtons: Button[];
@@ -39,7 +39,7 @@ interface EmbeddedRun {
  */
 export function parseSimulateCommandLine(
   commandLine: string,
-  { scenarios, commands }: Pick<CourseContext, 'scenarios' | 'commands'>,
+  { scenarios, commands }: Pick<CourseViewContext, 'scenarios' | 'commands'>,
 ) {
   const input = requireDefined(
     commands.find(({ name }) => name === 'simulate')?.input,
@@ -71,7 +71,7 @@ export function parseSimulateCommandLine(
 }
 
 /** Either a page's own diagram, or the reader's words, which choose the event to highlight in a run without a story. */
-type DiagramFocus = Pick<LessonDiagram, 'marks' | 'story'> | string;
+export type DiagramFocus = Pick<LessonDiagram, 'marks' | 'story'> | string;
 
 /**
  * Runs a `/simulate` command and draws its story or timeline. For a comparison, the result also describes the other run.
@@ -80,7 +80,7 @@ type DiagramFocus = Pick<LessonDiagram, 'marks' | 'story'> | string;
 export async function drawLessonSimulation(
   commandLine: string,
   focus: DiagramFocus,
-  context: CourseContext,
+  context: CourseViewContext,
   theme?: ColorTheme,
 ) {
   const { workers } = context;
@@ -121,40 +121,30 @@ export async function drawLessonSimulation(
   return { runConfig, otherConfig: comparison?.against, step, picture, summary, otherSummary };
 }
 
-/** Renders a run for chat. If it cannot run, a footnote explains why and the surrounding text is still shown. */
-export async function runAndRenderLessonSimulation(
-  commandLine: string,
-  focus: DiagramFocus,
-  context: CourseContext,
-): Promise<EmbeddedRun> {
-  const { store, now } = context;
-  try {
-    const { runConfig, step, picture, summary, otherSummary, moments } = await drawLessonSimulation(
-      commandLine,
-      focus,
-      context,
-    );
-    const id = await store.runs.save(runConfig, now());
-    return {
-      blocks: [
-        buildRunImageBlock(runConfig, picture, summary, otherSummary),
-        text(moments ?? formatCaption(summary, otherSummary)),
-      ],
-      openButtons: [
-        {
-          action: crossFeatureActions.simulate.open.id({ runId: id, step: step ?? 'end' }),
-          label: 'Step through',
-        },
-      ],
-    };
-  } catch (error) {
-    if (!(error instanceof InvalidInputError)) throw error;
-    return {
-      blocks: [footnote(truncateAtWord(`The diagram couldn’t be loaded. ${error.message}`, 300))],
-      openButtons: [],
-    };
-  }
-}
+export const buildEmbeddedRun = (
+  {
+    runConfig,
+    step,
+    picture,
+    summary,
+    otherSummary,
+    moments,
+  }: Awaited<ReturnType<typeof drawLessonSimulation>>,
+  runId: string,
+): EmbeddedRun => ({
+  blocks: [
+    buildRunImageBlock(runConfig, picture, summary, otherSummary),
+    text(moments ?? formatCaption(summary, otherSummary)),
+  ],
+  openButtons: [
+    { action: crossFeatureActions.simulate.open.id({ runId, step: step ?? 'end' }), label: 'Step through' },
+  ],
+});
+
+export const buildFailedRun = ({ message }: Error): EmbeddedRun => ({
+  blocks: [footnote(truncateAtWord(`The diagram couldn’t be loaded. ${message}`, 300))],
+  openButtons: [],
+});
 
 /** Lists a story's moments with their reasons, under the numbers that they have in its picture. */
 export const formatMoments = ({ moments }: ToldStory): string =>

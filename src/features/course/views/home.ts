@@ -7,6 +7,8 @@ import {
   fitButtonLabel,
   SET_UP_PLAN_BUTTON,
 } from '../../../bot/links.ts';
+import { offerSubjects, type Subject } from '../../../bot/subjects.ts';
+import type { Reply } from '../../../chat/index.ts';
 import {
   type Button,
   buttons,
@@ -19,11 +21,11 @@ import {
 import type { QuestionTopic } from '../../../content/questions/index.ts';
 import { listUnits } from '../../../content/syllabus.ts';
 import { countDaysUntil } from '../../practice/index.ts';
-import { askActions, learnActions } from '../actions.ts';
+import { askActions, buildReadLessonActionId, learnActions } from '../actions.ts';
 import { getCurriculum, type Lesson } from '../rules/curriculum.ts';
-import { loadReadPages } from '../rules/read-pages.ts';
-import type { CourseContext } from '../services.ts';
-import { buildReadLessonActionId, getLastOpenedPage, getUnreadPages } from './progress.ts';
+import { getLastOpenedPage, getUnreadPages } from '../rules/read-pages.ts';
+import type { CourseViewContext } from '../services.ts';
+import { loadReadPages } from './progress.ts';
 
 export const ALL_TOPICS_BUTTON: Button = { action: learnActions.home.id(), label: 'All topics' };
 
@@ -34,7 +36,7 @@ export const buildSelectMenuIfNotEmpty = (
 ): MessageBlock[] =>
   options.length === 0 ? [] : [{ kind: 'select', action, placeholder, options: options.slice(0, 25) }];
 
-export async function buildCourseHome(context: CourseContext): Promise<MessageBlock[]> {
+export async function buildCourseHome(context: CourseViewContext): Promise<MessageBlock[]> {
   const { store, learning, learner, chatEvent, now } = context;
   const [pageViews, dueReviewCount] = await Promise.all([
     store.pageViews.listByLearner(learner.id),
@@ -92,7 +94,7 @@ export async function buildCourseHome(context: CourseContext): Promise<MessageBl
 
 export async function buildTopicProgressBlocks(
   topic: QuestionTopic,
-  context: CourseContext,
+  context: CourseViewContext,
 ): Promise<MessageBlock[]> {
   const readPages = await loadReadPages(context);
   const lessons = getCurriculum(context).lessons.filter((lesson) => lesson.topic === topic);
@@ -129,3 +131,17 @@ export async function buildTopicProgressBlocks(
     buttons({ action: learnActions.quiz.id({ topicId: topic.id }), label: 'Quiz me' }, ALL_TOPICS_BUTTON),
   ];
 }
+
+export const offerLessons = (candidates: readonly Subject[]): Reply =>
+  offerSubjects(
+    'a lesson',
+    candidates.flatMap(({ lesson, page, title }) =>
+      lesson
+        ? {
+            action: buildReadLessonActionId(lesson, page),
+            label: page && page !== lesson.pages[0] ? `${page.title} · ${title}` : title,
+          }
+        : [],
+    ),
+    ALL_TOPICS_BUTTON,
+  );

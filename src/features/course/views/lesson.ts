@@ -1,6 +1,7 @@
 /** Renders a lesson page, with its diagram and self-check, and the list of related lessons. */
 
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
 import { buildCommandButtons } from '../../../bot/command-buttons.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import {
@@ -16,57 +17,43 @@ import {
 import { isExerciseForLesson } from '../../../content/lessons/curriculum.ts';
 import { listExerciseMetadata } from '../../../grader/library.ts';
 import { buildRunImageBlock } from '../../run-view/index.ts';
-import { learnActions } from '../actions.ts';
+import type { LessonPageArgs } from '../actions.ts';
+import { buildLessonQuizActionId, buildReadLessonActionId, learnActions } from '../actions.ts';
 import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../rules/curriculum.ts';
-import type { CourseContext } from '../services.ts';
-import {
-  drawLessonSimulation,
-  parseSimulateCommandLine,
-  runAndRenderLessonSimulation,
-} from './embedded-run.ts';
+import { getLastOpenedPage } from '../rules/read-pages.ts';
+import type { CourseViewContext } from '../services.ts';
+import { drawLessonSimulation, type EmbeddedRun, parseSimulateCommandLine } from './embedded-run.ts';
 import { buildFigureBlock } from './figures.ts';
 import { ALL_TOPICS_BUTTON, buildSelectMenuIfNotEmpty } from './home.ts';
-import { buildLessonQuizActionId, buildReadLessonActionId } from './progress.ts';
 
 export interface LessonPageRef {
   readonly lesson: Lesson;
   readonly page: LessonPage;
 }
 
-interface LessonPageOptions {
-  /** Which of the page's simulations to show instead of its own diagram. */
-  readonly runIndex?: number;
-  readonly isAnswerShown?: boolean;
+/** The simulation that a page shows, which is its own diagram or one that the reader chose. */
+export interface PageRun extends EmbeddedRun {
+  readonly commandLine: string;
 }
 
-/** Renders a page's text and picture, and saves it as the reader's position. `commandLine` names the run shown. */
-export async function renderAndBookmarkPageBody(
-  { lesson, page }: LessonPageRef,
-  context: CourseContext,
-  runIndex?: number,
-) {
-  const { store, learner, now } = context;
-  await store.pageViews.save(learner.id, { lesson: lesson.id, page: page.id, at: now() });
-  const { markdown, diagram, figure } = page;
-  const commandLine = (runIndex === undefined ? undefined : page.runCommands[runIndex]) ?? diagram?.command;
-  const shownDiagram = commandLine === diagram?.command ? diagram : undefined;
-  const run =
-    commandLine === undefined
-      ? undefined
-      : await runAndRenderLessonSimulation(commandLine, shownDiagram ?? '', context);
+/** Renders a page's text and picture. */
+export async function buildPageBody(
+  { title, markdown, diagram, figure, pictureOffset }: LessonPage,
+  run: PageRun | undefined,
+  { workers }: CourseViewContext,
+): Promise<MessageBlock[]> {
   // A run that the reader chose from the menu is not the picture that the text introduces.
-  const offset = commandLine === diagram?.command ? page.pictureOffset : markdown.length;
-  const body: MessageBlock[] = [
-    heading(page.title),
+  const offset = run?.commandLine === diagram?.command ? pictureOffset : markdown.length;
+  return [
+    heading(title),
     ...buildTextIfNotEmpty(markdown.slice(0, offset)),
-    ...(run?.blocks ?? (figure ? [await buildFigureBlock(figure, context.workers)] : [])),
+    ...(run?.blocks ?? (figure ? [await buildFigureBlock(figure, workers)] : [])),
     ...buildTextIfNotEmpty(markdown.slice(offset)),
   ];
-  return { body, runButtons: run?.openButtons ?? [], commandLine };
 }
 
 /** Renders the picture that a page opens with, if it has one. It records nothing, because the reader may never get there. */
-export async function* renderPageImages(page: LessonPage | undefined, context: CourseContext) {
+export async function* renderPageImages(page: LessonPage | undefined, context: CourseViewContext) {
   if (page?.diagram) {
     const { runConfig, picture, summary, otherSummary } = await drawLessonSimulation(
       page.diagram.command,
@@ -77,25 +64,22 @@ export async function* renderPageImages(page: LessonPage | undefined, context: C
   } else if (page?.figure) yield await buildFigureBlock(page.figure, context.workers);
 }
 
-/** Renders a page with its lesson's controls, and saves it as the reader's position. */
-export async function renderAndBookmarkLessonPage(
+/** Renders a page with its lesson's controls. */
+export async function renderLessonPage(
   { lesson, page }: LessonPageRef,
-  context: CourseContext,
-  { runIndex, isAnswerShown = false }: LessonPageOptions = {},
+  run: PageRun | undefined,
+  isAnswerShown: boolean,
+  context: CourseViewContext,
 ): Promise<Reply> {
   const { commands, channelRef } = context;
   const { selfCheck } = page;
-  const { body, runButtons, commandLine } = await renderAndBookmarkPageBody(
-    { lesson, page },
-    context,
-    runIndex,
-  );
+  const body = await buildPageBody(page, run, context);
   const buildPageActionId = (actionName: 'run' | 'answer' | 'related') =>
     learnActions[actionName].id({ lessonId: lesson.id, pageId: page.id });
   const { pages } = lesson;
   const pageIndex = pages.indexOf(page);
   const otherRuns = page.runCommands.flatMap((one, i) =>
-    one === commandLine
+    one === run?.commandLine
       ? []
       : {
           value: String(i),
@@ -110,7 +94,7 @@ export async function renderAndBookmarkLessonPage(
     buttons(
       ...buildPageTurnButtons(lesson, pageIndex),
       ...(selfCheck && !isAnswerShown ? [{ action: buildPageActionId('answer'), label: 'Show answer' }] : []),
-      ...runButtons,
+      ...(run?.openButtons ?? []),
     ),
     buttons(
       { action: buildLessonQuizActionId(lesson), label: 'Quiz me' },
@@ -161,7 +145,7 @@ function buildPageTurnButtons(lesson: Lesson, pageIndex: number): Button[] {
 }
 
 /** Links to the easiest unsolved exercise of the lesson or, for an overview, of the whole topic. */
-async function buildExerciseButton(lesson: Lesson, { store, learner }: CourseContext): Promise<Button> {
+async function buildExerciseButton(lesson: Lesson, { store, learner }: CourseViewContext): Promise<Button> {
   const passed = await store.exerciseAttempts.listPassed(learner.id);
   const exercises = listExerciseMetadata().filter((one) => isExerciseForLesson(one, lesson));
   const exercise = exercises.find(({ id }) => !passed.some((one) => one.exercise === id)) ?? exercises[0];
@@ -176,7 +160,7 @@ async function buildExerciseButton(lesson: Lesson, { store, learner }: CourseCon
 export async function findLessonPageForPreset(
   lesson: Lesson,
   preset: string,
-  context: CourseContext,
+  context: CourseViewContext,
 ): Promise<LessonPage> {
   const mentioningPage = lesson.pages.find(
     ({ isAppendix, runCommands }) =>
@@ -196,7 +180,10 @@ export async function findLessonPageForPreset(
   );
 }
 
-export function buildRelatedLessons({ lesson, page }: LessonPageRef, context: CourseContext): MessageBlock[] {
+export function buildRelatedLessons(
+  { lesson, page }: LessonPageRef,
+  context: CourseViewContext,
+): MessageBlock[] {
   const lessonLinks = getCurriculum(context).getLinks(lesson);
   const buildLinkSection = (title: string, placeholder: string, isOutgoing: boolean): MessageBlock[] => {
     const options = lessonLinks
@@ -225,4 +212,20 @@ export function buildRelatedLessons({ lesson, page }: LessonPageRef, context: Co
     ...(lessonLinks.length === 0 ? [text('There are no related lessons.')] : []),
     buttons({ action: buildReadLessonActionId(lesson, page), label: '◀ Back' }, ALL_TOPICS_BUTTON),
   ];
+}
+
+/** Falls back to the reader's last page if no page is given or the page no longer exists. */
+export async function resolveLessonPage(
+  { lessonId, pageId }: LessonPageArgs,
+  context: CourseViewContext,
+): Promise<LessonPageRef> {
+  const lesson = getCurriculum(context).get(lessonId);
+  if (!lesson) throw new UserError('That lesson no longer exists. Use `/learn` to see the current lessons.');
+  const requestedPage = lesson.pages.find((one) => one.id === pageId);
+  return {
+    lesson,
+    page:
+      requestedPage ??
+      getLastOpenedPage(lesson, await context.store.pageViews.listByLearner(context.learner.id)),
+  };
 }

@@ -1,7 +1,5 @@
 /** Answers a request with a button, so that nothing starts because of a misread message. */
 
-import { PUZZLE_LEVELS } from '@quorum/judge/puzzle-play';
-import { resolveRunRequest } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { createCommandButton, createSubcommandButton } from '../../../bot/command-buttons.ts';
 import {
@@ -16,84 +14,12 @@ import {
 import { type Button, buttons, type ChannelRef, type Reply, reply, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { Problem } from '../../../content/problems/index.ts';
-import { resolveScenario, suggestStories } from '../../../content/scenario-resolver.ts';
-import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { resumePuzzleInChat } from '../../puzzles/index.ts';
-import { ALL_SIMULATIONS_BUTTON, offerSimulations, saveAndShowRun } from '../../run-view/index.ts';
-import { findSeasonSpan } from '../../season/index.ts';
+import { ALL_SIMULATIONS_BUTTON } from '../../run-view/index.ts';
 import { learnActions } from '../actions.ts';
 import { findNamedProblem, type LearnerRequest } from '../rules/requests.ts';
-import type { CourseContext } from '../services.ts';
+import type { CourseViewContext } from '../services.ts';
 
 const { daily, exercise, judge, mock, plan, quiz } = crossFeatureActions;
-
-export async function offerAction(request: LearnerRequest, context: CourseContext): Promise<Reply> {
-  switch (request.kind) {
-    case 'plan':
-      return offerPlan(request.daysUntilInterview);
-    case 'start': {
-      const season = await loadSeason(context);
-      return season && !season.isStopped ? runCommand('help', {}, context) : offerPlan(undefined);
-    }
-    case 'answer':
-      return offer(
-        'To answer, press one of the question’s buttons. Only you will see the result.',
-        TODAYS_QUESTION_BUTTON,
-      );
-    case 'behavioral':
-      return offer(
-        'In a behavioral round, I ask for stories about Amazon’s Leadership Principles and follow up as an interviewer would. To keep your stories private, ask me in a direct message.',
-        createStartInterviewButton(mock.behavioral.id(), 'Start now', context.channelRef),
-      );
-    case 'feature':
-      return offerFeature(request, context);
-    case 'web-app':
-      return offerWebApp(context);
-    case 'whiteboard':
-      return offerWhiteboard(context);
-    case 'design':
-      return offerProblem(request.problem, context);
-    case 'mock':
-      return offerMockInterview(request.subject, context);
-    // Opening a puzzle is private and commits the learner to nothing, so it needs no button.
-    case 'puzzle':
-      return resumePuzzleInChat(
-        { level: PUZZLE_LEVELS.find((level) => request.subject.includes(level)) },
-        context,
-      );
-    case 'daily':
-      return offer('Only you will see your answer.', TODAYS_QUESTION_BUTTON);
-    case 'leaderboard': {
-      const season = await loadSeason(context);
-      const isSeason = season && findSeasonSpan(season) && request.subject !== 'week';
-      return runCommand('leaderboard', { period: isSeason ? 'season' : 'week' }, context);
-    }
-    case 'season':
-      return runCommand('season', {}, context);
-    case 'quiz':
-      return offerQuiz(request.subject, context);
-    case 'simulation':
-      return offerSimulation(request.subject, context);
-    case 'exercise':
-      return offerExercise(request.subject, context);
-  }
-}
-
-const loadSeason = async ({ store, channelRef }: CourseContext) =>
-  (await store.seasons.getGroup(getWorkspaceScope(channelRef))).season;
-
-/** These commands only show something, so they need no button. At run time, a context has every feature's services. */
-async function runCommand(
-  name: 'help' | 'leaderboard' | 'season',
-  options: object,
-  context: CourseContext,
-): Promise<Reply> {
-  const { input, policy, run } = context.commands.find((command) => command.name === name) ?? {};
-  if (!input || !policy || !run) return admitDoubt();
-  const args = [input.parse(options), context] as [never, never];
-  await policy.check(...args);
-  return run(...args);
-}
 
 const offer = (message: string, first: Button, ...others: Button[]): Reply =>
   reply(text(message), buttons({ ...first, style: 'primary' }, ...others));
@@ -106,17 +32,35 @@ export const admitDoubt = (...guesses: Button[]): Reply =>
 const admitNoMatch = (subject: string, activity: string): string =>
   subject === '' ? '' : `I don’t have ${activity} on that subject. `;
 
-const offerPlan = (daysUntilInterview: number | undefined): Reply =>
+export const offerPlan = (daysUntilInterview: number | undefined): Reply =>
   offer(
     `${daysUntilInterview === undefined ? 'Start with a study plan.' : `You have ${formatCountWithNoun(daysUntilInterview, 'day')}, so let’s make a study plan.`} Set your date, target level and hours per week, and I’ll schedule lessons, designs and mock interviews.`,
     { ...SET_UP_PLAN_BUTTON, action: plan.setup.id({ daysUntilInterview }) },
     { action: plan.today.id(), label: 'Today’s plan' },
   );
 
+export const offerAnswerButtons = (): Reply =>
+  offer(
+    'To answer, press one of the question’s buttons. Only you will see the result.',
+    TODAYS_QUESTION_BUTTON,
+  );
+
+export const offerTodaysQuestion = (): Reply =>
+  offer('Only you will see your answer.', TODAYS_QUESTION_BUTTON);
+
+export const offerSimulationCatalog = (): Reply =>
+  offer('You can choose a simulation from the catalog.', ALL_SIMULATIONS_BUTTON);
+
+export const offerBehavioralRound = ({ channelRef }: CourseViewContext): Reply =>
+  offer(
+    'In a behavioral round, I ask for stories about Amazon’s Leadership Principles and follow up as an interviewer would. To keep your stories private, ask me in a direct message.',
+    createStartInterviewButton(mock.behavioral.id(), 'Start now', channelRef),
+  );
+
 const WAYS_TO_DRAW =
   'share your screen on a call, or post an Excalidraw, draw.io or Mermaid file in the interview’s thread';
 
-function offerWhiteboard(context: CourseContext): Reply {
+export function offerWhiteboard(context: CourseViewContext): Reply {
   if (context.user.platform === 'page')
     return reply(text('Every design interview has a whiteboard. Open yours from the **Interview** page.'));
   return reply(
@@ -128,7 +72,7 @@ function offerWhiteboard(context: CourseContext): Reply {
   );
 }
 
-function offerWebApp(context: CourseContext): Reply {
+export function offerWebApp(context: CourseViewContext): Reply {
   if (canOpenInBrowser(context))
     return offer(
       'I can send you a private link that signs you in to the web app.',
@@ -143,7 +87,7 @@ function offerWebApp(context: CourseContext): Reply {
   );
 }
 
-const offerProblem = ({ id: problemId, title }: Problem, { channelRef }: CourseContext): Reply =>
+export const offerProblem = ({ id: problemId, title }: Problem, { channelRef }: CourseViewContext): Reply =>
   offer(
     `**${title}** is one of my interview problems. You can read the model answer, submit a design to the judge, or try it in a mock interview.`,
     { action: mock.section.id({ problemId }), label: 'Model answer' },
@@ -154,7 +98,7 @@ const offerProblem = ({ id: problemId, title }: Problem, { channelRef }: CourseC
     },
   );
 
-function offerMockInterview(subject: string, { channelRef }: CourseContext): Reply {
+export function offerMockInterview(subject: string, { channelRef }: CourseViewContext): Reply {
   const problem = findNamedProblem(subject);
   const introduction = problem
     ? `I can interview you on **${problem.title}**.`
@@ -166,7 +110,7 @@ function offerMockInterview(subject: string, { channelRef }: CourseContext): Rep
   );
 }
 
-async function offerQuiz(words: string, { subjects }: CourseContext): Promise<Reply> {
+export async function offerQuiz(words: string, { subjects }: CourseViewContext): Promise<Reply> {
   const [subject] = (await subjects.resolve(words)).candidates;
   if (!subject)
     return offer(`${admitNoMatch(words, 'a quiz')}I can quiz you on a mix of topics.`, {
@@ -179,20 +123,11 @@ async function offerQuiz(words: string, { subjects }: CourseContext): Promise<Re
   });
 }
 
-/** A run commits the learner to nothing, so one plain match needs no button, unless its settings need another preset. */
-async function offerSimulation(subject: string, context: CourseContext): Promise<Reply> {
-  if (subject === '') return offer('You can choose a simulation from the catalog.', ALL_SIMULATIONS_BUTTON);
-  const certain = resolveScenario(subject, context.scenarios);
-  if (!certain) return offerSimulations(suggestStories(subject, context.scenarios));
-  const { runConfig, presetNotice } = resolveRunRequest(certain.scenario, certain);
-  return presetNotice ? offerSimulations([certain]) : saveAndShowRun(runConfig, context);
-}
-
-async function offerFeature(
+/** Returns `undefined` if `/help` is the best answer. */
+export function offerFeature(
   { command: name, isImplied }: Extract<LearnerRequest, { kind: 'feature' }>,
-  context: CourseContext,
-): Promise<Reply> {
-  const { commands, channelRef, user } = context;
+  { commands, channelRef, user }: CourseViewContext,
+): Reply | undefined {
   const command = commands.find((one) => one.name === name);
   if (!command) return admitDoubt();
   const helpButton = createCommandButton(
@@ -202,13 +137,13 @@ async function offerFeature(
   if (name === 'mock') return offerPartner(helpButton, channelRef, isImplied);
   if (isImplied && name === 'help') return admitDoubt();
   // A member who asks about the group or its posts wants to take part, and can't set anything up.
-  if (isImplied && name === 'setup' && !user.isManager) return runCommand('help', {}, context);
+  if (isImplied && name === 'setup' && !user.isManager) return undefined;
   if (isImplied)
     return reply(
       text(`I’m not sure, but \`/${name}\` may help: ${command.summary}`),
       buttons(ROUTINE_BUTTON, helpButton),
     );
-  if (name === 'help') return runCommand(name, {}, context);
+  if (name === 'help') return undefined;
   const message = `Use \`/${name}\`: ${command.summary}`;
   if (name === 'setup')
     return offer(
@@ -239,7 +174,7 @@ function offerPartner(helpButton: Button, channelRef: ChannelRef, isImplied = fa
   );
 }
 
-async function offerExercise(subject: string, { subjects }: CourseContext): Promise<Reply> {
+export async function offerExercise(subject: string, { subjects }: CourseViewContext): Promise<Reply> {
   const [match] = (await subjects.resolve(subject)).candidates.flatMap(({ exercises }) => exercises);
   const catalogButton = createCommandButton('/exercise', 'All exercises');
   if (!match)

@@ -1,25 +1,30 @@
-/** Works out where a learner is in a lesson, and builds the actions that lead there. */
+/** Loads what a learner has read. */
 
-import { getElementOrThrow } from '@quorum/util';
-import type { Lesson } from '../../../content/lessons/curriculum.ts';
-import type { LessonPage } from '../../../content/lessons/pages.ts';
-import { learnActions } from '../actions.ts';
-import type { LessonPageView } from '../store/page-views.ts';
+import type { ReadingProgress } from '../api.ts';
+import { getCurriculum, type Lesson } from '../rules/curriculum.ts';
+import type { LessonPageView } from '../rules/read-pages.ts';
+import { getUnreadPages, listReadPages } from '../rules/read-pages.ts';
+import type { CourseViewContext } from '../services.ts';
 
-export const getUnreadPages = (lesson: Lesson, readings: readonly LessonPageView[]): LessonPage[] =>
-  lesson.pages.filter(
-    (page) => page.isRequired && !readings.some((r) => r.lesson === lesson.id && r.page === page.id),
-  );
-
-/** Returns the page that was opened last, or the first page if there is none or it no longer exists. */
-export function getLastOpenedPage(lesson: Lesson, readings: readonly LessonPageView[]): LessonPage {
-  const last = readings.find((reading) => reading.lesson === lesson.id);
-  return lesson.pages.find((page) => page.id === last?.page) ?? getElementOrThrow(lesson.pages, 0);
+/** Reads the requester's records, and returns what `listReadPages` makes of them. */
+export async function loadReadPages(context: CourseViewContext): Promise<LessonPageView[]> {
+  const { store, learner } = context;
+  const [pageViews, answers] = await Promise.all([
+    store.pageViews.listByLearner(learner.id),
+    store.answers.listSummaries(learner.id),
+  ]);
+  return listReadPages(pageViews, answers, context);
 }
 
-export const buildReadLessonActionId = (lesson: Lesson, page?: LessonPage): string =>
-  learnActions.read.id({ lessonId: lesson.id, pageId: page?.id });
-/** In the web app, the same reading is at `/reading/<id>`. */
-export const buildReadUnitActionId = (unitId: string): string => learnActions.unit.id({ unitId });
-export const buildLessonQuizActionId = ({ id, topic }: Lesson): string =>
-  learnActions.quiz.id({ topicId: topic.id, lessonId: id });
+export async function loadReadingProgress(context: CourseViewContext): Promise<ReadingProgress> {
+  const readPages = await loadReadPages(context);
+  const listReadSections = (lesson: Lesson) => {
+    const unread = getUnreadPages(lesson, readPages);
+    return getUnreadPages(lesson, []).flatMap((page) => (unread.includes(page) ? [] : page.id));
+  };
+  return {
+    readSections: Object.fromEntries(
+      getCurriculum(context).lessons.map((lesson) => [lesson.id, listReadSections(lesson)]),
+    ),
+  };
+}

@@ -1,17 +1,18 @@
 /** Searches for a learner, without giving away an answer that counts toward a ranking or a certificate. */
 import { DAY_MS } from '@quorum/util';
 import { loadExposure } from '../../season/index.ts';
-import { getLessonSearch } from '../rules/curriculum.ts';
+import type { LessonSearchResults } from '../api.ts';
+import { getGlossary, getLessonSearch } from '../rules/curriculum.ts';
 import type { Answer } from '../rules/search/answers.ts';
 import type { LessonSearchResult } from '../rules/search/lesson-search.ts';
-import type { AnswerPolicyViewStore, CourseContext, CourseViewContext } from '../services.ts';
+import type { AnswerPolicyViewStore, CourseViewContext } from '../services.ts';
 
 export const WITHHELD_ANSWER_MESSAGE =
   'That answer is unavailable while it’s part of an exam, an interview or an open question.';
 
 export async function searchForLearner(
   question: string,
-  context: CourseContext,
+  context: CourseViewContext,
 ): Promise<LessonSearchResult> {
   const search = await getLessonSearch(context);
   const maySee = await loadAnswerPolicy(context);
@@ -49,5 +50,32 @@ export async function loadAnswerPolicy({
   return ({ question, problem }) => {
     if (question) return !isTakingExam && !questions.has(question.id);
     return !problem || (!isTakingExam && problem.id !== interview?.state.problem);
+  };
+}
+
+/** Searches as `/ask` does: the glossary first, and then the course. */
+export async function searchLessons(
+  question: string,
+  context: CourseViewContext,
+): Promise<LessonSearchResults> {
+  const { answers, isClear } = await searchForLearner(question, context);
+  const results = answers.map(({ title, source, markdown, lesson, page, pictureOffset, problem }) => ({
+    title,
+    source,
+    markdown,
+    location: lesson && { lessonId: lesson.id, pageId: page?.id },
+    problemId: problem?.id,
+    figure: page && pictureOffset !== undefined ? { id: page.id, offset: pictureOffset } : undefined,
+  }));
+  const entry = getGlossary(context).findEntry(question);
+  if (!entry?.location) return { results, isClear };
+  const { lesson, page } = entry.location;
+  const location = { lessonId: lesson.id, pageId: page.id };
+  return {
+    results: [
+      { title: entry.term, source: lesson.title, markdown: entry.definition, location },
+      ...results.slice(0, 4),
+    ],
+    isClear: true,
   };
 }

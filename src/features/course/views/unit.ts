@@ -4,18 +4,19 @@ import { UserError } from '../../../bot/command.ts';
 import { createBrowserButtons, createContinueButton } from '../../../bot/links.ts';
 import { type Button, buttons, footnote, type Reply } from '../../../chat/index.ts';
 import { findUnit } from '../../../content/syllabus.ts';
-import { learnActions } from '../actions.ts';
+import { buildReadLessonActionId, learnActions } from '../actions.ts';
 import { getCurriculum } from '../rules/curriculum.ts';
-import { loadReadPages } from '../rules/read-pages.ts';
-import type { CourseContext } from '../services.ts';
-import { type LessonPageRef, renderAndBookmarkPageBody, renderPageImages } from './lesson.ts';
-import { buildReadLessonActionId } from './progress.ts';
+import type { CourseViewContext } from '../services.ts';
+import { buildPageBody, type LessonPageRef, type PageRun, renderPageImages } from './lesson.ts';
+import { loadReadPages } from './progress.ts';
+
+interface UnitReading {
+  readonly title: string;
+  readonly sections: readonly (LessonPageRef & { readonly isRead: boolean })[];
+}
 
 /** @throws UserError if there is no such unit, or it has nothing to read. */
-export async function loadUnitReading(
-  unitId: string,
-  context: CourseContext,
-): Promise<{ title: string; sections: (LessonPageRef & { isRead: boolean })[] }> {
+export async function loadUnitReading(unitId: string, context: CourseViewContext): Promise<UnitReading> {
   const unit = findUnit(unitId);
   const readPages = await loadReadPages(context);
   const sections = (unit?.sections ?? []).flatMap(({ lessonId, pageId }) => {
@@ -29,17 +30,35 @@ export async function loadUnitReading(
   return { title: unit.title, sections };
 }
 
-export async function renderUnitSection(
-  { unitId, index: requestedIndex }: { readonly unitId: string; readonly index?: number },
-  context: CourseContext,
-): Promise<Reply> {
+interface UnitPlace extends UnitReading {
+  readonly unitId: string;
+  readonly index: number;
+  readonly section: LessonPageRef;
+}
+
+/** Without a valid index, it finds the first section that is unread. */
+export async function findUnitPlace(
+  unitId: string,
+  requestedIndex: number | undefined,
+  context: CourseViewContext,
+): Promise<UnitPlace> {
   const { title, sections } = await loadUnitReading(unitId, context);
-  const unread = sections.flatMap(({ isRead }, index) => (isRead ? [] : index));
-  const index = requestedIndex !== undefined && sections[requestedIndex] ? requestedIndex : (unread[0] ?? 0);
-  const nextUnread = unread.find((other) => other > index);
+  const firstUnread = Math.max(
+    0,
+    sections.findIndex(({ isRead }) => !isRead),
+  );
+  const index = requestedIndex !== undefined && sections[requestedIndex] ? requestedIndex : firstUnread;
+  return { unitId, title, sections, index, section: getElementOrThrow(sections, index) };
+}
+
+export async function renderUnitSection(
+  { unitId, title, sections, index, section }: UnitPlace,
+  run: PageRun | undefined,
+  context: CourseViewContext,
+): Promise<Reply> {
+  const nextUnread = sections.flatMap(({ isRead }, i) => (isRead ? [] : i)).find((other) => other > index);
   const nextIndex = nextUnread ?? index + 1;
-  const section = getElementOrThrow(sections, index);
-  const { body, runButtons } = await renderAndBookmarkPageBody(section, context);
+  const body = await buildPageBody(section.page, run, context);
   const offerTurn = (target: number, label: string, style?: 'primary'): Button[] =>
     sections[target] ? [{ action: learnActions.unit.id({ unitId, index: target }), label, style }] : [];
   const blocks = [
@@ -51,7 +70,7 @@ export async function renderUnitSection(
       ...(nextUnread === undefined
         ? [...offerTurn(nextIndex, 'Next ▶'), createContinueButton()]
         : offerTurn(nextIndex, 'Next ▶', 'primary')),
-      ...runButtons,
+      ...(run?.openButtons ?? []),
     ),
     buttons(
       { action: buildReadLessonActionId(section.lesson, section.page), label: 'Whole lesson' },

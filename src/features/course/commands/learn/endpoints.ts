@@ -1,14 +1,13 @@
 import { stripMarkdown } from '@quorum/util';
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
-import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
-import { getCurriculum, getGlossary, type Lesson } from '../../rules/curriculum.ts';
-import { loadReadPages } from '../../rules/read-pages.ts';
+import type { CourseApi } from '../../api.ts';
+import { getCurriculum, type Lesson } from '../../rules/curriculum.ts';
 import { MAX_QUESTION_LENGTH } from '../../rules/requests.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
 import { buildArticle, buildExcerpt, drawFigure, summarizeLesson } from '../../views/article.ts';
-import { getUnreadPages } from '../../views/progress.ts';
-import { searchForLearner } from '../../views/search.ts';
+import { loadReadingProgress } from '../../views/progress.ts';
+import { searchLessons } from '../../views/search.ts';
 import { loadUnitReading } from '../../views/unit.ts';
 
 const idSchema = z.string().max(100);
@@ -97,41 +96,4 @@ function requireLesson(id: string, context: CourseContext): Lesson {
   throw new UserError(
     `There is no lesson named \`${stripMarkdown(id).slice(0, 40)}\`. The Learn page lists them all.`,
   );
-}
-
-async function loadReadingProgress(context: CourseContext): Promise<ReadingProgress> {
-  const readPages = await loadReadPages(context);
-  const listReadSections = (lesson: Lesson) => {
-    const unread = getUnreadPages(lesson, readPages);
-    return getUnreadPages(lesson, []).flatMap((page) => (unread.includes(page) ? [] : page.id));
-  };
-  return {
-    readSections: Object.fromEntries(
-      getCurriculum(context).lessons.map((lesson) => [lesson.id, listReadSections(lesson)]),
-    ),
-  };
-}
-
-/** Searches as `/ask` does: the glossary first, and then the course. */
-async function searchLessons(question: string, context: CourseContext): Promise<LessonSearchResults> {
-  const { answers, isClear } = await searchForLearner(question, context);
-  const results = answers.map(({ title, source, markdown, lesson, page, pictureOffset, problem }) => ({
-    title,
-    source,
-    markdown,
-    location: lesson && { lessonId: lesson.id, pageId: page?.id },
-    problemId: problem?.id,
-    figure: page && pictureOffset !== undefined ? { id: page.id, offset: pictureOffset } : undefined,
-  }));
-  const entry = getGlossary(context).findEntry(question);
-  if (!entry?.location) return { results, isClear };
-  const { lesson, page } = entry.location;
-  const location = { lessonId: lesson.id, pageId: page.id };
-  return {
-    results: [
-      { title: entry.term, source: lesson.title, markdown: entry.definition, location },
-      ...results.slice(0, 4),
-    ],
-    isClear: true,
-  };
 }

@@ -8,26 +8,20 @@ import {
   defineCommand,
   UserError,
 } from '../../../../bot/command.ts';
-import { offerSubjects, toSubjectOption } from '../../../../bot/subjects.ts';
+import { toSubjectOption } from '../../../../bot/subjects.ts';
 import { type Reply, reply } from '../../../../chat/index.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
 import type { LessonPageArgs } from '../../actions.ts';
 import { learnActions } from '../../actions.ts';
+import { bookmarkAndShowPage, bookmarkPage, startQuizOnLesson } from '../../flows/lesson.ts';
 import { getCurriculum } from '../../rules/curriculum.ts';
-import { startQuizOnLesson } from '../../rules/read-pages.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
-import { ALL_TOPICS_BUTTON, buildCourseHome, buildTopicProgressBlocks } from '../../views/home.ts';
-import {
-  buildRelatedLessons,
-  findLessonPageForPreset,
-  type LessonPageRef,
-  renderAndBookmarkLessonPage,
-} from '../../views/lesson.ts';
-import { buildReadLessonActionId, getLastOpenedPage } from '../../views/progress.ts';
-import { renderUnitSection } from '../../views/unit.ts';
+import { buildCourseHome, buildTopicProgressBlocks, offerLessons } from '../../views/home.ts';
+import { buildRelatedLessons, findLessonPageForPreset, resolveLessonPage } from '../../views/lesson.ts';
+import { findUnitPlace, renderUnitSection } from '../../views/unit.ts';
 import { courseEndpoints } from './endpoints.ts';
 
-const createViewHandler = <Args>(
+const createHandler = <Args>(
   ackMode: BoundAction['ackMode'],
   run: (interaction: ActionInteraction<Args>, context: CourseContext) => Promise<Reply>,
 ): ActionHandler<CourseServices, Args> => ({ policy: allowAll, ackMode, run });
@@ -53,40 +47,43 @@ const learnCommand: Command<CourseServices> = defineCommand({
   }),
   examples: ['/learn', '/learn consensus', '/learn raft'],
   run: async ({ topic }, context) =>
-    topic === undefined ? reply(...(await buildCourseHome(context))) : showTopicOrLesson(topic, context),
+    topic === undefined ? reply(...(await buildCourseHome(context))) : openTopicOrLesson(topic, context),
   complete: (_option, typed, { subjects }) => subjects.complete(typed).map(toSubjectOption),
   endpoints: courseEndpoints,
   actions: bindActionHandlers(learnActions, {
-    home: createViewHandler('update', async (_interaction, context) =>
+    home: createHandler('update', async (_interaction, context) =>
       reply(...(await buildCourseHome(context))),
     ),
-    topic: createViewHandler('update', ({ selectedValues, args }, context) =>
-      showTopicOrLesson(selectedValues[0] ?? args.topicId ?? '', context),
+    topic: createHandler('update', ({ selectedValues, args }, context) =>
+      openTopicOrLesson(selectedValues[0] ?? args.topicId ?? '', context),
     ),
     /** `read` replaces the message, while `open` is for messages that must stay. */
-    read: createViewHandler('update', showPage),
-    open: createViewHandler('private', showPage),
-    unit: createViewHandler('update', ({ args }, context) => renderUnitSection(args, context)),
-    about: createViewHandler('private', async ({ args: { scenarioId, preset } }, context) => {
+    read: createHandler('update', openPage),
+    open: createHandler('private', openPage),
+    unit: createHandler('update', async ({ args }, context) => {
+      const place = await findUnitPlace(args.unitId, args.index, context);
+      return renderUnitSection(place, await bookmarkPage(place.section, context), context);
+    }),
+    about: createHandler('private', async ({ args: { scenarioId, preset } }, context) => {
       const { lesson } = await resolveLessonPage({ lessonId: scenarioId }, context);
-      return renderAndBookmarkLessonPage(
+      return bookmarkAndShowPage(
         { lesson, page: await findLessonPageForPreset(lesson, preset, context) },
         context,
       );
     }),
     /** Embeds the selected run in the page, or the page's first run if none was selected. */
-    run: createViewHandler('update', async ({ args, selectedValues }, context) =>
-      renderAndBookmarkLessonPage(await resolveLessonPage(args, context), context, {
+    run: createHandler('update', async ({ args, selectedValues }, context) =>
+      bookmarkAndShowPage(await resolveLessonPage(args, context), context, {
         runIndex: Number(selectedValues[0] ?? 0),
       }),
     ),
-    answer: createViewHandler('update', async ({ args }, context) =>
-      renderAndBookmarkLessonPage(await resolveLessonPage(args, context), context, { isAnswerShown: true }),
+    answer: createHandler('update', async ({ args }, context) =>
+      bookmarkAndShowPage(await resolveLessonPage(args, context), context, { isAnswerShown: true }),
     ),
-    related: createViewHandler('update', async ({ args }, context) =>
+    related: createHandler('update', async ({ args }, context) =>
       reply(...buildRelatedLessons(await resolveLessonPage(args, context), context)),
     ),
-    quiz: createViewHandler('private', async ({ args: { topicId: topic, lessonId } }, context) => {
+    quiz: createHandler('private', async ({ args: { topicId: topic, lessonId } }, context) => {
       const lesson = getCurriculum(context).get(lessonId ?? '');
       const item = lesson
         ? await startQuizOnLesson(lesson, context)
@@ -104,51 +101,23 @@ const learnCommand: Command<CourseServices> = defineCommand({
 
 export default learnCommand;
 
-async function showPage(
+async function openPage(
   { args, selectedValues: [selected] }: ActionInteraction<LessonPageArgs>,
   context: CourseContext,
 ): Promise<Reply> {
   const [lessonId = '', pageId] = selected?.split(':') ?? [];
-  return renderAndBookmarkLessonPage(
+  return bookmarkAndShowPage(
     await resolveLessonPage(selected === undefined ? args : { lessonId, pageId }, context),
     context,
   );
 }
 
-/** Falls back to the reader's last page if no page is given or the page no longer exists. */
-async function resolveLessonPage(
-  { lessonId, pageId }: LessonPageArgs,
-  context: CourseContext,
-): Promise<LessonPageRef> {
-  const lesson = getCurriculum(context).get(lessonId);
-  if (!lesson) throw new UserError('That lesson no longer exists. Use `/learn` to see the current lessons.');
-  const requestedPage = lesson.pages.find((one) => one.id === pageId);
-  return {
-    lesson,
-    page:
-      requestedPage ??
-      getLastOpenedPage(lesson, await context.store.pageViews.listByLearner(context.learner.id)),
-  };
-}
-
-async function showTopicOrLesson(words: string, context: CourseContext): Promise<Reply> {
+async function openTopicOrLesson(words: string, context: CourseContext): Promise<Reply> {
   const { certain, candidates } = await context.subjects.resolve(words);
-  if (!certain)
-    return offerSubjects(
-      'a lesson',
-      candidates.flatMap(({ lesson, page, title }) =>
-        lesson
-          ? {
-              action: buildReadLessonActionId(lesson, page),
-              label: page && page !== lesson.pages[0] ? `${page.title} · ${title}` : title,
-            }
-          : [],
-      ),
-      ALL_TOPICS_BUTTON,
-    );
+  if (!certain) return offerLessons(candidates);
   const { topic, lesson, page } = certain;
   if (!lesson) return reply(...(await buildTopicProgressBlocks(topic, context)));
-  return renderAndBookmarkLessonPage(
+  return bookmarkAndShowPage(
     await resolveLessonPage({ lessonId: lesson.id, pageId: page?.id }, context),
     context,
   );

@@ -222,3 +222,10 @@ export const collectProblemAnswers = (problem: Problem, listed: ListedQuestions)
       body: `${pushback} ${answer}`,
     };
   });
+
+export interface GeneratedAnswer {
+  /** One line without links, mentions or headings. */
+  readonly text: string;
+  /** One supplied passage for each page that the model cited. There is at least one. */
+  readonly citations: readonly Answer[];
+}
