@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { createInterviewState } from '../../src/features/interview/rules/design.ts';
-import type { PriorAnswerState } from '../../src/features/practice/store/recording.ts';
+import type { PriorAnswerState } from '../../src/features/practice/rules/answer-log.ts';
 import {
   createAnswer,
   createCardState,
@@ -126,8 +126,9 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
             'unknown',
         ),
       ).toBe(5);
+      const account = { platform: 'page', workspaceId: 'page', id: 'ana' } as const;
       const examAttempts = await runConcurrently((s) =>
-        s.exams.startAttempt({ learner: ana, scope, at: TEST_NOON_MS }, 0),
+        s.exams.startAttempt({ learner: ana, scope, at: TEST_NOON_MS, account }, 0),
       );
       expect(countDistinct(examAttempts)).toBe(1);
       expect(
