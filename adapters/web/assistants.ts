@@ -17,16 +17,16 @@ export function addAssistantRoute(
   const limitToolCalls = createSlidingWindowLimiter(limits.USER_EVENT_RATE_LIMIT, services.now);
   const limitNetwork = createSlidingWindowLimiter(limits.NETWORK_EVENT_RATE_LIMIT, services.now);
   const limitWrongTokens = createSlidingWindowLimiter(limits.NETWORK_WRONG_TOKEN_LIMIT, services.now);
-  const findAssistant = async (authorization = '') => {
+  const authenticateAssistant = async (authorization = '') => {
     const token = /^Bearer +(\S{1,100})$/i.exec(authorization)?.[1];
-    return token === undefined ? undefined : tokens.findAssistant(token);
+    return token === undefined ? undefined : tokens.authenticateOrRevoke(token);
   };
 
   app.all(
     `/${MCP_PATH}`,
     async (c, next) => {
       const networkId = getClientNetworkId(c, services);
-      const assistant = await findAssistant(c.req.header('authorization'));
+      const assistant = await authenticateAssistant(c.req.header('authorization'));
       if (!assistant) {
         assertNoWait(limitWrongTokens(networkId));
         c.header('www-authenticate', 'Bearer realm="Quorum"');
@@ -61,7 +61,7 @@ export function addAssistantRoute(
 
   /** The check outlives the request, so it must not hold on to the request's body. */
   function createTokenCheck(authorization: string | undefined) {
-    return async () => (await findAssistant(authorization)) !== undefined;
+    return async () => (await authenticateAssistant(authorization)) !== undefined;
   }
 }
 

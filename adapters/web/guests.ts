@@ -9,9 +9,9 @@ import type { WebServices } from './options.ts';
  * Returns the guest whose session the request belongs to, if that session is still valid. It takes precedence over a
  * member's cookies, but leaves them in place for when it ends.
  */
-export async function findGuest(c: Context, services: WebServices): Promise<NamedUser | undefined> {
+export async function authenticateGuest(c: Context, services: WebServices): Promise<NamedUser | undefined> {
   const sessionToken = readGuestCookie(c, services);
-  return sessionToken === undefined ? undefined : services.guestSessions?.findGuest(sessionToken);
+  return sessionToken === undefined ? undefined : services.guestSessions?.authenticateOrRevoke(sessionToken);
 }
 
 export async function endGuestSession(c: Context<WebHonoEnv>, services: WebServices): Promise<void> {

@@ -22,8 +22,11 @@ export interface AssistantTokens {
   readonly url: string;
   /** Returns a new token, which replaces the learner's earlier one. Only its hash is kept. */
   create(learner: number, user: ChatUser, channelRef: ChannelRef): Promise<string>;
-  /** Resolves to undefined for a token that is forged, replaced or revoked, without saying which. */
-  findAssistant(token: string): Promise<NamedUser | undefined>;
+  /**
+   * Resolves to undefined for a token that is forged, replaced or revoked, without saying which. Once an hour, it checks
+   * that the owner is still in their workspace, and revokes the token if not.
+   */
+  authenticateOrRevoke(token: string): Promise<NamedUser | undefined>;
 }
 
 /** A request to the MCP endpoint that has passed the web server's checks. */

@@ -46,6 +46,7 @@ export interface GuestSessions {
   redeemLink(
     linkToken: string,
   ): Promise<{ readonly sessionToken: string; readonly path: string } | undefined>;
-  findGuest(sessionToken: string): Promise<NamedUser | undefined>;
+  /** Returns the session's guest. Once an hour, it checks that they are still in their workspace, and ends it if not. */
+  authenticateOrRevoke(sessionToken: string): Promise<NamedUser | undefined>;
   endSession(sessionToken: string): Promise<void>;
 }

@@ -1,2 +1,2 @@
 /** What `quorum export` needs, without the commands. */
-export { buildDataExport } from './data-export.ts';
+export { buildDataExport } from './views/data-export.ts';

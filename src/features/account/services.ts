@@ -1,5 +1,6 @@
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
+import type { ReadOnly, ReadOnlyStore, Reads } from '../../bot/read-only.ts';
 import type { Allowlist, Messenger } from '../../chat/adapter.ts';
 import type { AssistantTokens } from '../../chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -70,3 +71,8 @@ export interface AccountServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type AccountContext = RequestContext & AccountServices;
+
+export type AccountViewStore = ReadOnlyStore<AccountStore>;
+export type AccountViewContext = ReadOnly<AccountContext> & {
+  readonly assistantTokens?: Reads<AssistantTokens>;
+};

@@ -72,7 +72,7 @@ it('serves the members of a named Discord server anywhere, and nobody once it is
   const post = reply(text('A post.'));
   const tryEverything = async () =>
     [
-      await guestSessions!.findGuest(session!.sessionToken),
+      await guestSessions!.authenticateOrRevoke(session!.sessionToken),
       (await bot.complete({ name: 'simulate', option: 'scenario', partialValue: '', user, channelRef }))[0],
       await messenger.post(channelRef, post).catch(() => undefined),
       await messenger.sendDirect(user, post),

@@ -118,7 +118,10 @@ it("reconciles servers removed or added during downtime, ignoring outages and ot
   gateway.guild(unavailable, 'unavailable');
   await connect({ from: 0, to: 0, total: 2 });
   await expect.poll(running, POLL_OPTIONS).toEqual([unavailable.id, onOtherShard.id]);
-  const listRemoved = () => store.workspaces.listExpired(TEST_NOON_MS, TEST_NOON_MS);
+  const listRemoved = async () => {
+    await store.workspaces.recordMissedRemovals(TEST_NOON_MS);
+    return store.workspaces.listExpired(TEST_NOON_MS);
+  };
   expect(await listRemoved()).toEqual([{ platform: 'discord', workspaceId: removed.id }]);
   await openResources.pop()!.close();
   gateway.guild(removed, 'joined');

@@ -208,7 +208,9 @@ export class Member {
   async openBrowser(): Promise<Member> {
     const sessions = requireDefined(this.group.services.guestSessions, 'a group with a public URL');
     const [linkToken] = /[0-9a-f]{64}/.exec(await this.run('/settings browser'))!;
-    const guest = (await sessions.findGuest((await sessions.redeemLink(linkToken))!.sessionToken))!;
+    const guest = (await sessions.authenticateOrRevoke(
+      (await sessions.redeemLink(linkToken))!.sessionToken,
+    ))!;
     return new Member(this.group, toGuestUser(guest), createWebChannelRef(`@${guest.id}`));
   }
 

@@ -10,10 +10,8 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
 import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
+import type { LinkCodeRejection } from '../rules/credentials.ts';
 import { type MergeRules, mergeLearners } from './merge-learners.ts';
-
-/** An `unknown` code may also be one that has expired. */
-export type LinkCodeRejection = 'unknown' | 'own-code' | 'too-many-guesses';
 
 export const accountLinkTables = defineTables((schema) => {
   const { table, integer, text, index } = schema;
@@ -95,7 +93,7 @@ export function createAccountLinkRepository(
 
   return {
     /** Returns the id of the learner who created the code, without using it up. A wrong code counts as a guess. */
-    findCodeOwner: (learner: number, code: string, now: number): Promise<number | LinkCodeRejection> =>
+    tryCode: (learner: number, code: string, now: number): Promise<number | LinkCodeRejection> =>
       database.transaction((tx) => lockAndFindOwner(tx, learner, code, now)),
     /**
      * Stores a link code in place of the learner's previous one. Returns false if another learner has the same

@@ -23,8 +23,7 @@ import { mergeWithinLimits, reducePoints } from '../../leaderboard/store/merge.t
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { rebuildDailyActivity } from '../../practice/store/activity.ts';
 import { cardTables, deleteCard, saveCards } from '../../practice/store/cards.ts';
-import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
-import { rowToReview } from '../../practice/store/reviews.ts';
+import { type ReplayedCardHistory, type Review, rowToReview } from '../../practice/store/reviews.ts';
 import { preparePuzzlePlayMerge } from '../../puzzles/store/plays.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { assistantTokenTables } from './assistant-tokens.ts';

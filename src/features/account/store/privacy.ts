@@ -19,7 +19,6 @@ import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/holds.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
-import { listWebUserIds } from '../web-users.ts';
 import { recordErasure } from './erasures.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
 import { deleteRepliesThatMayName } from './saved-replies.ts';
@@ -91,4 +90,16 @@ export async function eraseLearnerData(
   // and can ask again.
   for (const userId of await listWebUserIds(id, store)) await store.webChat.deleteUserData(userId);
   await store.learners.erase(id, now, requestEventKey);
+}
+
+/**
+ * Returns the learner's user ids in the web app. They come from the database because an MCP server process
+ * does not run the web app.
+ */
+export async function listWebUserIds(
+  learnerId: number,
+  store: { readonly learners: Pick<LearnerRepository, 'listIdentities'> },
+): Promise<readonly string[]> {
+  const identities = await store.learners.listIdentities(learnerId);
+  return identities.filter(({ platform }) => platform === 'page').map(({ userId }) => userId);
 }

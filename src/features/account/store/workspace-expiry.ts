@@ -29,10 +29,11 @@ export function createWorkspaceExpiryRepository(
   const { schedules } = scheduleTables(database);
 
   return {
-    /** Lists the workspaces that removed the bot at or before `cutoff` and have not added it again. */
-    async listExpired(cutoff: number, now: number): Promise<readonly WorkspaceIdentity[]> {
-      // If the bot has no record of joining a server, a removal during downtime only suspends its schedules.
-      // Its period starts when it is found.
+    /**
+     * If the bot has no record of joining a server, a removal during downtime only suspends its schedules. Its period
+     * starts when this finds it.
+     */
+    async recordMissedRemovals(now: number): Promise<void> {
       const unrecorded = await database.read((db) =>
         db
           .selectDistinct({ platform: schedules.platform, workspaceId: schedules.workspaceId })
@@ -53,6 +54,9 @@ export function createWorkspaceExpiryRepository(
             .values({ ...workspace, removedAt: now })
             .onConflictDoNothing(),
         );
+    },
+    /** Lists the workspaces that removed the bot at or before `cutoff` and have not added it again. */
+    listExpired(cutoff: number): Promise<readonly WorkspaceIdentity[]> {
       return database.read((db) =>
         db
           .select({ platform: workspaces.platform, workspaceId: workspaces.workspaceId })

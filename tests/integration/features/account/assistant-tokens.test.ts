@@ -106,7 +106,10 @@ describe.each(MCP_REVISIONS)('an assistant on revision %s', (revision) => {
     const [mine, theirs] = [await connect(token, revision), await connect(await createToken(ben), revision)];
     const shown = await mine.call('command', { line: '/settings' });
     expect(getResultText(shown)).toContain('Europe/Lisbon');
-    await messenger.sendDirect(toAssistantUser((await tokens.findAssistant(token))!), reply(text('For Ana')));
+    await messenger.sendDirect(
+      toAssistantUser((await tokens.authenticateOrRevoke(token))!),
+      reply(text('For Ana')),
+    );
     const stolen = getResultText(await theirs.follow(getResultMessages(shown), 'Hide from leaderboards'));
     expect(stolen).toContain('not offered');
     expect(stolen + (await theirs.run('/settings'))).not.toMatch(/Lisbon|For Ana/);
@@ -172,7 +175,7 @@ describe('an assistant’s token', () => {
 
   it('stops working when the access token changes', async () => {
     const rotated = createAssistantTokens({ url, accessToken: 'new' }, group.services);
-    expect(await rotated.findAssistant(await createToken())).toBeUndefined();
+    expect(await rotated.authenticateOrRevoke(await createToken())).toBeUndefined();
   });
 
   it('can’t change what others see of its member [TOKEN-3]', async () => {
@@ -180,7 +183,7 @@ describe('an assistant’s token', () => {
     const token = await createToken();
     const { run, call, follow } = await connect(token);
     const shown = getResultMessages(await call('command', { line: '/settings' }));
-    const forger = group.join((await tokens.findAssistant(token))!.id, {}, { platform: 'mcp' });
+    const forger = group.join((await tokens.authenticateOrRevoke(token))!.id, {}, { platform: 'mcp' });
     for (const answer of [
       await run('/settings public=on'),
       await run('/settings set timezone=Asia/Tokyo public=true'),
@@ -204,7 +207,7 @@ describe('an assistant’s token', () => {
     expect(await run('/assess start')).toContain('counts toward a certificate');
     expect(await run('/assess design')).toContain('counts toward a certificate');
     expect(await run('/assess flags')).toContain('only for administrators');
-    const { id } = (await tokens.findAssistant(token))!;
+    const { id } = (await tokens.authenticateOrRevoke(token))!;
     const assistant = group.join(id, {}, { platform: 'mcp' });
     await expect(assistant.callEndpoint('assess/issue-certificate', { name: 'Eve' })).rejects.toThrow(
       'in the web app',
@@ -271,7 +274,7 @@ describe('the MCP endpoint', () => {
   it('forgets the least recently used conversation [TOKEN-5]', async () => {
     const token = await createToken();
     const others = Array.from({ length: MCP_LIMITS.conversations }, (_, i) => ({ id: `${i}`, name: '' }));
-    for (const member of [(await tokens.findAssistant(token))!, ...others])
+    for (const member of [(await tokens.authenticateOrRevoke(token))!, ...others])
       await messenger.sendDirect(toAssistantUser(member), reply(text('Undelivered')));
     expect(await (await connect(token)).run('/settings')).not.toContain('Undelivered');
   });

@@ -2,7 +2,7 @@ import { gunzipSync } from 'node:zlib';
 import { sql } from 'drizzle-orm';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { getWebEventIdPrefix } from '../../../../src/chat/web-store.ts';
-import { createDataExportFileBlock } from '../../../../src/features/account/data-export.ts';
+import { createDataExportFileBlock } from '../../../../src/features/account/views/data-export.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { listTableNames } from '../../../../src/infra/db/sql/migrations.ts';
 import { storeOrphanedEvent } from '../../../support/app/orphaned-event.ts';

@@ -16,7 +16,7 @@ export async function signInAsGuest(
   const learner = await services.store.learners.getOrCreate(owner, services.now());
   const link = new URL(await sessions.createLink(learner.id, owner, channelRef, ''));
   const { sessionToken } = (await sessions.redeemLink(link.hash.slice(1)))!;
-  const user = toGuestUser((await sessions.findGuest(sessionToken))!);
+  const user = toGuestUser((await sessions.authenticateOrRevoke(sessionToken))!);
   const { platform, workspaceId } = user;
   return { user, channelRef: { platform, workspaceId, channel: workspaceId, isDirect: true } };
 }

@@ -5,9 +5,9 @@ import { clearFormDrafts, refreshFormDraft } from '../../../../bot/form-drafts.t
 import { DRAFT_LIMITS, isEditableInChat } from '../../../../lib/drafts.ts';
 import { BOX_SHAPES, DRAWING_LIMITS, type Drawing, getDrawing } from '../../../../lib/drawing.ts';
 import type { AccountApi } from '../../api.ts';
+import { createAssistantToken } from '../../flows/assistant-tokens.ts';
+import { createLinkCode, mergeAccounts, tryLinkCode } from '../../flows/link.ts';
 import type { AccountServices } from '../../services.ts';
-import { createAssistantToken } from './assistant.ts';
-import { createLinkCode, mergeAccounts, previewLink } from './link.ts';
 
 const linkCodeInput = z.object({ code: z.string().max(20) });
 const name = z.string().min(1).max(250);
@@ -57,7 +57,7 @@ export const accountEndpoints = defineEndpoints<AccountApi, AccountServices>({
   'settings/preview-link': {
     input: linkCodeInput,
     policy: allowAll,
-    run: ({ code }, context) => previewLink(code, context),
+    run: ({ code }, context) => tryLinkCode(code, context),
   },
   'settings/link': {
     input: linkCodeInput,

@@ -1,11 +1,12 @@
+/** `/settings home`, with which an admin chooses where the bot replies publicly. */
+
 import * as z from 'zod';
 import { adminsOnlyPolicy } from '../../../../bot/access.ts';
 import { defineSubcommand, UserError } from '../../../../bot/command.ts';
-import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
 import { HOME_CHANNEL_TOPIC } from '../../../../bot/publishing.ts';
-import { buttons, formatChannelTag, privateReply, type Reply, text } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import type { AccountContext, AccountServices } from '../../services.ts';
+import type { AccountServices } from '../../services.ts';
+import { buildHomeChannelReply, findPostingProblem } from '../../views/settings.ts';
 
 const input = z
   .object({
@@ -32,34 +33,6 @@ export const homeChannelSubcommand = defineSubcommand<AccountServices, typeof in
       await store.workspaces.setHomeChannel(channelRef, home);
       await cluster?.publish(HOME_CHANNEL_TOPIC, null);
     }
-    return describeHomeChannel(context);
+    return buildHomeChannelReply(context);
   },
 });
-
-const findPostingProblem = (
-  channel: string,
-  { messenger, channelRef: { platform, workspaceId } }: AccountContext,
-) =>
-  messenger(platform)
-    ?.checkCanPost({ platform, workspaceId, channel })
-    .catch(() => undefined);
-
-async function describeHomeChannel(context: AccountContext): Promise<Reply> {
-  const { store, channelRef } = context;
-  await store.workspaces.loadHomeChannels(channelRef);
-  const home = store.workspaces.getCachedHomeChannel(channelRef);
-  const changeButton = buttons(createSubcommandButton('/settings home', 'Change'));
-  if (home === undefined)
-    return privateReply(
-      text('There is no home channel, so I reply publicly in every channel.'),
-      changeButton,
-    );
-  const problem = await findPostingProblem(home, context);
-  return privateReply(
-    text(
-      `My home channel is ${formatChannelTag(home)}. Outside it and its threads, my replies are private and have a Share button. Interviews and scheduled posts stay public wherever they are started.`,
-    ),
-    ...(problem === undefined ? [] : [text(`**I can’t reach it.** ${problem}`)]),
-    changeButton,
-  );
-}

@@ -1,90 +1,36 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
-import { assertSenderCan } from '../../../../bot/assistant-policy.ts';
-import type { Command } from '../../../../bot/command.ts';
 import {
   allowAll,
+  type Command,
   defineCommandGroup,
   defineSubcommand,
   getFormFieldValue,
 } from '../../../../bot/command.ts';
-import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
-import { getLearnerTimezone } from '../../../../bot/learner-days.ts';
-import { canOpenInBrowser, crossFeatureActions } from '../../../../bot/links.ts';
-import {
-  buildTimezonePrompt,
-  parseTimezoneOrThrow,
-  setLearnerTimezone,
-} from '../../../../bot/timezone-prompt.ts';
-import { isAssistantId } from '../../../../chat/assistant-tokens.ts';
-import { escapeDisplayName } from '../../../../chat/display-names.ts';
-import { isGuestId } from '../../../../chat/guest-sessions.ts';
-import {
-  type Button,
-  buttons,
-  footnote,
-  heading,
-  type MessageBlock,
-  privateReply,
-  type Reply,
-  text,
-} from '../../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import type { Learner } from '../../../../infra/db/index.ts';
-import { datePreferences } from '../../../../infra/db/preferences.ts';
-import {
-  type CityTimeZone,
-  findCityTimeZones,
-  getLocalMinuteOfDay,
-  listTimeZoneCompletions,
-  resolveTimeZone,
-} from '../../../../lib/time/index.ts';
-import {
-  ALL_DAYS_OF_WEEK,
-  formatLongDate,
-  formatTimeOfDay,
-  formatWeekdays,
-  WEEKDAY_NAMES,
-} from '../../../../lib/time/parse-and-format.ts';
-import {
-  beginSavingPersonalSchedule,
-  type DailySchedule,
-  describeReminder,
-  movePersonalScheduleToZone,
-  type PersonalScheduleKind,
-  refreshThreadAnswers,
-  stopPersonalSchedule,
-} from '../../../daily/index.ts';
+import { privateReply, type Reply, text } from '../../../../chat/index.ts';
+import { listTimeZoneCompletions } from '../../../../lib/time/index.ts';
 import { interviewPreferences } from '../../../interview/index.ts';
-import { parseInterviewDate, saveStudyGoal } from '../../../plan/index.ts';
-import { countDaysUntil } from '../../../practice/index.ts';
 import { settingsActions } from '../../actions.ts';
+import { createAssistantToken } from '../../flows/assistant-tokens.ts';
+import { issueSignInLink } from '../../flows/guest-sessions.ts';
+import { askToConfirmLink, createLinkCode, mergeAccounts } from '../../flows/link.ts';
+import { applySettingsChanges } from '../../flows/settings.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';
-import { issueAssistantToken, revokeAssistantToken, showAssistantToken } from './assistant.ts';
-import { issueSignInLink, signOutOfAllBrowsers } from './browser.ts';
-import { accountEndpoints } from './endpoints.ts';
-import { buildEditSettingsActionId, buildSettingsForm, parseSettingsForm } from './form.ts';
-import { homeChannelSubcommand } from './home.ts';
+import { buildNewTokenReply, buildTokenStatusReply, canShowTokenInChat } from '../../views/credentials.ts';
+import { ACCOUNT_LINK_CODE_FORM, buildLinkCodeReply, buildLinkedReply } from '../../views/link.ts';
+import { buildPartnerRequestsReply, buildSettingsReply } from '../../views/settings.ts';
 import {
-  ACCOUNT_LINK_CODE_FORM,
-  askToConfirmLink,
-  issueAccountLinkCode,
-  redeemAccountLinkCode,
-} from './link.ts';
-import {
-  type LearnerSettingsInput,
-  OFF_KEYWORD_PATTERN,
-  parseScheduleTime,
-  parseWeekdaySubset,
-  type ScheduleTimeSetting,
-} from './parse-settings.ts';
-import {
-  describeStudyRoutine,
-  parseStudyRoutineChange,
+  buildSettingsForm,
+  parseSettingsForm,
   parseStudyRoutineForm,
+  ROUTINE_FIELDS,
   STUDY_ROUTINE_FORM,
-  studyRoutineInputSchemas,
-} from './routine.ts';
+} from '../../views/settings-forms.ts';
+import { accountEndpoints } from './endpoints.ts';
+import { homeChannelSubcommand } from './home.ts';
+
+const createRoutineOption = (name: keyof typeof ROUTINE_FIELDS) =>
+  z.string().optional().describe(ROUTINE_FIELDS[name].join('. ')).meta({ takesFollowingWords: true });
 
 /** The `/settings` command, which changes personal settings and links accounts across platforms. */
 const settingsCommand: Command<AccountServices> = defineCommandGroup({
@@ -129,7 +75,10 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
           .optional()
           .describe('Time of your personal daily question, such as 09:00 or mon-fri 09:00, or “off”')
           .meta({ takesFollowingWords: true }),
-        ...studyRoutineInputSchemas,
+        ends: createRoutineOption('ends'),
+        rest: createRoutineOption('rest'),
+        holidays: createRoutineOption('holidays'),
+        limit: createRoutineOption('limit'),
       }),
       run: (changes, context) => applySettingsChanges(changes, context),
     }),
@@ -155,7 +104,7 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: (_input, context) => showAssistantToken(context),
+      run: (_input, context) => buildTokenStatusReply(context),
     }),
     home: homeChannelSubcommand,
   },
@@ -167,12 +116,16 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
     return option === 'timezone' ? listTimeZoneCompletions(input) : [];
   },
   actions: bindActionHandlers(settingsActions, {
-    show: { policy: allowAll, ackMode: 'update', run: (_interaction, context) => showSettings(context) },
+    show: {
+      policy: allowAll,
+      ackMode: 'update',
+      run: (_interaction, context) => buildSettingsReply(context),
+    },
     edit: {
       policy: allowAll,
       ackMode: 'form',
       form: ({ args }) => buildSettingsForm(args),
-      run: (_interaction, context) => showSettings(context),
+      run: (_interaction, context) => buildSettingsReply(context),
     },
     save: {
       policy: allowAll,
@@ -183,7 +136,7 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'form',
       form: () => STUDY_ROUTINE_FORM,
-      run: (_interaction, context) => showSettings(context),
+      run: (_interaction, context) => buildSettingsReply(context),
     },
     paced: {
       policy: allowAll,
@@ -195,7 +148,7 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
       ackMode: 'update',
       async run(_interaction, context) {
         await context.store.questionReports.restore(context.learner.id);
-        return showSettings(context, ['Your hidden questions have been restored.']);
+        return buildSettingsReply(context, ['Your hidden questions have been restored.']);
       },
     },
     public: {
@@ -206,7 +159,14 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
     'partner-requests': {
       policy: allowAll,
       ackMode: 'private',
-      run: ({ args }, context) => setPartnerRequests(args.state === 'on', context),
+      async run({ args }, { store, learner }) {
+        const isOn = args.state === 'on';
+        await store.learners.updatePreferences(
+          learner.id,
+          interviewPreferences.change({ declinesPartnerRequests: isOn ? null : true }),
+        );
+        return buildPartnerRequestsReply(isOn);
+      },
     },
     /** Handles a select of time zones, labeled by local time or by city. */
     hour: {
@@ -227,17 +187,30 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
     signout: {
       policy: allowAll,
       ackMode: 'private',
-      run: (_interaction, context) => signOutOfAllBrowsers(context),
+      async run(_interaction, { store, learner }) {
+        await store.guestSessions.deleteByLearner(learner.id);
+        return privateReply(
+          text(
+            'Every browser that you signed in with a link is signed out, and your unused link no longer works.',
+          ),
+        );
+      },
     },
     token: {
       policy: allowAll,
       ackMode: 'private',
-      run: (_interaction, context) => issueAssistantToken(context),
+      run: async (_interaction, context) =>
+        canShowTokenInChat(context)
+          ? buildNewTokenReply(await createAssistantToken(context))
+          : buildTokenStatusReply(context),
     },
     revoke: {
       policy: allowAll,
       ackMode: 'private',
-      run: (_interaction, context) => revokeAssistantToken(context),
+      async run(_interaction, { store, learner }) {
+        await store.assistantTokens.deleteByLearner(learner.id);
+        return privateReply(text('Your token no longer works. The progress that you made with it is kept.'));
+      },
     },
     code: {
       policy: allowAll,
@@ -254,173 +227,12 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
       policy: allowAll,
       ackMode: 'update',
       requiresConfirmation: true,
-      run: ({ args }, context) => redeemAccountLinkCode(args.code, context),
+      run: async ({ args }, context) => buildLinkedReply(await mergeAccounts(args.code, context), context),
     },
   }),
 });
 
 export default settingsCommand;
 
-/**
- * Validates every change before applying any, so that a request is never applied in part.
- * @throws UserError if a value is invalid, or the sender may not change it.
- */
-async function applySettingsChanges(changes: LearnerSettingsInput, context: AccountContext): Promise<Reply> {
-  const { store, learner, now } = context;
-  if (changes.public !== undefined) assertSenderCan('change-privacy', context);
-  const cities = changes.timezone === undefined ? [] : findCityTimeZones(changes.timezone);
-  if (changes.timezone !== undefined && cities.length > 1 && resolveTimeZone(changes.timezone) === undefined)
-    return buildCityPicker(changes.timezone, cities);
-  const zone = changes.timezone === undefined ? undefined : parseTimezoneOrThrow(changes.timezone);
-  const remind = changes.remind === undefined ? undefined : parseScheduleTime(changes.remind);
-  const daily = changes.daily === undefined ? undefined : parseScheduleTime(changes.daily);
-  const easyDays = changes.easy === undefined ? undefined : parseWeekdaySubset(changes.easy, 'an easy day');
-  const timezone = zone ?? learner.timezone;
-  const interview = changes.interview?.trim();
-  const interviewDate =
-    !interview || OFF_KEYWORD_PATTERN.test(interview)
-      ? null
-      : parseInterviewDate(interview, { ...learner, timezone }, now());
-  const routineChanges = parseStudyRoutineChange(changes, { ...learner, timezone }, now());
-  if (Object.values(changes).every((requested) => requested === undefined)) return showSettings(context);
-
-  const zonedContext = { ...context, learner: { ...learner, timezone } };
-  const saveReminder = await prepareScheduleChange('reminder', remind, zone, zonedContext);
-  const saveDaily = await prepareScheduleChange('personal', daily, zone, zonedContext);
-  const answerMessageIds =
-    changes.public === false ? await store.discussions.listThreadMessageIds([learner.id]) : [];
-  const notes = await store.transaction(async () => {
-    if (zone !== undefined) await setLearnerTimezone(learner, zone, store);
-    if (interview !== undefined)
-      await saveStudyGoal({ ...learner, timezone }, { interviewDate }, store, now());
-    if (easyDays !== undefined) await store.learners.setStudyPlan(learner.id, { easyDays });
-    if (routineChanges.length > 0) await store.learners.updatePreferences(learner.id, ...routineChanges);
-    if (changes.public !== undefined) await store.learners.setHidden(learner.id, !changes.public);
-    return [await saveReminder(), await saveDaily()].filter((result) => typeof result === 'string');
-  });
-  const warning = await refreshThreadAnswers(answerMessageIds, context);
-  const updatedLearner = (await store.learners.get(learner.id)) ?? learner;
-  return showSettings({ ...context, learner: updatedLearner }, warning ? [...notes, warning] : notes);
-}
-
-/** Returns a function that saves the change, or resolves with a string that says why it was refused. */
-async function prepareScheduleChange(
-  kind: PersonalScheduleKind,
-  requested: ScheduleTimeSetting | undefined,
-  zone: string | undefined,
-  context: AccountContext,
-): Promise<() => Promise<unknown>> {
-  const { learner, user, channelRef } = context;
-  if (requested === 'off') return () => stopPersonalSchedule(kind, learner, context);
-  if (requested === undefined)
-    return async () => (zone === undefined ? undefined : movePersonalScheduleToZone(kind, zone, context));
-  return beginSavingPersonalSchedule(
-    kind,
-    { ...requested, timezone: zone },
-    { learner, user, channelRef },
-    context,
-  );
-}
-
-const ASK_AGAIN_BUTTON: Button = {
-  action: settingsActions['partner-requests'].id({ state: 'on' }),
-  label: 'Ask me to be a partner',
-};
-
-async function setPartnerRequests(isOn: boolean, { store, learner }: AccountContext): Promise<Reply> {
-  await store.learners.updatePreferences(
-    learner.id,
-    interviewPreferences.change({ declinesPartnerRequests: isOn ? null : true }),
-  );
-  return isOn
-    ? privateReply(text('I may ask you when someone wants an interview partner, at most once a week.'))
-    : privateReply(
-        text('I won’t ask you to be an interview partner again. You can change that here or in `/settings`.'),
-        buttons(ASK_AGAIN_BUTTON),
-      );
-}
-
-async function showSettings(context: AccountContext, notes: readonly string[] = []): Promise<Reply> {
-  const { store, learner, now } = context;
-  const [reminder, personal, allIdentities, setAside] = await Promise.all([
-    store.schedules.findByOwner(learner.id, 'reminder'),
-    store.schedules.findByOwner(learner.id, 'personal'),
-    store.learners.listIdentities(learner.id),
-    store.questionReports.listSetAside(learner.id),
-  ]);
-  const { dayEndMinute, group } = datePreferences.of(learner);
-  const { declinesPartnerRequests } = interviewPreferences.of(learner);
-  const identities = allIdentities.filter(({ userId }) => !isGuestId(userId) && !isAssistantId(userId));
-  const platformNames = identities.map((i) => PLATFORM_TRAITS[i.platform].name);
-  const lines = [
-    learner.timezone === undefined
-      ? `Time zone: **${getLearnerTimezone(learner)}** (${group ? 'your group’s, ' : ''}until you choose one below)`
-      : `Time zone: **${learner.timezone}** (currently ${formatTimeOfDay(getLocalMinuteOfDay(learner.timezone, now()))}). Your day ends at ${dayEndMinute ? `**${formatTimeOfDay(dayEndMinute)}**` : 'midnight'}.`,
-    `Daily reminder: **${formatScheduleTime(reminder)}**`,
-    `Personal daily question: **${formatScheduleTime(personal)}**`,
-    `Visible on leaderboards: **${learner.hidden ? 'no' : 'yes'}**${learner.hidden ? '. Your shared answers are hidden too.' : ''}\nMember number: **#${learner.id}** (shown if another member has a similar name)`,
-    ...(declinesPartnerRequests ? ['Requests to be an interview partner: **off**'] : []),
-    `Interview date: **${learner.interviewDate === undefined ? 'not set' : formatLongDate(learner.interviewDate)}**${formatInterviewNote(learner, now())}`,
-    `Easy days: **${learner.easyDays === undefined ? 'none' : learner.easyDays.map((d) => WEEKDAY_NAMES[d - 1]).join(', ')}**`,
-    ...describeStudyRoutine(learner, now()),
-    `Linked platforms: **${[...new Set(platformNames)].join(', ')}**${identities.length > 1 ? ` (${identities.length} accounts share your progress)` : ''}`,
-  ];
-  const blocks: MessageBlock[] = [heading('Your settings'), text(lines.join('\n'))];
-  if (reminder?.nextDueAt !== undefined) blocks.push(footnote(describeReminder(reminder, learner, now())));
-  for (const note of notes) blocks.push(text(`**${note}**`));
-  if (learner.timezone === undefined) blocks.push(...buildTimezonePrompt(learner, now()));
-  const actionButtons: Button[] = [
-    { action: buildEditSettingsActionId(learner, reminder, personal), label: 'Edit', style: 'primary' },
-    { action: settingsActions.pace.id(), label: 'Study schedule' },
-    learner.hidden
-      ? { action: settingsActions.public.id({ state: 'on' }), label: 'Show on leaderboards' }
-      : { action: settingsActions.public.id({ state: 'off' }), label: 'Hide from leaderboards' },
-    { action: settingsActions.link.id(), label: 'Link account' },
-    ...(setAside.size > 0
-      ? [{ action: settingsActions.back.id(), label: `Restore ${setAside.size} hidden` }]
-      : []),
-  ];
-  blocks.push(
-    buttons(...actionButtons),
-    buttons(
-      { action: crossFeatureActions.plan.today.id(), label: 'Study plan' },
-      ...(canOpenInBrowser(context) ? [createSubcommandButton('/settings browser', 'Open in browser')] : []),
-      ...(context.assistantTokens ? [createSubcommandButton('/settings assistant', 'AI assistant')] : []),
-      ...(declinesPartnerRequests ? [ASK_AGAIN_BUTTON] : []),
-    ),
-    footnote('Use `/privacy export` to download your data or `/privacy erase` to delete it.'),
-  );
-  return privateReply(...blocks);
-}
-
-function formatInterviewNote(learner: Learner, now: number): string {
-  if (learner.interviewDate === undefined) return '';
-  const daysLeft = countDaysUntil(learner, learner.interviewDate, now);
-  if (daysLeft > 0) return ' (see `/plan` for your study plan)';
-  return daysLeft === 0 ? '. Good luck today!' : ' (this date has passed)';
-}
-
-const formatScheduleTime = (existing: DailySchedule | undefined): string =>
-  existing?.nextDueAt === undefined
-    ? 'off'
-    : `${formatWeekdayPrefix(existing.weekdays)}${formatTimeOfDay(existing.minuteOfDay)} (${existing.timezone})${existing.lastError === undefined ? '' : `. The last message failed: ${existing.lastError}`}`;
-
-const formatWeekdayPrefix = (weekdays: readonly number[]): string =>
-  weekdays.length === ALL_DAYS_OF_WEEK.length ? '' : `${formatWeekdays(weekdays)} at `;
-
-/** Asks the user to choose among several cities with the same name. */
-const buildCityPicker = (input: string, cities: readonly CityTimeZone[]): Reply =>
-  privateReply(
-    text(
-      `More than one city is named ${escapeDisplayName(input.trim().slice(0, 40))}. Which one do you mean?`,
-    ),
-    {
-      kind: 'select',
-      action: settingsActions.hour.id(),
-      placeholder: 'Select your city',
-      options: cities
-        .slice(0, 25)
-        .map(({ timezone, cityName }) => ({ value: timezone, label: cityName.slice(0, 75) })),
-    },
-    footnote('Your settings haven’t changed yet.'),
-  );
+const issueAccountLinkCode = async (context: AccountContext): Promise<Reply> =>
+  buildLinkCodeReply(await createLinkCode(context));

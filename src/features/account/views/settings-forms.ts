@@ -1,16 +1,14 @@
-/**
- * The settings form. It opens with the current values, and only the fields that the user edits count as
- * changes.
- */
-import { type ActionInteraction, getFormFieldValue } from '../../../../bot/command.ts';
-import { getLearnerTimezone } from '../../../../bot/learner-days.ts';
-import type { Form } from '../../../../chat/index.ts';
-import type { Learner } from '../../../../infra/db/index.ts';
-import { formatTimeOfDay, WEEKDAY_NAMES } from '../../../../lib/time/parse-and-format.ts';
-import type { DailySchedule } from '../../../daily/index.ts';
-import type { SettingsFormArgs } from '../../actions.ts';
-import { settingsActions } from '../../actions.ts';
-import type { LearnerSettingsInput } from './parse-settings.ts';
+/** The forms for the settings and for the study schedule. In both, only the fields that the user edits count as changes. */
+
+import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
+import { getLearnerTimezone } from '../../../bot/learner-days.ts';
+import type { Form } from '../../../chat/index.ts';
+import type { Learner } from '../../../infra/db/index.ts';
+import { formatTimeOfDay, WEEKDAY_NAMES } from '../../../lib/time/parse-and-format.ts';
+import type { DailySchedule } from '../../daily/index.ts';
+import { DAILY_REVIEW_LIMITS } from '../../practice/index.ts';
+import { type SettingsFormArgs, settingsActions } from '../actions.ts';
+import type { LearnerSettingsInput } from '../rules/settings.ts';
 
 /**
  * Returns the id of the button that opens the form, such as `settings:edit:<zone>:0830:0900:2027-03-14:67`.
@@ -120,3 +118,33 @@ function getInitialFormValues({
     easy: [...easyDays].join(' ') || 'off',
   };
 }
+
+export const ROUTINE_FIELDS = {
+  ends: ['End of your study day', 'For example, 03:00, or “off” for midnight'],
+  rest: ['Rest days (won’t break your streak)', 'For example, “sat sun”, or “off”'],
+  holidays: ['Holidays (won’t break your streak)', 'For example, 2027-08-01..2027-08-14 or 12-25, or “off”'],
+  limit: ['Daily review limit', `Enter 1 to ${DAILY_REVIEW_LIMITS.max}, or “default”`],
+} as const;
+
+export const STUDY_ROUTINE_FORM: Form = {
+  action: settingsActions.paced.id(),
+  title: 'Study schedule',
+  about: 'Leave a field blank to keep its current value.',
+  submit: 'Save',
+  fields: Object.entries(ROUTINE_FIELDS).map(([name, [label, hint]]) => ({
+    kind: 'line',
+    name,
+    label,
+    hint,
+    required: false,
+    maxLength: 300,
+  })),
+};
+
+export const parseStudyRoutineForm = (interaction: ActionInteraction): LearnerSettingsInput =>
+  Object.fromEntries(
+    Object.keys(ROUTINE_FIELDS).map((name) => [
+      name,
+      getFormFieldValue(interaction, name).trim() || undefined,
+    ]),
+  );

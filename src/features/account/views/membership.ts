@@ -1,6 +1,8 @@
+/** Asks a platform whether the holder of a token or a session is still a member. */
+
 import { HOUR_MS } from '@quorum/util';
-import type { ChannelRef } from '../../chat/index.ts';
-import type { AccountServices } from './services.ts';
+import type { ChannelRef } from '../../../chat/index.ts';
+import type { AccountViewContext } from '../services.ts';
 
 export const MEMBERSHIP_CHECK_INTERVAL_MS = HOUR_MS;
 
@@ -10,7 +12,7 @@ export const MEMBERSHIP_CHECK_INTERVAL_MS = HOUR_MS;
  */
 export async function hasLeftWorkspace(
   { chatUserId, channelRef }: { readonly chatUserId: string; readonly channelRef: ChannelRef },
-  messenger: AccountServices['messenger'],
+  messenger: AccountViewContext['messenger'],
 ): Promise<boolean> {
   const { platform, workspaceId, channel, isBotAbsent } = channelRef;
   // A direct message on Discord belongs to no server, and the bot can't see the members of one that it isn't in.

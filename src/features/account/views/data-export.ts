@@ -4,13 +4,13 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { getLearnerTimezone } from '../../bot/learner-days.ts';
-import { formatUtcDateTime, type MessageBlock } from '../../chat/index.ts';
-import type { QuestionBank } from '../../content/questions/index.ts';
-import type { Learner } from '../../infra/db/index.ts';
-import { formatAnkiExport } from '../practice/index.ts';
-import type { AccountServices } from './services.ts';
-import { listWebUserIds } from './web-users.ts';
+import { getLearnerTimezone } from '../../../bot/learner-days.ts';
+import { formatUtcDateTime, type MessageBlock } from '../../../chat/index.ts';
+import type { QuestionBank } from '../../../content/questions/index.ts';
+import type { Learner } from '../../../infra/db/index.ts';
+import { formatAnkiExport } from '../../practice/index.ts';
+import type { AccountViewStore } from '../services.ts';
+import { listWebUserIds } from '../store/privacy.ts';
 
 type FileBlock = Extract<MessageBlock, { kind: 'file' }>;
 
@@ -70,7 +70,7 @@ export async function createDataExportFileBlock(name: string, data: object): Pro
 
 export async function buildDataExport(
   learner: Learner,
-  store: AccountServices['store'],
+  store: AccountViewStore,
   bank: QuestionBank,
   now: number,
 ): Promise<DataExport> {

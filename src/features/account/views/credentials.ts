@@ -1,7 +1,6 @@
-/** `/settings assistant`, which creates and revokes the token that connects an AI assistant. */
-import { assertFullAccountAccess } from '../../../../bot/access.ts';
-import { UserError } from '../../../../bot/command.ts';
-import { listClientSetups } from '../../../../chat/assistant-tokens.ts';
+/** The messages of `/settings assistant` and `/settings browser`, which hand out tokens and sign-in links. */
+
+import { listClientSetups } from '../../../chat/assistant-tokens.ts';
 import {
   type Button,
   buttons,
@@ -11,28 +10,21 @@ import {
   privateReply,
   type Reply,
   text,
-} from '../../../../chat/index.ts';
-import { matchesLoopbackHost } from '../../../../lib/loopback.ts';
-import { settingsActions } from '../../actions.ts';
-import type { AccountContext } from '../../services.ts';
+} from '../../../chat/index.ts';
+import { matchesLoopbackHost } from '../../../lib/loopback.ts';
+import { settingsActions } from '../actions.ts';
+import { LINK_LIFETIME_MINUTES, SESSION_LIFETIME_DAYS } from '../rules/credentials.ts';
+import type { AccountViewContext } from '../services.ts';
 
 const REVOKE_BUTTON: Button = { action: settingsActions.revoke.id(), label: 'Revoke token' };
 const WEB_APP_HINT =
   'To create a token, select your name at the top of the web app, and then **Connect an assistant**.';
 
 /** The web app stores its chat messages, and an assistant must not be handed a credential. */
-const canShowTokenInChat = ({ user }: AccountContext) =>
+export const canShowTokenInChat = ({ user }: AccountViewContext): boolean =>
   user.platform === 'discord' || user.platform === 'slack';
 
-/** @throws UserError for a guest or an assistant, and in a process that has no web server. */
-export async function createAssistantToken(context: AccountContext): Promise<{ token: string; url: string }> {
-  const { assistantTokens, learner, user, channelRef } = context;
-  assertFullAccountAccess(context);
-  if (!assistantTokens) throw new UserError('Tokens need a running server. Start one with `quorum start`.');
-  return { token: await assistantTokens.create(learner.id, user, channelRef), url: assistantTokens.url };
-}
-
-export async function showAssistantToken(context: AccountContext): Promise<Reply> {
+export async function buildTokenStatusReply(context: AccountViewContext): Promise<Reply> {
   const existing = await context.store.assistantTokens.findByLearner(context.learner.id);
   const revokeButtons = existing ? [REVOKE_BUTTON] : [];
   const status = text(
@@ -47,9 +39,7 @@ export async function showAssistantToken(context: AccountContext): Promise<Reply
   );
 }
 
-export async function issueAssistantToken(context: AccountContext): Promise<Reply> {
-  if (!canShowTokenInChat(context)) return showAssistantToken(context);
-  const { token, url } = await createAssistantToken(context);
+export function buildNewTokenReply({ token, url }: { readonly token: string; readonly url: string }): Reply {
   return privateReply(
     text(
       'Copy the setup for your assistant now, because I can’t show this token again. Anyone who has it can read and add to your work, so don’t share it.',
@@ -69,7 +59,24 @@ export async function issueAssistantToken(context: AccountContext): Promise<Repl
   );
 }
 
-export async function revokeAssistantToken({ store, learner }: AccountContext): Promise<Reply> {
-  await store.assistantTokens.deleteByLearner(learner.id);
-  return privateReply(text('Your token no longer works. The progress that you made with it is kept.'));
+const SIGN_OUT_BUTTON: Button = { action: settingsActions.signout.id(), label: 'Sign out of all browsers' };
+
+export const buildNoSignInReply = (): Reply =>
+  privateReply(
+    text(
+      'Sign-in links aren’t set up here. The person who runs Quorum can turn them on by setting `PUBLIC_URL` and `WEB_TOKEN`. If you can already reach the web app, **Link account** in `/settings` connects it to this account.',
+    ),
+  );
+
+export const buildChatOnlySignInReply = (): Reply =>
+  privateReply(text('You can get a sign-in link only in Discord or Slack.'), buttons(SIGN_OUT_BUTTON));
+
+export function buildSignInLinkReply(url: string): Reply {
+  return privateReply(
+    text(`**[Open Quorum in your browser](${url})**`),
+    footnote(
+      `This link signs you in for ${SESSION_LIFETIME_DAYS} days, so don’t share it. It works once, within ${LINK_LIFETIME_MINUTES} minutes, and replaces any earlier link.`,
+    ),
+    buttons(SIGN_OUT_BUTTON),
+  );
 }

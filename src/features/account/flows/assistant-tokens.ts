@@ -1,8 +1,10 @@
 /** Implements the tokens that `src/chat/assistant-tokens.ts` describes. */
 import { createHmac, randomBytes } from 'node:crypto';
-import { type AssistantTokens, isAssistantId, MCP_PATH } from '../../chat/assistant-tokens.ts';
-import { hasLeftWorkspace, MEMBERSHIP_CHECK_INTERVAL_MS } from './membership.ts';
-import type { AccountServices } from './services.ts';
+import { assertFullAccountAccess } from '../../../bot/access.ts';
+import { UserError } from '../../../bot/command.ts';
+import { type AssistantTokens, isAssistantId, MCP_PATH } from '../../../chat/assistant-tokens.ts';
+import type { AccountContext, AccountServices } from '../services.ts';
+import { hasLeftWorkspace, MEMBERSHIP_CHECK_INTERVAL_MS } from '../views/membership.ts';
 
 /** @param webApp The web app's address and the value of `WEB_TOKEN`. */
 export function createAssistantTokens(
@@ -34,7 +36,7 @@ export function createAssistantTokens(
       });
       return token;
     },
-    async findAssistant(token) {
+    async authenticateOrRevoke(token) {
       const row = await store.assistantTokens.find(hashToken(token));
       if (!row || (await allowlist?.isExcluded(row.chatUserId, row.channelRef))) return undefined;
       if (now() - row.checkedAt >= MEMBERSHIP_CHECK_INTERVAL_MS) {
@@ -47,4 +49,12 @@ export function createAssistantTokens(
       return { id: row.assistantId, name: row.name };
     },
   };
+}
+
+/** @throws UserError for a guest or an assistant, and in a process that has no web server. */
+export async function createAssistantToken(context: AccountContext): Promise<{ token: string; url: string }> {
+  const { assistantTokens, learner, user, channelRef } = context;
+  assertFullAccountAccess(context);
+  if (!assistantTokens) throw new UserError('Tokens need a running server. Start one with `quorum start`.');
+  return { token: await assistantTokens.create(learner.id, user, channelRef), url: assistantTokens.url };
 }

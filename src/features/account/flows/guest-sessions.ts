@@ -1,14 +1,16 @@
 /** Implements the sign-in links and guest sessions that `src/chat/guest-sessions.ts` describes. */
+
 import { createHmac, randomBytes } from 'node:crypto';
 import { DAY_MS, MINUTE_MS } from '@quorum/util';
-import { type GuestSessions, isGuestId, SIGN_IN_PAGE } from '../../chat/guest-sessions.ts';
-import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
-import { hasLeftWorkspace, MEMBERSHIP_CHECK_INTERVAL_MS } from './membership.ts';
-import type { AccountServices } from './services.ts';
-import type { GuestSessionRow } from './store/guest-sessions.ts';
-
-export const LINK_LIFETIME_MINUTES = 5;
-export const SESSION_LIFETIME_DAYS = 7;
+import { canOpenInBrowser } from '../../../bot/links.ts';
+import { type GuestSessions, isGuestId, SIGN_IN_PAGE } from '../../../chat/guest-sessions.ts';
+import type { Reply } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { LINK_LIFETIME_MINUTES, SESSION_LIFETIME_DAYS } from '../rules/credentials.ts';
+import type { AccountContext, AccountServices } from '../services.ts';
+import type { GuestSessionRow } from '../store/guest-sessions.ts';
+import { buildChatOnlySignInReply, buildNoSignInReply, buildSignInLinkReply } from '../views/credentials.ts';
+import { hasLeftWorkspace, MEMBERSHIP_CHECK_INTERVAL_MS } from '../views/membership.ts';
 
 /** Hexadecimal needs no escaping in any platform's Markdown. */
 const createToken = () => randomBytes(32).toString('hex');
@@ -80,7 +82,7 @@ export function createGuestSessions(
       });
       return isRedeemed ? { sessionToken, path: link.path } : undefined;
     },
-    async findGuest(sessionToken) {
+    async authenticateOrRevoke(sessionToken) {
       const session = await findRow('session', sessionToken);
       if (!session?.guestId) return undefined;
       if (now() - session.checkedAt >= MEMBERSHIP_CHECK_INTERVAL_MS) {
@@ -91,4 +93,12 @@ export function createGuestSessions(
     },
     endSession: (sessionToken) => store.guestSessions.delete(hashToken('session', sessionToken)),
   };
+}
+
+/** @param path The page to open, relative to the web app's root. */
+export async function issueSignInLink(path: string, context: AccountContext): Promise<Reply> {
+  const { guestSessions, learner, user, channelRef } = context;
+  if (!guestSessions) return buildNoSignInReply();
+  if (!canOpenInBrowser(context)) return buildChatOnlySignInReply();
+  return buildSignInLinkReply(await guestSessions.createLink(learner.id, user, channelRef, path));
 }
