@@ -1,6 +1,13 @@
 import { and, eq, gt, lte } from 'drizzle-orm';
 import { defineLearnerForeignKey, defineLearnerPrimaryKey } from '../../../infra/db/repositories/learners.ts';
-import { acquireNamedLock, type Database, defineTables, fetchFirstRow, hasRows, type Transaction } from '../../../infra/db/sql/index.ts';
+import {
+  acquireNamedLock,
+  type Database,
+  defineTables,
+  fetchFirstRow,
+  hasRows,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
 import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
 import type { ReplayedCardHistory, Review } from '../../practice/rules/answer-log.ts';
 import type { LinkCodeRejection } from '../rules/credentials.ts';

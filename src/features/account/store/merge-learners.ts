@@ -1,7 +1,19 @@
 import { and, eq, getTableColumns, inArray, ne, sql } from 'drizzle-orm';
 import type { PgTable } from 'drizzle-orm/pg-core';
-import { type LearnerRow, learnerTables, selectLearner, updateLearner } from '../../../infra/db/repositories/learners.ts';
-import { fetchFirstRow, listUniqueKeys, lockRowsForDelete, pipelineQueries, type TableGroup, type Transaction } from '../../../infra/db/sql/index.ts';
+import {
+  type LearnerRow,
+  learnerTables,
+  selectLearner,
+  updateLearner,
+} from '../../../infra/db/repositories/learners.ts';
+import {
+  fetchFirstRow,
+  listUniqueKeys,
+  lockRowsForDelete,
+  pipelineQueries,
+  type TableGroup,
+  type Transaction,
+} from '../../../infra/db/sql/index.ts';
 import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
@@ -9,9 +21,9 @@ import { interviewPreferences } from '../../interview/rules/preferences.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
 import { mergeWithinLimits, reducePoints } from '../../leaderboard/store/merge.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
+import type { ReplayedCardHistory, Review } from '../../practice/rules/answer-log.ts';
 import { rebuildDailyActivity } from '../../practice/store/activity.ts';
 import { cardTables, deleteCard, saveCards } from '../../practice/store/cards.ts';
-import type { ReplayedCardHistory, Review } from '../../practice/rules/answer-log.ts';
 import { rowToReview } from '../../practice/store/reviews.ts';
 import { preparePuzzlePlayMerge } from '../../puzzles/store/plays.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
