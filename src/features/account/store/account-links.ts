@@ -47,7 +47,7 @@ const LOCK_NAME = 'links';
 export type AccountLinkRepository = ReturnType<typeof createAccountLinkRepository>;
 
 /**
- * @param allTables Every table in the database, so that a merge cannot miss one.
+ * @param mergeRules Its tables are all those in the database, so that a merge cannot miss one.
  * @param flushAnswers Waits for queued answers, which must be in the review log before a merge rewrites it.
  */
 export function createAccountLinkRepository(

@@ -1,4 +1,4 @@
-/** The forms for the settings and for the study schedule. In both, only the fields that the user edits count as changes. */
+/** The forms for the settings and for the study schedule. Only the fields that the user edits count as changes. */
 
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { getLearnerTimezone } from '../../../bot/learner-days.ts';

@@ -2,6 +2,7 @@ import { sql } from 'drizzle-orm';
 import { expect, it, onTestFinished } from 'vitest';
 import { createStore } from '../../../../src/app/store/index.ts';
 import { migrateDatabase } from '../../../../src/app/store/migrate.ts';
+import { mergePreferences } from '../../../../src/app/store/preferences.ts';
 import { allTables } from '../../../../src/app/store/schema.ts';
 import { createAccountLinkRepository } from '../../../../src/features/account/store/account-links.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
@@ -64,7 +65,11 @@ it.for(['sqlite', 'postgres'])(
       ]),
     );
 
-    const links = createAccountLinkRepository(database, tablesWithNotes, async () => {});
+    const links = createAccountLinkRepository(
+      database,
+      { allTables: tablesWithNotes, mergePreferences },
+      async () => {},
+    );
     await links.issueCode(newer, 'AAAA', 1, 0);
     await links.redeemCode(
       older,
