@@ -23,7 +23,7 @@ import type {
 } from '../features/practice/index.ts';
 import type { PuzzleServices } from '../features/puzzles/index.ts';
 import type { SetupServices } from '../features/setup/index.ts';
-import type { SimulateCommandServices } from '../features/simulate/index.ts';
+import type { SimulateServices } from '../features/simulate/index.ts';
 import type { GradingService } from '../grader/index.ts';
 import type { EmbeddingModel } from '../infra/embeddings/index.ts';
 import type { LanguageModel } from '../infra/llm/index.ts';
@@ -46,7 +46,7 @@ export type FeatureServices = AccountServices &
   PracticeServices &
   PuzzleServices &
   SetupServices &
-  SimulateCommandServices;
+  SimulateServices;
 
 /**
  * The services that the composition root creates. The compiler checks them against `FeatureServices` where they are

@@ -4,8 +4,16 @@ import type { Messenger } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { LearnerRepository } from '../../infra/db/index.ts';
 import type { SeasonRepository } from '../season/index.ts';
+import type { GroupDaysOff, PracticeDay } from './rules/streak.ts';
 import type { LeaderboardRepository } from './store/leaderboards.ts';
-import type { StreakSource } from './streak.ts';
+
+/** The repository of answers belongs to `practice`, which builds on this feature, so what is read from it is described here. */
+interface StreakSource {
+  listUngraded(learner: number): Promise<readonly { readonly day: string; readonly at: number }[]>;
+  listGroupDaysOff(learner: number, now: number): Promise<readonly GroupDaysOff[]>;
+  listActiveHours(learner: number): Promise<readonly number[]>;
+  listActivity(learner: number, limit: number): Promise<readonly PracticeDay[]>;
+}
 
 /** The repositories that this feature uses. */
 export interface LeaderboardStore {

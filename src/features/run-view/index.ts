@@ -5,17 +5,15 @@
  * imports the course, whose lessons embed runs.
  *
  * Reading order:
- * 1. `message.ts` builds the messages: an overview, and the steps, full figure and details behind its buttons.
- *    `comparison.ts` builds the message for two runs, and `prediction.ts` decides whether a story asks a question.
- * 2. `checks.ts` and `metrics.ts` report the results, and `fault-picker.ts` offers the faults that can be injected at a given moment.
- * 3. `jobs.ts` declares the simulation and drawing jobs that `worker.ts` runs.
- * 4. `store/` saves a run's configuration under the short id that its buttons carry.
+ * 1. `jobs.ts` declares the simulation and drawing jobs that `worker.ts` runs, and `actions.ts` the buttons under a run.
+ * 2. `store/` keeps a run's configuration under the short ID that its buttons carry.
+ * 3. `views/`: `run.ts` words an overview, and the steps, full figure and details behind its buttons. `comparison.ts` words
+ *    two runs, `results.ts` the checks and metrics, and `fault-picker.ts` the faults that can be injected at a moment.
+ * 4. `flows/runs.ts` simulates a run, saves it and returns one of those views.
  */
 
 export { simulateActions } from './actions.ts';
-export { buildRunChecksReply } from './checks.ts';
-export { buildFullComparisonReply, saveAndCompareRuns } from './comparison.ts';
-export { buildFaultPicker, getSelectedFault, SELECT_MENU_LIMITS } from './fault-picker.ts';
+export { saveAndAnimateRun, saveAndCompareRuns, saveAndShowRun, saveAndShowTakeaway } from './flows/runs.ts';
 export {
   chooseRunsToCompareJob,
   comparisonOverviewJob,
@@ -24,17 +22,17 @@ export {
   runTimelineImageJob,
   simulationSummaryJob,
 } from './jobs.ts';
+export type { RunStore } from './services.ts';
+export type { RunConfigRepository } from './store/runs.ts';
+export { buildFullComparisonReply } from './views/comparison.ts';
+export { buildFaultPicker, getSelectedFault, SELECT_MENU_LIMITS } from './views/fault-picker.ts';
+export { ALL_SIMULATIONS_BUTTON, offerSimulations } from './views/offers.ts';
+export { buildRunChecksReply } from './views/results.ts';
 export {
   buildFullFigureReply,
   buildRunDetailsReply,
   buildRunImageBlock,
   buildRunStepButtons,
+  findStoryPrediction,
   formatRunAltText,
-  saveAndAnimateRun,
-  saveAndShowRun,
-  saveAndShowTakeaway,
-} from './message.ts';
-export { ALL_SIMULATIONS_BUTTON, offerSimulations } from './offers.ts';
-export { findStoryPrediction } from './prediction.ts';
-export type { RunStore } from './services.ts';
-export type { RunConfigRepository } from './store/runs.ts';
+} from './views/run.ts';

@@ -27,6 +27,12 @@ export interface RunOverview extends RenderedRun {
   readonly faultExplanation?: string;
 }
 
+export interface ComparisonOverview {
+  readonly picture: RenderedImage;
+  readonly above: RunSummary;
+  readonly below: RunSummary;
+}
+
 /** Every view of a run costs about the same. A comparison has no key, because either of its runs may be the slow one. */
 function getRunKey({ runConfig, against }: TimelineJobInput): string | undefined {
   return against ? undefined : JSON.stringify(runConfig);
@@ -48,7 +54,7 @@ export const runOverviewJob: WorkerJobDescriptor<
 /** Renders the overviews of two runs as one PNG. Each summary has the headline that its picture shows. */
 export const comparisonOverviewJob: WorkerJobDescriptor<
   Pick<TimelineJobInput, 'runConfig' | 'theme'> & { readonly against: RunConfig },
-  { readonly picture: RenderedImage; readonly above: RunSummary; readonly below: RunSummary }
+  ComparisonOverview
 > = {
   name: 'comparison',
   isBuiltIn: true,

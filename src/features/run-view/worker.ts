@@ -1,8 +1,10 @@
-import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
 import {
   chooseRunsToCompare,
   explainInjectedFaults,
   extendRunPastReaction,
+  type RunConfig,
+  type ScenarioRegistry,
+  type SimulationRun,
   simulate,
   summarizeRun,
 } from '@quorum/sim';

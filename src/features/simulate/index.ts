@@ -1,12 +1,15 @@
 /**
- * `/simulate`, which runs a scenario and shows what happened. The `run-view` feature builds the message.
+ * `/simulate`, which runs a scenario and shows what happened. It is a small example of a feature's shape, in which each
+ * folder imports only from those before it. `run-view` has the table of runs, the buttons' IDs and a run's own message,
+ * because lessons and exercises show runs too.
  *
  * Reading order:
- * 1. `commands/index.ts` is the command and its buttons, and `commands/prediction.ts` starts a story's prediction.
- * 2. `commands/catalog.ts` offers the scenarios and presets, and `commands/comparison-options.ts` lists what a run can be
- *   compared with.
- * 3. `commands/recordings.ts` shows a recording of a real server next to its simulation.
- * 4. `commands/request.ts` reads a request in ordinary words, and `commands/explain.ts` answers a mention about a run.
+ * 1. `rules/` has pure functions. `request.ts` separates a request's words from its options.
+ * 2. `services.ts` says what the other folders may use. A feature with tables of its own has a `store/` here too.
+ * 3. `views/` reads and words, and can't write. Start with `saved-run.ts`, which finds the run that a button is about.
+ * 4. `flows/` writes. `runs.ts` decides which run to simulate and save, and `questions.ts` starts a quiz about one.
+ * 5. `commands/` calls a flow, or a view if there is nothing to write. `index.ts` is the chat command with its buttons, and
+ *    `endpoints.ts` implements `api.ts` for the web app.
  */
 
-export type { SimulateCommandServices } from './services.ts';
+export type { SimulateServices } from './services.ts';

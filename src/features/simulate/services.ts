@@ -1,5 +1,6 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
+import type { ReadOnly } from '../../bot/read-only.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { Platform } from '../../chat/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
@@ -7,7 +8,7 @@ import type { LearningService } from '../practice/index.ts';
 import type { RunStore } from '../run-view/index.ts';
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface SimulateCommandServices {
+export interface SimulateServices {
   readonly store: RunStore;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
@@ -20,5 +21,8 @@ export interface SimulateCommandServices {
   messenger(platform: Platform): Messenger | undefined;
 }
 
-/** What this feature's handlers receive: the request and the services. */
-export type SimulateCommandContext = RequestContext & SimulateCommandServices;
+/** What `commands/` and `flows/` receive: the request and the services. */
+export type SimulateContext = RequestContext & SimulateServices;
+
+/** What `views/` receives: the same, without any method that writes. */
+export type SimulateViewContext = ReadOnly<SimulateContext>;

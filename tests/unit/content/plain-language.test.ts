@@ -4,8 +4,8 @@ import type { AppServices } from '../../../src/app/services.ts';
 import { parseArgumentLine, validateCommandOptions } from '../../../src/bot/argument-parser.ts';
 import type { RequestContext } from '../../../src/bot/command.ts';
 import { runOverviewJob } from '../../../src/features/run-view/jobs.ts';
-import { buildComparisonPicker } from '../../../src/features/simulate/commands/comparison-options.ts';
 import simulate from '../../../src/features/simulate/commands/index.ts';
+import { buildComparisonPicker } from '../../../src/features/simulate/views/comparison-options.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { FakeWorkers } from '../../support/app/workers.ts';
 

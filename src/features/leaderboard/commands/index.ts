@@ -4,18 +4,15 @@ import { allowAll, type Command, defineCommand, defineEndpoints } from '../../..
 import { privateReply, reply, text } from '../../../chat/index.ts';
 import { leaderboardActions, periodSchema } from '../actions.ts';
 import type { LeaderboardApi } from '../api.ts';
+import { POINT_RULES } from '../rules/points.ts';
+import type { LeaderboardServices } from '../services.ts';
 import {
   buildBoardBlocks,
   buildOwnRankBlocks,
-  buildSeasonBoardBlocks,
-  loadBoard,
+  loadWebBoard,
   resolveBoard,
   resolveWeekBoard,
-} from '../boards.ts';
-import { appendNeighbors, loadStreakDays } from '../ranking.ts';
-import { POINT_RULES } from '../rules/points.ts';
-import type { LeaderboardServices } from '../services.ts';
-import { loadMarks } from '../week-board.ts';
+} from '../views/boards.ts';
 
 const leaderboardCommand: Command<LeaderboardServices> = defineCommand({
   name: 'leaderboard',
@@ -44,7 +41,10 @@ const leaderboardCommand: Command<LeaderboardServices> = defineCommand({
     season: {
       policy: allowAll,
       ackMode: 'private',
-      run: async ({ args }, context) => privateReply(...(await buildSeasonBoardBlocks(args.from, context))),
+      async run({ args }, context) {
+        const board = { period: 'season', of: 'all', seasonAt: args.from } as const;
+        return privateReply(...(await buildBoardBlocks(board, context, { isPrivate: true })));
+      },
     },
     rank: {
       policy: allowAll,
@@ -70,25 +70,7 @@ const leaderboardCommand: Command<LeaderboardServices> = defineCommand({
     'leaderboard/rows': {
       input: z.object({ period: periodSchema }),
       policy: allowAll,
-      async run({ period }, context) {
-        const { store, learner, now } = context;
-        const view = await loadBoard({ period, of: 'all' }, context);
-        const { subtitle, hasSeason } = view;
-        const listed = await appendNeighbors(view, context);
-        const { days, rows } = view.week
-          ? await loadMarks(view.board, listed, store)
-          : { days: [], rows: listed };
-        const described = rows.map(async (row) => {
-          const { learner: owner, ...shown } = row;
-          const streakDays = await loadStreakDays(row, now(), store);
-          return {
-            ...shown,
-            ...(streakDays > 1 && { note: `${streakDays}-day streak` }),
-            ...(owner === learner.id && { isViewer: true }),
-          };
-        });
-        return { subtitle, hasSeason, rules: POINT_RULES, days, rows: await Promise.all(described) };
-      },
+      run: ({ period }, context) => loadWebBoard(period, context),
     },
   }),
 });

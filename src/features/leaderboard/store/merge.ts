@@ -1,8 +1,7 @@
 import { and, eq, gt, inArray, isNotNull, isNull, sql } from 'drizzle-orm';
 import type { Transaction } from '../../../infra/db/sql/index.ts';
 import { selectGroup } from '../../season/store/seasons.ts';
-import { getRoom } from '../rules/points.ts';
-import type { PointRule } from '../types.ts';
+import { getRoom, type PointRule } from '../rules/points.ts';
 import { reviewTables } from './review-tables.ts';
 
 /**

@@ -6,7 +6,7 @@
 import { sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import { defineTables } from '../../../infra/db/sql/index.ts';
-import type { PointRule } from '../types.ts';
+import type { PointRule } from '../rules/points.ts';
 
 export const reviewTables = defineTables((schema) => {
   const { table, id, integer, real, text, json, boolean, index, uniqueIndex } = schema;

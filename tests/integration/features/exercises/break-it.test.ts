@@ -6,8 +6,8 @@ import {
 } from '@quorum/sim/exploration';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ChatEvent } from '../../../../src/chat/index.ts';
-import { buildFaultPicker } from '../../../../src/features/run-view/fault-picker.ts';
 import { runTimelineImageJob } from '../../../../src/features/run-view/jobs.ts';
+import { buildFaultPicker } from '../../../../src/features/run-view/views/fault-picker.ts';
 import {
   formatBreakItMoves,
   getBreakItTask,

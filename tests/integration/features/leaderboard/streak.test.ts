@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { computeStreak, loadCurrentStreak } from '../../../../src/features/leaderboard/streak.ts';
+import { computeStreak } from '../../../../src/features/leaderboard/rules/streak.ts';
+import { loadCurrentStreak } from '../../../../src/features/leaderboard/views/streak.ts';
 import { addDays } from '../../../../src/lib/time/index.ts';
 import { type Member, openSampleGroup } from '../../../support/group/index.ts';
 import { earnPoints, play } from '../../../support/group/steps.ts';

@@ -25,7 +25,7 @@ import {
   parseQuestionRunSpec,
   parseRunExpectation,
 } from '../../../../src/content/questions/run-expectations.ts';
-import { computeStreak } from '../../../../src/features/leaderboard/streak.ts';
+import { computeStreak } from '../../../../src/features/leaderboard/rules/streak.ts';
 import { createLearningService } from '../../../../src/features/practice/flows/learning.ts';
 import type { FsrsGrade } from '../../../../src/features/practice/rules/answer-log.ts';
 import {

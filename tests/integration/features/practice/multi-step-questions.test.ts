@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { loadCurrentStreak } from '../../../../src/features/leaderboard/streak.ts';
+import { loadCurrentStreak } from '../../../../src/features/leaderboard/views/streak.ts';
 import { computeReviewWorkload } from '../../../../src/features/practice/rules/workload.ts';
 import { getSampleOptionKeys } from '../../../support/app/questions.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

@@ -101,6 +101,13 @@ it.each([
   expect(ana.buttons.some(({ label }) => label === 'Break something here')).toBe(isOffered);
 });
 
+it('says that the button to break a run has expired where no fault can be injected', async () => {
+  await ana.run('/simulate kinesis');
+  const control = ana.findControl('Key moment ⏭');
+  const action = control.action.replace(':explore:', ':fault:');
+  expect(await ana.press({ ...control, action })).toContain('This button has expired');
+});
+
 it('gives the trade-off only for the story’s own contrast, however it is requested', async () => {
   const { settings, tradeOff } = story.contrast;
   const against = Object.entries(settings).map((pair) => pair.join('='));

@@ -1,7 +1,7 @@
 import type { SimulationRun } from '@quorum/sim';
 import { createRunConfig, validateAndResolveRunConfig } from '@quorum/sim';
 import { expect, it } from 'vitest';
-import { buildComparisonPicker } from '../../../../src/features/simulate/commands/comparison-options.ts';
+import { buildComparisonPicker } from '../../../../src/features/simulate/views/comparison-options.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildDiagramFooterLines, buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
 

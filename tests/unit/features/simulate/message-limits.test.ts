@@ -12,14 +12,14 @@ import type { AppServices } from '../../../../src/app/services.ts';
 import type { RequestContext } from '../../../../src/bot/command.ts';
 import { type MessageBlock, toPlainText } from '../../../../src/chat/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
-import { buildRunChecksReply } from '../../../../src/features/run-view/checks.ts';
-import { saveAndCompareRuns } from '../../../../src/features/run-view/comparison.ts';
+import { saveAndCompareRuns, saveAndShowRun } from '../../../../src/features/run-view/flows/runs.ts';
 import {
   comparisonOverviewJob,
   runOverviewJob,
   simulationSummaryJob,
 } from '../../../../src/features/run-view/jobs.ts';
-import { buildRunDetailsReply, saveAndShowRun } from '../../../../src/features/run-view/message.ts';
+import { buildRunChecksReply } from '../../../../src/features/run-view/views/results.ts';
+import { buildRunDetailsReply } from '../../../../src/features/run-view/views/run.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { createComparisonOutput, createOverviewOutput, FakeWorkers } from '../../../support/app/workers.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';

@@ -1,17 +1,17 @@
 /** A week's board, which marks who took part on each day. No mark depends on whether an answer was right. */
 
 import { formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
-import { getLocalDate } from '../../bot/learner-days.ts';
-import { escapeDisplayName, shortenDisplayName } from '../../chat/display-names.ts';
-import { type Button, footnote, type MessageBlock, text } from '../../chat/index.ts';
-import { getWorkspaceScope, type WorkspaceIdentity } from '../../infra/db/index.ts';
-import { getIsoWeekday } from '../../lib/time/index.ts';
-import { SHORT_WEEKDAY_NAMES } from '../../lib/time/parse-and-format.ts';
-import { leaderboardActions } from './actions.ts';
-import type { DayMark } from './api.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
+import { escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
+import { type Button, footnote, type MessageBlock, text } from '../../../chat/index.ts';
+import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
+import { getIsoWeekday } from '../../../lib/time/index.ts';
+import { SHORT_WEEKDAY_NAMES } from '../../../lib/time/parse-and-format.ts';
+import { leaderboardActions } from '../actions.ts';
+import type { DayMark } from '../api.ts';
+import type { LeaderboardViewServices, LeaderboardViewStore } from '../services.ts';
+import type { Board } from '../store/leaderboards.ts';
 import { loadRanking, type Ranking, type RankingRow } from './ranking.ts';
-import type { LeaderboardViewServices, LeaderboardViewStore } from './services.ts';
-import type { Board } from './store/leaderboards.ts';
 
 /** A result of `getWeekSpan`, in epoch milliseconds. */
 interface Week {

@@ -2,10 +2,8 @@
  * Builds the chat message for a simulation run. Any command can use it, and `/simulate` handles its buttons.
  */
 
-import type { RunConfig, Scenario, ToldStory } from '@quorum/sim';
 import {
   createContrastConfig,
-  createRunConfig,
   explainSettings,
   formatPropertyResult,
   formatSimulateCommandArgs,
@@ -14,12 +12,14 @@ import {
   getPreset,
   isPresetRun,
   listContrasts,
-  parseRunSettingPairs,
+  type RunConfig,
   type RunSummary,
+  type Scenario,
+  type ToldStory,
   validateAndResolveRunConfig,
 } from '@quorum/sim';
 import { capitalize, truncateAtWord } from '@quorum/util';
-import { createContinueButton, crossFeatureActions } from '../../bot/links.ts';
+import { createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import {
   type Button,
   buttons,
@@ -30,68 +30,46 @@ import {
   type Reply,
   reply,
   text,
-} from '../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
+} from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import type { Question } from '../../../content/questions/index.ts';
 import {
   findMatchingRecordings,
   formatRecordingButtonLabel,
   listRecordingSummaries,
-} from '../../content/recordings/index.ts';
-import type { SimulationRef } from '../../content/syllabus.ts';
-import type { RenderedImage } from '../../infra/render/index.ts';
-import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import { simulateActions } from './actions.ts';
-import { formatBrokenGuarantee, formatCheckResults, formatFailuresBriefly } from './checks.ts';
-import { SELECT_MENU_LIMITS } from './fault-picker.ts';
+} from '../../../content/recordings/index.ts';
+import type { SimulationRef } from '../../../content/syllabus.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import type { RenderedImage } from '../../../infra/render/index.ts';
+import { loadExposure } from '../../season/index.ts';
+import { simulateActions } from '../actions.ts';
 import {
   comparisonOverviewJob,
+  type RenderedRun,
   type RunOverview,
   runOverviewJob,
   runTimelineImageJob,
-  timelineAnimationJob,
-} from './jobs.ts';
-import { formatMetrics } from './metrics.ts';
-import { findStoryPrediction } from './prediction.ts';
-import type { RunContext } from './services.ts';
+} from '../jobs.ts';
+import type { RunViewContext } from '../services.ts';
+import { SELECT_MENU_LIMITS } from './fault-picker.ts';
+import {
+  formatBrokenGuarantee,
+  formatCheckResults,
+  formatFailuresBriefly,
+  formatMetrics,
+} from './results.ts';
 
 const KEY_MOMENT_LABEL = 'Key moment ⏭';
 
-interface RunViewOptions {
+export interface RunViewOptions {
   /** The index of the event to show. */
   readonly step?: number;
 }
 
-/** Simulates a run and shows either its overview or one step. */
-export const saveAndShowRun = (
-  runConfig: RunConfig,
-  context: RunContext,
-  view: RunViewOptions = {},
-): Promise<Reply> =>
-  buildRunReply(runConfig, context, view)
-    .then((shown) => ({ ...shown, renderNextImages: () => renderNextImages(runConfig, context, view) }))
-    .catch((error) => offerShorterRun(error, runConfig, context));
-
-export const saveAndAnimateRun = (runConfig: RunConfig, context: RunContext): Promise<Reply> =>
-  buildAnimationReply(runConfig, context).catch((error) => offerShorterRun(error, runConfig, context));
-
-/** If a run timed out, offers a shorter one that fits the time budget. */
-async function offerShorterRun(error: unknown, runConfig: RunConfig, context: RunContext): Promise<Reply> {
-  if (!(error instanceof JobTimeoutError) || error.suggestedSetting === undefined) throw error;
-  const shorterConfig = {
-    ...runConfig,
-    settings: { ...runConfig.settings, ...parseRunSettingPairs([error.suggestedSetting]) },
-  };
-  const id = await context.store.runs.save(shorterConfig, context.now());
-  return privateReply(
-    text(error.message),
-    buttons(buildOpenRunButton(id, `Run with ${error.suggestedSetting}`)),
-  );
-}
-
 /** Gives every view of a run the same headline, and the story as its alt text. The workers cache the result. */
-async function loadOverview(
+export async function loadOverview(
   runConfig: RunConfig,
-  { workers }: RunContext,
+  { workers }: RunViewContext,
   view: RunViewOptions = {},
 ): Promise<RunOverview> {
   const overview = await workers.run(runOverviewJob, { runConfig, ...view });
@@ -104,7 +82,7 @@ async function loadOverview(
 }
 
 /** Renders the next key moment and the contrast. Only a preset has them prepared, because everyone shares its images. */
-async function* renderNextImages(runConfig: RunConfig, context: RunContext, view: RunViewOptions) {
+export async function* renderNextImages(runConfig: RunConfig, context: RunViewContext, view: RunViewOptions) {
   const scenario = context.scenarios.get(runConfig.scenario);
   if (!isPresetRun(scenario, runConfig)) return;
   const { keyMoments } = await loadOverview(runConfig, context, view);
@@ -123,15 +101,14 @@ async function* renderNextImages(runConfig: RunConfig, context: RunContext, view
   }
 }
 
-async function buildRunReply(
+/** Shows a run's overview, or one step if the overview was loaded for that. */
+export async function buildRunReply(
+  runId: string,
   runConfig: RunConfig,
-  context: RunContext,
-  view: RunViewOptions,
+  overview: RunOverview,
+  context: RunViewContext,
 ): Promise<Reply> {
-  const overview = await loadOverview(runConfig, context, view);
   const { picture, summary, keyMoments, story } = overview;
-  // The config is saved only after it has run, so an invalid one never gets an id.
-  const runId = await context.store.runs.save(runConfig, context.now());
   const scenario = context.scenarios.get(runConfig.scenario);
   const storyRef = { scenarioId: scenario.id, preset: runConfig.preset };
   const asksPrediction = isPresetRun(scenario, runConfig) && (await findStoryPrediction(storyRef, context));
@@ -173,11 +150,12 @@ async function buildRunReply(
 }
 
 /** Privately ends a story that has a prediction, whether the learner answered or skipped it. */
-export async function saveAndShowTakeaway(storyRef: SimulationRef, context: RunContext): Promise<Reply> {
-  const scenario = context.scenarios.get(storyRef.scenarioId);
-  const runConfig = createRunConfig(scenario, storyRef.preset);
-  const { story } = await loadOverview(runConfig, context);
-  const runId = await context.store.runs.save(runConfig, context.now());
+export function buildTakeawayReply(
+  runId: string,
+  scenario: Scenario,
+  runConfig: RunConfig,
+  { story }: RunOverview,
+): Reply {
   return privateReply(
     ...buildParagraphs(story && formatTakeaway(story)),
     buttons(createContinueButton(undefined, `${scenario.id}/${runConfig.preset}`), buildDetailsButton(runId)),
@@ -281,7 +259,7 @@ function buildStepBlocks(
 }
 
 /** Privately shows every panel of a run's diagram. */
-export async function buildFullFigureReply(runConfig: RunConfig, context: RunContext): Promise<Reply> {
+export async function buildFullFigureReply(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
   const overview = await loadOverview(runConfig, context);
   const { picture, summary } = await context.workers.run(runTimelineImageJob, { runConfig });
   return privateReply(
@@ -294,7 +272,7 @@ export async function buildFullFigureReply(runConfig: RunConfig, context: RunCon
 export async function buildRunDetailsReply(
   runId: string,
   runConfig: RunConfig,
-  context: RunContext,
+  context: RunViewContext,
 ): Promise<Reply> {
   const { summary } = await loadOverview(runConfig, context);
   return privateReply(
@@ -313,7 +291,7 @@ function buildDetailBlocks(
   id: string,
   summary: RunSummary,
   runConfig: RunConfig,
-  context: RunContext,
+  context: RunViewContext,
 ): MessageBlock[] {
   const scenario = context.scenarios.get(runConfig.scenario);
   const featuredFirst = Object.keys({ ...scenario.stories, ...scenario.presets });
@@ -336,7 +314,7 @@ function buildDetailBlocks(
 export function formatReproduceCommand(
   summary: RunSummary,
   runConfig: RunConfig,
-  { scenarios }: RunContext,
+  { scenarios }: RunViewContext,
   against?: RunConfig,
   extraArgs = '',
 ): string {
@@ -346,17 +324,19 @@ export function formatReproduceCommand(
     : `\`/simulate ${args}${extraArgs}\` · ${summary.countsLine}`;
 }
 
-async function buildAnimationReply(runConfig: RunConfig, context: RunContext): Promise<Reply> {
-  const { summary } = await loadOverview(runConfig, context);
-  const { picture } = await context.workers.run(timelineAnimationJob, { runConfig });
-  const id = await context.store.runs.save(runConfig, context.now());
+export function buildAnimationReply(
+  runId: string,
+  runConfig: RunConfig,
+  { picture, summary }: RenderedRun,
+  context: RunViewContext,
+): Reply {
   const title = `${summary.title}: watch the run`;
   const opening = [
     heading(title),
     { ...buildRunImageBlock(runConfig, picture, summary), title },
     ...buildParagraphs(formatChanges(context.scenarios.get(runConfig.scenario), runConfig)),
   ];
-  const openButton = buttons(buildOpenRunButton(id, 'Step through'));
+  const openButton = buttons(buildOpenRunButton(runId, 'Step through'));
   return {
     blocks: [
       ...opening,
@@ -367,7 +347,7 @@ async function buildAnimationReply(runConfig: RunConfig, context: RunContext): P
   };
 }
 
-const buildRecordingButtons = (runConfig: RunConfig, { scenarios }: RunContext): Button[] =>
+const buildRecordingButtons = (runConfig: RunConfig, { scenarios }: RunViewContext): Button[] =>
   findMatchingRecordings(listRecordingSummaries(scenarios), runConfig).map((recording) => ({
     action: simulateActions.recording.id({ recordingId: recording.id }),
     label: formatRecordingButtonLabel(recording),
@@ -406,12 +386,9 @@ export function buildRunStepButtons(
     index === undefined
       ? { action: toActionId({ step: 'none', tag: label }), label, disabled: true }
       : { action: toActionId({ step: index, tag: label }), label };
-  const currentIndex = step ?? -1;
-  const getLast = <T>(list: readonly T[]) => list[list.length - 1];
-  const back =
-    step === undefined ? getLast(stepIndexes) : getLast(stepIndexes.filter((m) => m < currentIndex));
-  const next = step === undefined ? stepIndexes[0] : stepIndexes.find((m) => m > currentIndex);
-  const jump = step === undefined ? keyEventIndexes[0] : keyEventIndexes.find((t) => t > currentIndex);
+  const back = stepIndexes.findLast((index) => index < (step ?? Infinity));
+  const next = stepIndexes.find((index) => index > (step ?? -1));
+  const jump = keyEventIndexes.find((index) => index > (step ?? -1));
   return [createButton('◀ Step', back), createButton('Step ▶', next), createButton(KEY_MOMENT_LABEL, jump)];
 }
 
@@ -469,4 +446,19 @@ export function formatRunAltText(summary: RunSummary, other?: RunSummary): strin
     length += sentence.length + 1;
   }
   return [head, ...lines].join('\n');
+}
+
+/** Returns the prediction that a story asks of the requester. It asks none that their season reserves or they have hidden. */
+export async function findStoryPrediction(
+  story: SimulationRef,
+  context: RunViewContext,
+): Promise<Question | undefined> {
+  const { learning, store, learner, channelRef, now } = context;
+  const question = learning.bank.getPrediction(story);
+  if (!question) return undefined;
+  const [{ reservedQuestionIds }, hiddenIds] = await Promise.all([
+    loadExposure({ learner, scope: getWorkspaceScope(channelRef) }, context, now()),
+    store.questionReports.listSetAside(learner.id),
+  ]);
+  return reservedQuestionIds.has(question.id) || hiddenIds.has(question.id) ? undefined : question;
 }

@@ -1,11 +1,7 @@
 /** Streaks: how many days in a row a learner has practiced. */
 
 import { DAY_MS, HOUR_MS } from '@quorum/util';
-import { memoize, range } from 'es-toolkit';
-import { getLearnerStudyDate, isRestDay } from '../../bot/learner-days.ts';
-import type { Learner } from '../../infra/db/index.ts';
-import { formatIsoDate } from '../../lib/time/index.ts';
-import { streakPreferences } from './rules/preferences.ts';
+import { range } from 'es-toolkit';
 
 /** The learner's dates that lie wholly between these two times are days off in a group in which they play. */
 export interface GroupDaysOff {
@@ -13,22 +9,11 @@ export interface GroupDaysOff {
   readonly before: number;
 }
 
-interface PracticeDay {
+export interface PracticeDay {
   readonly day: string;
   readonly firstAnswerAt?: number;
   readonly lastAnswerAt?: number;
 }
-
-/** The answer log belongs to a feature that builds on this one, so what is read from its repository is described here. */
-export interface StreakSource {
-  listUngraded(learner: number): Promise<readonly { readonly day: string; readonly at: number }[]>;
-  listGroupDaysOff(learner: number, now: number): Promise<readonly GroupDaysOff[]>;
-  listActiveHours(learner: number): Promise<readonly number[]>;
-  listActivity(learner: number, limit: number): Promise<readonly PracticeDay[]>;
-}
-
-/** Only this many days are read, so a longer streak is shown as this length. */
-const MAX_STREAK_DAYS = 1000;
 
 /** A streak earns one freeze day for every this many days. */
 const DAYS_PER_FREEZE = 7;
@@ -63,7 +48,10 @@ interface DaysOff {
   readonly groups: readonly GroupDaysOff[];
 }
 
-function createDayOffTest({ isOwn, groups }: DaysOff, toDayNumber: (at: number) => number): DayOffTest {
+export function createDayOffTest(
+  { isOwn, groups }: DaysOff,
+  toDayNumber: (at: number) => number,
+): DayOffTest {
   const gaps = groups.map(({ after, before }) => ({
     after,
     before,
@@ -122,7 +110,11 @@ const MAX_BREAK_HOURS = 3;
  * since the epoch that have an answer. Every hour is midnight somewhere, so a sitting adds only the day on
  * which it began. A day that it runs into keeps the streak, like a day off.
  */
-function computeStreakInBestZone(hours: readonly number[], now: number, daysOff: DaysOff): StudyStreak {
+export function computeStreakInBestZone(
+  hours: readonly number[],
+  now: number,
+  daysOff: DaysOff,
+): StudyStreak {
   const sorted = hours.filter((hour) => hour * HOUR_MS <= now).sort((a, b) => a - b);
   const sittingStarts = sorted.filter((hour, i) => hour - (sorted[i - 1] ?? -Infinity) > MAX_BREAK_HOURS);
   const activeHours = new Set(sorted);
@@ -190,38 +182,4 @@ function countConsecutiveDays(
   if (last !== undefined && last.dayNumber < today)
     applyGap(last, { dayNumber: today, firstAnswerAt: now, lastAnswerAt: now });
   return { lengthDays, remainingFreezes };
-}
-
-/** Every streak that is shown comes from here. It includes answers to daily questions that have not been graded. */
-export async function loadCurrentStreak(
-  store: { readonly answers: StreakSource },
-  { id, timezone, preferences }: Pick<Learner, 'id' | 'timezone' | 'preferences'>,
-  now: number,
-): Promise<StudyStreak> {
-  const ungraded = await store.answers.listUngraded(id);
-  const daysOff = {
-    // Without a time zone, each day is asked about once for every zone.
-    isOwn: memoize((dayNumber: number) => {
-      const day = formatIsoDate(dayNumber * DAY_MS);
-      const { planRestDays, daysOffSchedules } = streakPreferences.of({ preferences });
-      return planRestDays?.includes(day) || isRestDay(daysOffSchedules, day);
-    }),
-    groups: await store.answers.listGroupDaysOff(id, now),
-  };
-  if (timezone === undefined) {
-    const hours = await store.answers.listActiveHours(id);
-    return computeStreakInBestZone(
-      [...hours, ...ungraded.map(({ at }) => Math.floor(at / HOUR_MS))],
-      now,
-      daysOff,
-    );
-  }
-  const days = await store.answers.listActivity(id, MAX_STREAK_DAYS);
-  const toDate = (at: number) => getLearnerStudyDate({ timezone, preferences }, at);
-  return computeStreak(
-    [...days, ...ungraded.map(({ day, at }) => ({ day, firstAnswerAt: at, lastAnswerAt: at }))],
-    toDate(now),
-    now,
-    createDayOffTest(daysOff, (at) => Date.parse(toDate(at)) / DAY_MS),
-  );
 }

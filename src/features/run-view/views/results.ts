@@ -1,11 +1,19 @@
-/** Reports a run's checks in chat: briefly under the diagram, and in full on request. */
+/** Reports a run's checks and metrics in chat: briefly under the diagram, and in full on request. */
 
-import type { PropertyResult, RunConfig, RunSummary } from '@quorum/sim';
-import { formatFailedCheck, formatPassedChecks, listFailedChecks, UNTESTED_CHECK_REASON } from '@quorum/sim';
+import {
+  formatFailedCheck,
+  formatPassedChecks,
+  listFailedChecks,
+  type MetricValue,
+  type PropertyResult,
+  type RunConfig,
+  type RunSummary,
+  UNTESTED_CHECK_REASON,
+} from '@quorum/sim';
 import { capitalize, formatCountWithNoun } from '@quorum/util';
-import { heading, privateReply, type Reply, text } from '../../chat/index.ts';
-import { simulationSummaryJob } from './jobs.ts';
-import type { RunContext } from './services.ts';
+import { heading, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { simulationSummaryJob } from '../jobs.ts';
+import type { RunViewContext } from '../services.ts';
 
 const endSentence = (sentence: string) => sentence.replace(/\.?$/, '.');
 
@@ -71,7 +79,7 @@ export function formatMutantCheckResults(original: RunSummary, mutant: RunSummar
 }
 
 /** Lists every check of a run with its result and its definition. */
-export async function buildRunChecksReply(runConfig: RunConfig, context: RunContext): Promise<Reply> {
+export async function buildRunChecksReply(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
   const {
     title,
     verdicts,
@@ -96,4 +104,52 @@ export async function buildRunChecksReply(runConfig: RunConfig, context: RunCont
       text(`${formatLine('○', property, 'not tested')} ${UNTESTED_CHECK_REASON}`),
     ),
   );
+}
+
+const MAX_SHOWN_METRICS = 6;
+const getDisplayableMetrics = ({ metrics }: RunSummary) =>
+  metrics.filter((f) => f.title !== undefined && Number.isFinite(f.value));
+
+/** Lists a run's main metrics on one line, which is empty if it has none. */
+export const formatMetrics = (summary: RunSummary): string =>
+  getDisplayableMetrics(summary)
+    .slice(0, MAX_SHOWN_METRICS)
+    .map((metric) => `${capitalize(getMetricTitle(metric))}: ${formatMetricValue(metric)}`)
+    .join(' · ');
+
+/** Lists the metrics that differ between the two runs. */
+export const formatMetricDifferences = (above: RunSummary, below: RunSummary): string =>
+  getDisplayableMetrics(above)
+    .flatMap((f) => {
+      const other = getDisplayableMetrics(below).find((o) => o.name === f.name);
+      return other && formatMetricValue(other) !== formatMetricValue(f)
+        ? [`${capitalize(getMetricTitle(f))}: ${formatMetricValue(f)} vs. ${formatMetricValue(other)}`]
+        : [];
+    })
+    .slice(0, MAX_SHOWN_METRICS)
+    .join(' · ');
+
+const getMetricTitle = ({ title = '' }: MetricValue): string => title;
+
+/**
+ * Shows fractions as percentages and long times in seconds, and omits a unit that the title already names.
+ */
+function formatMetricValue(metric: MetricValue): string {
+  const { value, unit } = metric;
+  const shouldUseSeconds = unit === 'ms' && Math.abs(value) >= 10_000;
+  const [scaled, displayUnit] = shouldUseSeconds
+    ? [value / 1000, 's']
+    : unit === 'share'
+      ? [value * 100, '%']
+      : [value, unit];
+  const rounded = Math.abs(scaled) >= 100 ? Math.round(scaled) : Number(scaled.toPrecision(3));
+  const formatted = rounded.toLocaleString('en-US', { maximumFractionDigits: 20 });
+  const unitSuffix =
+    getMetricTitle(metric).split(' ').includes(displayUnit) ||
+    (displayUnit === 'operations' && /reads|writes/.test(getMetricTitle(metric)))
+      ? ''
+      : displayUnit;
+  const inflectedUnit =
+    rounded === 1 && unitSuffix.length > 2 ? unitSuffix.replace(/s(?=[ /]|$)/, '') : unitSuffix;
+  return `**${formatted}${inflectedUnit === '' || inflectedUnit === '%' ? '' : ' '}${inflectedUnit}**`;
 }

@@ -1,11 +1,10 @@
-/** Shows a recording of a real server next to the simulation that it matches, in chat and through endpoints. */
+/** Shows a recording of a real server next to the simulation that it matches, in chat and in the web app. */
 
 import { createRunConfig } from '@quorum/sim';
 import { truncateAtWord } from '@quorum/util';
-import * as z from 'zod';
-import { allowAll, defineEndpoints, UserError } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
-import { listRecordingSummaries, loadRecordingLibrary } from '../../../content/recordings/index.ts';
+import { loadRecordingLibrary } from '../../../content/recordings/index.ts';
 import { recordingImageJob } from '../../../history-files/jobs.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../infra/render/palette.ts';
@@ -16,12 +15,12 @@ import {
   simulateActions,
 } from '../../run-view/index.ts';
 import type { SimulateApi } from '../api.ts';
-import type { SimulateCommandServices } from '../services.ts';
+import type { SimulateViewContext } from '../services.ts';
 
 const MAX_SUMMARY_VERDICT_LENGTH = 300;
 
-export async function showRecording(id: string, services: SimulateCommandServices): Promise<Reply> {
-  const { recording, checked, simulation, command } = await drawComparison(id, services);
+export async function buildRecordingReply(id: string, context: SimulateViewContext): Promise<Reply> {
+  const { recording, checked, simulation, command } = await drawComparison(id, context);
   const { bytes, mime } = checked.picture;
   const otherVariants = loadRecordingLibrary()
     .recordings.filter((other) => other.experiment === recording.experiment && other.id !== id)
@@ -51,40 +50,22 @@ export async function showRecording(id: string, services: SimulateCommandService
   };
 }
 
-export const recordingEndpoints = defineEndpoints<
-  Omit<SimulateApi, 'simulate/predict'>,
-  SimulateCommandServices
->({
-  'simulate/recordings': {
-    input: z.object({}),
-    policy: allowAll,
-    run: (_input, { scenarios }) => listRecordingSummaries(scenarios),
-  },
-  'simulate/recording': {
-    input: z.object({ id: z.string().max(100), theme: z.enum(['light', 'dark']) }),
-    policy: allowAll,
-    async run({ id, theme }, context) {
-      const { checked, simulation, command } = await drawComparison(id, context, theme);
-      return {
-        source: checked.source,
-        command,
-        verdict: checked.verdict,
-        recording: { image: encodeImage(checked.picture), alt: checked.alt },
-        simulation: {
-          image: encodeImage(simulation.picture),
-          alt: simulation.block.alt,
-        },
-      };
-    },
-  },
-});
+export async function loadWebRecording(
+  { id, theme }: SimulateApi['simulate/recording']['input'],
+  context: SimulateViewContext,
+): Promise<SimulateApi['simulate/recording']['output']> {
+  const { checked, simulation, command } = await drawComparison(id, context, theme);
+  return {
+    source: checked.source,
+    command,
+    verdict: checked.verdict,
+    recording: { image: encodeImage(checked.picture), alt: checked.alt },
+    simulation: { image: encodeImage(simulation.picture), alt: simulation.block.alt },
+  };
+}
 
 /** @param theme Overrides the learner's own theme, which the worker pool applies by default. */
-async function drawComparison(
-  id: string,
-  { scenarios, workers }: SimulateCommandServices,
-  theme?: ColorTheme,
-) {
+async function drawComparison(id: string, { scenarios, workers }: SimulateViewContext, theme?: ColorTheme) {
   const recording = loadRecordingLibrary().recordings.find((candidate) => candidate.id === id);
   if (!recording)
     throw new UserError('That recording is no longer available. Use `/simulate` to start a new run.');

@@ -8,7 +8,7 @@ import type { PostedMessage } from '../../../chat/adapter.ts';
 import { buildTextIfNotEmpty, buttons, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { isSeparateRequest } from '../../course/index.ts';
 import { runOverviewJob } from '../../run-view/index.ts';
-import type { SimulateCommandContext } from '../services.ts';
+import type { SimulateViewContext } from '../services.ts';
 
 /** Slack can delay a read of the history by a minute. */
 const LOOKUP_TIMEOUT_MS = 5000;
@@ -22,7 +22,7 @@ const STILL_READING = reply(
 export async function explainPostedRun(
   post: PostedMessage,
   message: string,
-  context: SimulateCommandContext,
+  context: SimulateViewContext,
 ): Promise<Reply | undefined> {
   if (isSeparateRequest(message)) return undefined;
   const actionIds = await listPostActions(post, context);
@@ -55,7 +55,7 @@ export async function explainPostedRun(
  */
 function listPostActions(
   post: PostedMessage,
-  { messenger }: SimulateCommandContext,
+  { messenger }: SimulateViewContext,
 ): Promise<readonly string[] | 'timed-out'> {
   const list = async () => (await messenger(post.channelRef.platform)?.listActions?.(post)) ?? [];
   return withTimeout(list, LOOKUP_TIMEOUT_MS).catch((error) =>
@@ -65,7 +65,7 @@ function listPostActions(
 
 async function findPostedRun(
   actionIds: readonly string[],
-  { store }: SimulateCommandContext,
+  { store }: SimulateViewContext,
 ): Promise<RunConfig | undefined> {
   const actions = actionIds.map(splitActionId);
   // A lesson or a question can link to a run without being about it.

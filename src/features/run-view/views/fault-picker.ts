@@ -3,8 +3,8 @@
 import { formatVirtualTime } from '@quorum/sim';
 import type { FaultOption } from '@quorum/sim/exploration';
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
-import { type ActionInteraction, UserError } from '../../bot/command.ts';
-import type { MessageBlock } from '../../chat/index.ts';
+import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import type { MessageBlock } from '../../../chat/index.ts';
 
 /** Discord limits the number of options, and Slack limits the length of a label. */
 export const SELECT_MENU_LIMITS = { options: 25, label: 75 };

@@ -15,15 +15,17 @@ import {
 } from '@quorum/sim';
 import { joinWithAnd } from '@quorum/util';
 import { isEqual, uniq } from 'es-toolkit';
-import { buttons, footnote, heading, privateReply, type Reply } from '../../chat/index.ts';
-import { simulateActions } from './actions.ts';
+import { buttons, footnote, heading, privateReply, type Reply } from '../../../chat/index.ts';
+import { simulateActions } from '../actions.ts';
+import { type ComparisonOverview, runTimelineImageJob, simulationSummaryJob } from '../jobs.ts';
+import type { RunViewContext } from '../services.ts';
 import {
   formatBrokenGuarantee,
   formatCheckResults,
   formatFailuresBriefly,
+  formatMetricDifferences,
   formatMutantCheckResults,
-} from './checks.ts';
-import { comparisonOverviewJob, runTimelineImageJob, simulationSummaryJob } from './jobs.ts';
+} from './results.ts';
 import {
   buildOpenRunButton,
   buildParagraphs,
@@ -31,9 +33,7 @@ import {
   formatChanges,
   formatReproduceCommand,
   formatTruncationNote,
-} from './message.ts';
-import { formatMetricDifferences } from './metrics.ts';
-import type { RunContext } from './services.ts';
+} from './run.ts';
 
 /** When more settings than this differ, their values would fill a phone's screen, so only their names are listed. */
 const MAX_SETTINGS_WITH_VALUES = 4;
@@ -46,11 +46,13 @@ interface ComparisonText {
 }
 
 /** Shows two runs, one above the other, in the layout for a phone. */
-export async function saveAndCompareRuns(compared: ComparedRunConfigs, context: RunContext): Promise<Reply> {
+export function buildComparisonReply(
+  [runId, againstId]: readonly [string, string],
+  compared: ComparedRunConfigs,
+  { picture, above, below }: ComparisonOverview,
+  context: RunViewContext,
+): Reply {
   const { runConfig, against } = compared;
-  const { picture, above, below } = await context.workers.run(comparisonOverviewJob, { runConfig, against });
-  const runId = await context.store.runs.save(runConfig, context.now());
-  const againstId = await context.store.runs.save(against, context.now());
   const { title, full, brief } = describeComparison(compared, above, below, context);
   const opening = [heading(title), buildRunImageBlock(runConfig, picture, above, below)];
   const controls = buttons(
@@ -74,7 +76,7 @@ function describeComparison(
   { runConfig, against, explanation }: ComparedRunConfigs,
   above: RunSummary,
   below: RunSummary,
-  { scenarios }: RunContext,
+  { scenarios }: RunViewContext,
 ): ComparisonText {
   const scenario = scenarios.get(runConfig.scenario);
   const formatOutcomes = (formatChecks?: (summary: RunSummary) => string | undefined) =>
@@ -138,7 +140,7 @@ const formatComparisonTitle = ({ title }: RunSummary): string =>
 export async function buildFullComparisonReply(
   runConfig: RunConfig,
   against: RunConfig,
-  { workers }: RunContext,
+  { workers }: RunViewContext,
 ): Promise<Reply> {
   const { picture, summary: above } = await workers.run(runTimelineImageJob, { runConfig, against });
   const below = await workers.run(simulationSummaryJob, { runConfig: against });

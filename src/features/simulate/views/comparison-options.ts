@@ -1,14 +1,16 @@
-/** Menus of what a run can be compared with. Every value is valid for the `against` option. */
+/** Asks what to compare a run with, in menus or in a form. Every value is valid for the `against` option. */
 
-import type { ParamDefinition, RunConfig, Scenario } from '@quorum/sim';
 import {
   createRunConfig,
   describeDurationDistribution,
+  type ParamDefinition,
+  type RunConfig,
+  type Scenario,
   stringifyRunSettings,
   validateAndResolveRunConfig,
 } from '@quorum/sim';
 import { capitalize, formatPercent, InvalidInputError, truncateAtWord } from '@quorum/util';
-import { buttons, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
+import { buttons, type Form, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
 import { SELECT_MENU_LIMITS, simulateActions } from '../../run-view/index.ts';
 
 export function buildComparisonPicker(
@@ -47,6 +49,22 @@ export function buildComparisonPicker(
     buttons({ action: simulateActions.typed.id({ runId }), label: 'Custom settings' }),
   ];
 }
+
+export const buildComparisonForm = (runId: string): Form => ({
+  action: simulateActions.typed.id({ runId }),
+  title: 'Compare with',
+  submit: 'Run both',
+  fields: [
+    {
+      kind: 'line',
+      name: 'against',
+      label: 'Settings for the second run',
+      hint: 'Enter name=value pairs separated by spaces, such as nodes=3 loss=0.1',
+      required: true,
+      maxLength: 100,
+    },
+  ],
+});
 
 /** A title that is too long for the label continues in the description. */
 function createOption(value: string, title: string, description: string): SelectOption {

@@ -1,8 +1,8 @@
-import { MAX_ACTION_ID_LENGTH } from '../../bot/action-id.ts';
-import { createCommandButton } from '../../bot/command-buttons.ts';
-import { fitButtonLabel } from '../../bot/links.ts';
-import { buttons, type Reply, reply, text } from '../../chat/index.ts';
-import type { ScenarioMatch } from '../../content/scenario-resolver.ts';
+import { MAX_ACTION_ID_LENGTH } from '../../../bot/action-id.ts';
+import { createCommandButton } from '../../../bot/command-buttons.ts';
+import { fitButtonLabel } from '../../../bot/links.ts';
+import { buttons, type Reply, reply, text } from '../../../chat/index.ts';
+import type { ScenarioMatch } from '../../../content/scenario-resolver.ts';
 
 export const ALL_SIMULATIONS_BUTTON = createCommandButton('/simulate', 'All simulations');
 

@@ -7,9 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS } from '@quorum/util';
 import { noop } from 'es-toolkit/function';
 import { LRUCache } from 'lru-cache';
-import { listUserIds } from '../../bot/access.ts';
-import { getWorkspaceScope, type WorkspaceIdentity } from '../../infra/db/index.ts';
-import type { LeaderboardViewServices, LeaderboardViewStore } from './services.ts';
+import { listUserIds } from '../../../bot/access.ts';
+import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
+import type { LeaderboardViewServices, LeaderboardViewStore } from '../services.ts';
 
 interface MembershipViewServices extends Pick<LeaderboardViewServices, 'messenger' | 'now'> {
   readonly store: Pick<LeaderboardViewStore, 'learners'>;

@@ -2,14 +2,14 @@
 
 import { formatCountWithNoun, formatThousands } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
-import { disambiguateNames, shortenDisplayName } from '../../chat/display-names.ts';
-import { type MessageBlock, table } from '../../chat/index.ts';
-import { getWorkspaceScope, type Learner, type WorkspaceIdentity } from '../../infra/db/index.ts';
-import { getWeekSpan } from '../season/index.ts';
+import { disambiguateNames, shortenDisplayName } from '../../../chat/display-names.ts';
+import { type MessageBlock, table } from '../../../chat/index.ts';
+import { getWorkspaceScope, type Learner, type WorkspaceIdentity } from '../../../infra/db/index.ts';
+import { getWeekSpan } from '../../season/index.ts';
+import type { LeaderboardViewServices, LeaderboardViewStore } from '../services.ts';
+import type { Board } from '../store/leaderboards.ts';
 import { MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
-import type { LeaderboardViewServices } from './services.ts';
-import type { Board } from './store/leaderboards.ts';
-import { loadCurrentStreak } from './streak.ts';
+import { loadCurrentStreak, loadStreakDays } from './streak.ts';
 
 const MIN_NAMES_PER_TIE = 3;
 const NEIGHBORS_PER_SIDE = 2;
@@ -106,21 +106,11 @@ export async function appendNeighbors(
   return uniqBy([...rows, ...neighbors], ({ learner }) => learner);
 }
 
-/** Returns the length in days of a row's streak at `at` (epoch milliseconds), which is 0 for a counted tie. */
-export async function loadStreakDays(
-  { learner }: RankingRow,
-  at: number,
-  store: RankingViewContext['store'],
-): Promise<number> {
-  const owner = learner === undefined ? undefined : await store.learners.get(learner);
-  return owner ? (await loadCurrentStreak(store, owner, at)).lengthDays : 0;
-}
-
 /** Builds a table that reads the same for everyone, with the streaks as of `at` (epoch milliseconds). */
 export async function buildRankingTable(
   rows: readonly RankingRow[],
   at: number,
-  store: RankingViewContext['store'],
+  store: LeaderboardViewStore,
 ): Promise<MessageBlock> {
   const cells = await Promise.all(
     rows.map(async (row) => {

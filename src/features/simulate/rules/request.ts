@@ -6,7 +6,6 @@ import { partition } from 'es-toolkit';
 import * as z from 'zod';
 import { tokenizeArguments, validateCommandOptions } from '../../../bot/argument-parser.ts';
 import type { ChatEvent } from '../../../chat/index.ts';
-import type { SimulateCommandContext } from '../services.ts';
 
 export const simulateInput = z.object({
   scenario: z
@@ -45,7 +44,7 @@ export type SimulateInput = z.output<typeof simulateInput>;
 /** Discord writes an option as `name:value`, which is what a learner copies from it. */
 const DISCORD_OPTION = /(?<=^|\s)(scenario|preset|seed|animate|against|set):(?=\S)/g;
 
-interface SimulateRequest extends Omit<SimulateInput, 'scenario' | 'set'> {
+export interface SimulateRequest extends Omit<SimulateInput, 'scenario' | 'set'> {
   /** What to simulate: IDs, a saved run's ID or the learner's own words. */
   readonly subject: string;
   readonly settings: Record<string, string>;
@@ -59,7 +58,8 @@ interface SimulateRequest extends Omit<SimulateInput, 'scenario' | 'set'> {
  */
 export function parseRequest(
   { scenario = '', preset, seed, set = '', against, ...rest }: SimulateInput,
-  { chatEvent, scenarios }: SimulateCommandContext,
+  chatEvent: ChatEvent,
+  scenarios: ScenarioRegistry,
 ): SimulateRequest {
   const isPresetNamed = isOptionNamed('preset', chatEvent) && !preset?.includes('=');
   // A bare number is the seed in "raft election 8", but not in "raft figure 8".
@@ -114,9 +114,3 @@ export function rejectMistypedPreset(subject: string, scenarios: ScenarioRegistr
   if (scenarios.ids.includes(id) && findClosestMatch(preset, Object.keys(scenarios.get(id).presets)))
     createRunConfig(scenarios.get(id), preset);
 }
-
-/** Formats values as `name=value`, leaving out those that are undefined. */
-export const formatPairs = (values: Record<string, unknown>): string[] =>
-  Object.entries(values)
-    .filter(([, value]) => value !== undefined)
-    .map(([name, value]) => (/\s/.test(String(value)) ? `${name}="${value}"` : `${name}=${value}`));

@@ -1,17 +1,26 @@
 /** The boards of the week, the season and all time, in the group's time zone. */
 
 import { formatCountWithNoun } from '@quorum/util';
-import { UserError } from '../../bot/command.ts';
-import { createSubcommandButton } from '../../bot/command-buttons.ts';
-import { buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
-import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { toLocalTimeMs } from '../../lib/time/index.ts';
-import { findSeasonSpan, getWeekSpan } from '../season/index.ts';
-import { type BoardArgs, leaderboardActions, periodSchema } from './actions.ts';
-import { buildRankingTable, describeStanding, loadNeighbors, loadRanking } from './ranking.ts';
-import type { LeaderboardViewContext } from './services.ts';
-import type { Board } from './store/leaderboards.ts';
-import { buildMarkedRows, buildTopRows, createWeekRankButton } from './week-board.ts';
+import { UserError } from '../../../bot/command.ts';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
+import { buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { toLocalTimeMs } from '../../../lib/time/index.ts';
+import { findSeasonSpan, getWeekSpan } from '../../season/index.ts';
+import { type BoardArgs, leaderboardActions, periodSchema } from '../actions.ts';
+import type { LeaderboardApi } from '../api.ts';
+import { POINT_RULES } from '../rules/points.ts';
+import type { LeaderboardViewContext } from '../services.ts';
+import type { Board } from '../store/leaderboards.ts';
+import {
+  appendNeighbors,
+  buildRankingTable,
+  describeStanding,
+  loadNeighbors,
+  loadRanking,
+} from './ranking.ts';
+import { loadStreakDays } from './streak.ts';
+import { buildMarkedRows, buildTopRows, createWeekRankButton, loadMarks } from './week-board.ts';
 
 /** A `phrase` names the period in a sentence. */
 const PERIODS = {
@@ -105,7 +114,7 @@ function formatDates({ from, to }: Board, timezone: string): string {
 }
 
 /** @throws UserError like `resolveBoard`. */
-export async function loadBoard(args: BoardArgs, context: LeaderboardViewContext) {
+async function loadBoard(args: BoardArgs, context: LeaderboardViewContext) {
   const view = await resolveBoard(args, context);
   const ranking = await loadRanking(view.board, context);
   return {
@@ -158,9 +167,24 @@ export async function buildBoardBlocks(
   ];
 }
 
-/** Builds a season's board with the requester's own rank, for a private reply. */
-export const buildSeasonBoardBlocks = (
-  seasonAt: number,
+/** Describes a board for the web app, followed by the requester and their neighbors if its top doesn't name them. */
+export async function loadWebBoard(
+  period: BoardArgs['period'],
   context: LeaderboardViewContext,
-): Promise<MessageBlock[]> =>
-  buildBoardBlocks({ period: 'season', of: 'all', seasonAt }, context, { isPrivate: true });
+): Promise<LeaderboardApi['leaderboard/rows']['output']> {
+  const { store, learner, now } = context;
+  const view = await loadBoard({ period, of: 'all' }, context);
+  const { subtitle, hasSeason } = view;
+  const listed = await appendNeighbors(view, context);
+  const { days, rows } = view.week ? await loadMarks(view.board, listed, store) : { days: [], rows: listed };
+  const described = rows.map(async (row) => {
+    const { learner: owner, ...shown } = row;
+    const streakDays = await loadStreakDays(row, now(), store);
+    return {
+      ...shown,
+      ...(streakDays > 1 && { note: `${streakDays}-day streak` }),
+      ...(owner === learner.id && { isViewer: true }),
+    };
+  });
+  return { subtitle, hasSeason, rules: POINT_RULES, days, rows: await Promise.all(described) };
+}
