@@ -105,7 +105,7 @@ it('says that the button to break a run has expired where no fault can be inject
   await ana.run('/simulate kinesis');
   const control = ana.findControl('Key moment ⏭');
   const action = control.action.replace(':explore:', ':fault:');
-  expect(await ana.press({ ...control, action })).toContain('This button has expired');
+  await expect(ana.press({ ...control, action })).rejects.toThrow('This button has expired');
 });
 
 it('gives the trade-off only for the story’s own contrast, however it is requested', async () => {
