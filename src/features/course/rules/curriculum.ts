@@ -2,13 +2,14 @@
 
 import type { ScenarioRegistry } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
-import { type Curriculum, type Lesson, loadCurriculum } from '../../content/lessons/curriculum.ts';
-import { loadGlossary } from '../../content/lessons/glossary.ts';
-import type { Question, QuestionBank } from '../../content/questions/index.ts';
-import type { LessonSearch } from './search.ts';
+import { type Curriculum, type Lesson, loadCurriculum } from '../../../content/lessons/curriculum.ts';
+import { loadGlossary } from '../../../content/lessons/glossary.ts';
+import type { Question, QuestionBank } from '../../../content/questions/index.ts';
+import { listUnits } from '../../../content/syllabus.ts';
+import type { LessonSearch } from './search/lesson-search.ts';
 
-export type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
-export type { LessonPage } from '../../content/lessons/pages.ts';
+export type { Curriculum, Lesson } from '../../../content/lessons/curriculum.ts';
+export type { LessonPage } from '../../../content/lessons/pages.ts';
 
 export interface CourseContent {
   readonly scenarios: ScenarioRegistry;
@@ -50,6 +51,21 @@ export const getLessonQuestions = memoizePerContent(
 export const getGlossary = memoizePerContent((content) => loadGlossary(getCurriculum(content)));
 
 export const getLessonSearch = memoizePerContent(async (content): Promise<LessonSearch> => {
-  const { createLessonSearch } = await import('./search.ts');
+  const { createLessonSearch } = await import('./search/lesson-search.ts');
   return createLessonSearch(getCurriculum(content), content.learning.bank, getGlossary(content));
 });
+
+/**
+ * Returns the section that the syllabus or the question's header names, or `undefined` if neither does. Nothing is
+ * guessed, because a section that shares a question's words often doesn't teach its answer.
+ */
+export function findQuestionSection(question: Question, course: Curriculum) {
+  const section =
+    listUnits()
+      .flatMap(({ questions }) => questions)
+      .find(({ id }) => id === question.id)?.section ?? question.section;
+  if (!section) return undefined;
+  const lesson = course.get(section.lessonId);
+  const page = lesson?.pages.find(({ id }) => id === section.pageId);
+  return lesson && page && { lesson, page };
+}
