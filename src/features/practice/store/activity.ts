@@ -4,6 +4,7 @@ import { DAY_MS } from '@quorum/util';
 import { eq, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
+  assumeFilled,
   bindSqlInteger,
   buildBatchTableSql,
   defineTables,
@@ -24,9 +25,8 @@ export interface DailyActivity {
   readonly answers: number;
   readonly right: number;
   readonly points: number;
-  /** When the day's first answer was given. This and `lastAnswerAt` are absent in rows from older versions. */
-  readonly firstAnswerAt?: number;
-  readonly lastAnswerAt?: number;
+  readonly firstAnswerAt: number;
+  readonly lastAnswerAt: number;
 }
 
 export const activityTables = defineTables((schema) => {
@@ -41,9 +41,9 @@ export const activityTables = defineTables((schema) => {
       answers: integer().notNull(),
       right: integer().notNull(),
       points: integer().notNull(),
-      /** The times of the day's first and last answers. They are null in rows that older versions wrote. */
-      firstAnswerAt: integer(),
-      lastAnswerAt: integer(),
+      /** The times of the day's first and last answers. They are null only while an undo deletes the row. */
+      firstAnswerAt: assumeFilled(integer()),
+      lastAnswerAt: assumeFilled(integer()),
     },
     (t) => [primaryKey(t.learner, t.day)],
   );
@@ -62,16 +62,8 @@ const addToTotals = prepareBatchQuery((db) => {
       answers: sql`${answers} + ${getUpsertIncomingValue(answers)}`,
       right: sql`${right} + ${getUpsertIncomingValue(right)}`,
       points: sql`${points} + ${getUpsertIncomingValue(points)}`,
-      firstAnswerAt: sqlLeast(
-        db,
-        sql`coalesce(${firstAnswerAt}, ${getUpsertIncomingValue(firstAnswerAt)})`,
-        getUpsertIncomingValue(firstAnswerAt),
-      ),
-      lastAnswerAt: sqlGreatest(
-        db,
-        sql`coalesce(${lastAnswerAt}, ${getUpsertIncomingValue(lastAnswerAt)})`,
-        getUpsertIncomingValue(lastAnswerAt),
-      ),
+      firstAnswerAt: sqlLeast(db, firstAnswerAt, getUpsertIncomingValue(firstAnswerAt)),
+      lastAnswerAt: sqlGreatest(db, lastAnswerAt, getUpsertIncomingValue(lastAnswerAt)),
     },
   });
 });

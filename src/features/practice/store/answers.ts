@@ -12,7 +12,6 @@ import {
   fetchFirstRow,
   fetchFirstRowOrThrow,
   type GroupCommit,
-  omitNulls,
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
@@ -198,8 +197,8 @@ export function createAnswerRepository(
         { isLongRunning: true },
       ),
     /** Returns the days with any practice, most recent first. */
-    listActivity: async (learner: number, limit: number): Promise<readonly DailyActivity[]> =>
-      (await database.read((db) => selectActivity(db, { learner, limit }))).map(omitNulls),
+    listActivity: (learner: number, limit: number): Promise<readonly DailyActivity[]> =>
+      database.read((db) => selectActivity(db, { learner, limit })),
     /** Returns the hours since the epoch in which the learner practiced, in order. Undone answers count too. */
     listActiveHours: async (learner: number): Promise<readonly number[]> =>
       (await database.read((db) => selectActiveHours(db, { learner }))).map(({ hour }) => hour),

@@ -61,9 +61,7 @@ export async function collectDueReviews(
     listQuestionsOnMissedConcepts(learner.id, store, isKnownQuestion),
   ]);
   const today = getLearnerStudyDate(learner, now);
-  // A card from before its question became a twin would stay due forever, because answers go on the pair's card.
-  const isEligible = (card: string) =>
-    isKnownQuestion(card) && !bank.get(card)?.twinOf && !suspendedIds.has(card);
+  const isEligible = (card: string) => isKnownQuestion(card) && !suspendedIds.has(card);
   const isDue = (card: ReviewCard) => card.due <= now || isFinalReviewDue(card, learner, today);
   const cards = allCards
     .filter(({ question }) => isEligible(question))
