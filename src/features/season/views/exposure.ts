@@ -2,7 +2,6 @@
 
 import { uniqBy } from 'es-toolkit';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
-import { getProblemCatalog } from '../../../content/problems/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { listUnitsAhead, type UnitWeek } from '../rules/calendar.ts';
 import type { Season } from '../rules/position.ts';
@@ -94,7 +93,6 @@ async function loadSeenProblems(
   return new Map(
     [...interviews.flatMap(({ seenProblem: problem, at }) => (problem ? { problem, at } : [])), ...designs]
       .sort((a, b) => a.at - b.at)
-      // An old record may name its problem by a former ID.
-      .map(({ problem, at }) => [getProblemCatalog().find(problem)?.id ?? problem, at]),
+      .map(({ problem, at }) => [problem, at]),
   );
 }
