@@ -10,10 +10,8 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
 import type { ReplayedCardHistory, Review } from '../../practice/rules/answer-log.ts';
+import type { LinkCodeRejection } from '../rules/credentials.ts';
 import { type MergeRules, mergeLearners } from './merge-learners.ts';
-
-/** An `unknown` code may also be one that has expired. */
-export type LinkCodeRejection = 'unknown' | 'own-code' | 'too-many-guesses';
 
 export const accountLinkTables = defineTables((schema) => {
   const { table, integer, text, index } = schema;
@@ -49,7 +47,7 @@ const LOCK_NAME = 'links';
 export type AccountLinkRepository = ReturnType<typeof createAccountLinkRepository>;
 
 /**
- * @param allTables Every table in the database, so that a merge cannot miss one.
+ * @param mergeRules Its tables are all those in the database, so that a merge cannot miss one.
  * @param flushAnswers Waits for queued answers, which must be in the review log before a merge rewrites it.
  */
 export function createAccountLinkRepository(
@@ -95,7 +93,7 @@ export function createAccountLinkRepository(
 
   return {
     /** Returns the id of the learner who created the code, without using it up. A wrong code counts as a guess. */
-    findCodeOwner: (learner: number, code: string, now: number): Promise<number | LinkCodeRejection> =>
+    tryCode: (learner: number, code: string, now: number): Promise<number | LinkCodeRejection> =>
       database.transaction((tx) => lockAndFindOwner(tx, learner, code, now)),
     /**
      * Stores a link code in place of the learner's previous one. Returns false if another learner has the same
