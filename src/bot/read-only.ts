@@ -45,12 +45,10 @@ type Effect =
   | 'cancelOtherRequests'
   | 'clearRejectedForms'
   | 'cluster'
-  | 'grading'
   | 'guestSessions'
   | 'interviewerModel'
   | 'issuer'
-  | 'model'
-  | 'translatorModel';
+  | 'model';
 
 /**
  * Narrows a feature's services or context for its `views/`. A caller passes the full services, and the compiler refuses
@@ -59,7 +57,7 @@ type Effect =
 export type ReadOnly<Services> = {
   readonly [Name in keyof Services as Exclude<Name, Effect>]: Name extends 'store'
     ? ReadOnlyStore<Services[Name]>
-    : Name extends 'learning' | 'planAdvisor'
+    : Name extends 'grading' | 'learning' | 'planAdvisor' | 'translatorModel'
       ? Reads<Services[Name]>
       : Name extends 'messenger'
         ? (platform: Platform) => Reads<Messenger> | undefined

@@ -1,7 +1,7 @@
 import type { Verdict } from '@quorum/judge/verdict';
 import { describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import { MAX_OWN_PROBLEMS } from '../../src/features/design/own-problems/rules.ts';
+import { MAX_OWN_PROBLEMS } from '../../src/features/design/rules/own-problems.ts';
 import {
   createCardState,
   createChatUser,

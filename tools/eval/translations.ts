@@ -5,7 +5,7 @@ import { median } from 'es-toolkit';
 import * as z from 'zod';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { requireJudgedTarget } from '../../src/content/problems/judged-targets.ts';
-import { translationSchema } from '../../src/features/design/translation/rules.ts';
+import { translationSchema } from '../../src/features/design/rules/translation.ts';
 import { type CaseLine, formatRate, readCaseLines } from './cases.ts';
 
 const trialSchema = translationSchema.extend({

@@ -1,6 +1,9 @@
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { OPEN_RESERVED_ANSWER_LABEL, RESERVED_ANSWER_QUESTION } from '../../src/features/design/browser.ts';
+import {
+  OPEN_RESERVED_ANSWER_LABEL,
+  RESERVED_ANSWER_QUESTION,
+} from '../../src/features/design/rules/wording.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, Page } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';

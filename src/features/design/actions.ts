@@ -1,7 +1,10 @@
 import { TEST_NAMES } from '@quorum/judge/verdict';
 import * as z from 'zod';
+import type { ActionArgs } from '../../bot/action-id.ts';
 import { defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
+import { formatFollowUpSlug } from '../../lib/drafts.ts';
+import type { JudgeTarget } from './api.ts';
 
 export const judgeActions = {
   ...crossFeatureActions.judge,
@@ -102,4 +105,14 @@ export const translationActions = defineActions('design', {
   amend: z.object({ id: integerArg }),
   /** Shows the full readback of a translation. */
   readback: z.object({ id: integerArg }),
+});
+
+export const toActionArgs = ({ problem, followUp }: JudgeTarget) => ({
+  problemId: problem,
+  part: followUp > 0 ? formatFollowUpSlug(followUp) : undefined,
+});
+
+export const toTarget = ({ problemId = '', part }: ActionArgs<typeof judgeActions.brief>): JudgeTarget => ({
+  problem: problemId,
+  followUp: part ? Number(/\d+$/.exec(part) ?? 1) : 0,
 });

@@ -1,52 +1,47 @@
 /**
- * `/design` lets a learner submit a design for a problem to the judge, which is in `packages/judge`.
+ * `/design` lets a learner submit a design for a problem to the judge, which is in `packages/judge`. They can also describe
+ * a design in words, stress it, break it, and write problems of their own. `/puzzle` is in the `puzzles` feature.
  *
  * Reading order:
- * 1. `commands/index.ts` defines the subcommands and buttons. `commands/submit.ts` and `commands/judge-replies.ts` answer
- *    those of the judge.
- * 2. `judge/submissions.ts` handles submissions by the rules in `judge/rules.ts`, and `judge/verdicts.ts` runs the judge.
- *    `judge/rechecks.ts` runs it again on the solutions that an earlier version accepted. `judge/scoring.ts` awards points.
- * 3. `jobs.ts` declares the work that leaves the main thread. `worker.ts` draws, and `text-handlers.ts` parses and judges.
- * 4. `saved-designs.ts` keeps the designs that buttons and forms refer to by a short id, through `store/designs.ts`.
- * 5. `api.ts` describes the web app's views, which `commands/judge-endpoints.ts` serves.
- * 6. `own-problems/library.ts` keeps the problems that users write, and `judge/targets.ts` lets all of the above use them.
- * 7. `judge/attack.ts` lets a learner break their own rejected design. `/puzzle` is in the `puzzles` feature.
- * 8. `translation/` takes a design that was described in words. Start with `rules.ts` and `review.ts`.
+ * 1. `rules/` is pure. Start with `targets.ts`, which says what a problem is, and `submissions.ts`. `actions.ts` declares
+ *    the buttons, and `jobs.ts` the work that `text-handlers.ts` and `worker.ts` do off the main thread.
+ * 2. `store/` has the tables and queries. Statuses are derived from `submissions.ts`.
+ * 3. `views/` reads and words, with a file for each message: `problem-list.ts`, `brief.ts`, `verdict.ts`, `history.ts` and
+ *    so on. `buttons.ts` has what they share, `access.ts` says what a learner may open, and `judging.ts` runs the judge.
+ * 4. `flows/` writes. `submissions.ts` saves and credits a design. A function named `offer…` caches the texts that a
+ *    message's forms open with, and then calls its view. Nothing here is scheduled.
+ * 5. `commands/index.ts` gathers the subcommands, the buttons' handlers and the endpoints of `api.ts`. Start with `submit.ts`.
  */
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
-export { APPLY_SIZES_LABEL, CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
+export { revealListedDesignInChat } from './flows/answers.ts';
+export { importDrawingIntoDraft, saveDesign } from './flows/drafts.ts';
+export { judgeSubmission } from './flows/submissions.ts';
+export { refreshUnlockedTarget } from './flows/targets.ts';
+export { receiveTranslation } from './flows/translation.ts';
+export { requestTranslation } from './flows/translator-model.ts';
 export { reviewTranslationJob } from './jobs.ts';
-export { importDrawingIntoDraft } from './judge/drafts.ts';
-export { describeFixVerdict, judgeListedDesign, revealListedDesignInChat } from './judge/listed-designs.ts';
-export { askAboutReservedAnswer, isAnswerReserved } from './judge/reserved-answers.ts';
-export {
-  assertNotInterviewedOn,
-  judgeSubmission,
-  refreshUnlockedTarget,
-} from './judge/submissions.ts';
-export {
-  buildBriefBlocks,
-  buildBriefSummaryBlocks,
-  buildCounterexampleBlocks,
-  buildJudgeText,
-  buildVerdictBlocks,
-  encodeCounterexample,
-} from './judge/verdicts.ts';
-export { breakLinks } from './own-problems/escape.ts';
-export { findOwnProblemStatement } from './own-problems/library.ts';
-export { saveDesign } from './saved-designs.ts';
+export { TRANSLATION_RULES, type Translation, translationSchema } from './rules/translation.ts';
+export type { ReviewedTranslation } from './rules/translation-review.ts';
+export { APPLY_SIZES_LABEL, breakLinks, CORRECTION_PROMPT, ORIGIN_LABELS } from './rules/wording.ts';
 export type { DesignServices, DesignViewServices } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';
-export { requestTranslation } from './translation/model.ts';
-export { receiveTranslation } from './translation/practice.ts';
-export type { ReviewedTranslation } from './translation/review.ts';
-export { TRANSLATION_RULES, type Translation, translationSchema } from './translation/rules.ts';
+export { assertNotInterviewedOn } from './views/access.ts';
+export {
+  askAboutReservedAnswer,
+  describeFixVerdict,
+  isAnswerReserved,
+  judgeListedDesign,
+} from './views/answers.ts';
+export { buildBriefBlocks, buildBriefSummaryBlocks } from './views/brief.ts';
+export { buildJudgeText } from './views/judging.ts';
+export { findOwnProblemStatement } from './views/own-problems.ts';
 export {
   buildAssistantTranslationBlocks,
   buildConfirmationButtons,
   buildFullReadbackBlocks,
   buildTranslationBlocks,
   formatTranslationQuestions,
-} from './translation/views.ts';
+} from './views/translation.ts';
+export { buildCounterexampleBlocks, buildVerdictBlocks, encodeCounterexample } from './views/verdict.ts';

@@ -10,9 +10,9 @@ import type { SequenceView } from '../../infra/render/judge/sequence.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
 import type { Drawing } from '../../lib/drawing.ts';
 import type { JudgeTarget } from './api.ts';
-import type { SpecificationSummary } from './judge/rules.ts';
-import type { ReviewedTranslation, TranslationSource } from './translation/review.ts';
-import type { Translation } from './translation/rules.ts';
+import type { ResolvedTarget, SpecificationSummary } from './rules/targets.ts';
+import type { Translation } from './rules/translation.ts';
+import type { ReviewedTranslation, TranslationSource } from './rules/translation-review.ts';
 
 /** A design's `text` and its problem. `toJobInput` builds it. */
 export interface DesignJobInput extends JudgeTarget {
@@ -117,3 +117,13 @@ export const importDrawingJob: WorkerJobDescriptor<
   { readonly drawing: string | Drawing; readonly designText: string },
   { readonly text: string; readonly lines: readonly string[] }
 > = { name: 'design-import', skipsCache: true };
+
+export const toJobInput = (
+  { problem, followUp, own }: ResolvedTarget,
+  designText: string,
+): DesignJobInput => ({
+  problem,
+  followUp,
+  text: designText,
+  problemText: own?.text,
+});

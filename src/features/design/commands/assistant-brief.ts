@@ -1,13 +1,13 @@
 /** The MCP tool that gives an assistant everything that it needs to write a design down. */
-import { formatJudgeNotationHelp } from '@quorum/judge/notation';
+
 import * as z from 'zod';
 import { allowAll, type Endpoint } from '../../../bot/command.ts';
-import { code, heading, type Reply, text } from '../../../chat/index.ts';
+import { code, heading, type Reply } from '../../../chat/index.ts';
 import { parseTargetName } from '../../../content/problems/judged-targets.ts';
-import { refreshUnlockedTarget } from '../judge/submissions.ts';
+import { recheckAndListProblems, recheckAndOfferBrief } from '../flows/brief.ts';
+import { refreshUnlockedTarget } from '../flows/targets.ts';
 import type { DesignServices } from '../services.ts';
-import { TRANSLATION_RULES } from '../translation/rules.ts';
-import { buildBriefReply, buildProblemListReply } from './judge-replies.ts';
+import { buildTranslatorGuide } from '../views/notation.ts';
 
 const input = z.strictObject({
   problem: z
@@ -23,13 +23,6 @@ const input = z.strictObject({
 const listReadableBlocks = ({ blocks }: Reply) =>
   blocks.filter(({ kind }) => !['buttons', 'select', 'image'].includes(kind));
 
-const buildTranslatorGuide = () => [
-  heading('Translation rules'),
-  text(TRANSLATION_RULES),
-  heading('The design notation'),
-  text(formatJudgeNotationHelp()),
-];
-
 export const assistantBriefEndpoint: Endpoint<DesignServices> = {
   input,
   policy: allowAll,
@@ -42,11 +35,11 @@ export const assistantBriefEndpoint: Endpoint<DesignServices> = {
     // An interview reveals its own requirements when it is time.
     if (!problem && (await context.store.interviews.findActive(context.learner.id)))
       return { blocks: buildTranslatorGuide() };
-    if (!problem) return { blocks: listReadableBlocks(await buildProblemListReply(context)) };
+    if (!problem) return { blocks: listReadableBlocks(await recheckAndListProblems(context)) };
     const target = await refreshUnlockedTarget(parseTargetName(problem), context);
     return {
       blocks: [
-        ...listReadableBlocks(await buildBriefReply(target, context)),
+        ...listReadableBlocks(await recheckAndOfferBrief(target, context)),
         heading('Starter'),
         code(target.summary.starter),
         ...buildTranslatorGuide(),

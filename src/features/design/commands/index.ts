@@ -1,4 +1,3 @@
-import { NOTATION_HELP } from '@quorum/judge/notation';
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { Command } from '../../../bot/command.ts';
@@ -18,23 +17,16 @@ import {
   stressActions,
   translationActions,
 } from '../actions.ts';
-import { buildNotationReply } from '../notation-help.ts';
 import type { DesignServices } from '../services.ts';
+import { buildNotationReply, listHelpTitles } from '../views/notation.ts';
+import { completeJudgedProblem } from '../views/problem-list.ts';
 import { assistantBriefEndpoint } from './assistant-brief.ts';
 import { attackActionHandlers, attackEndpoints } from './attack.ts';
-import { judgeEndpoints } from './judge-endpoints.ts';
-import { ownProblemEndpoints } from './own-problem-endpoints.ts';
-import { ownProblemActionHandlers, problemSubcommand } from './own-problems.ts';
-import { offerToUsePastedDesign } from './pasted-design.ts';
-import { readbackActionHandlers } from './readback.ts';
+import { ownProblemActionHandlers, ownProblemEndpoints, problemSubcommand } from './own-problems.ts';
 import { stressActionHandlers, stressSubcommand } from './stress.ts';
-import { completeJudgedProblem, judgeActionHandlers, submitSubcommand } from './submit.ts';
-import { translationActionHandlers, translationEndpoints } from './translate.ts';
-
-const listHelpTitles = (query: string): string[] =>
-  NOTATION_HELP.map(({ title }) => title).filter((title) =>
-    title.toLowerCase().includes(query.toLowerCase()),
-  );
+import { judgeActionHandlers, offerToUsePastedDesign, submitSubcommand } from './submit.ts';
+import { judgeEndpoints } from './submit-endpoints.ts';
+import { readbackActionHandlers, translationActionHandlers, translationEndpoints } from './translation.ts';
 
 /** The `/design` command submits a design for a problem to the judge. */
 const designCommand: Command<DesignServices> = defineCommandGroup({

@@ -1,46 +1,49 @@
-/** `/design problem`, its buttons and its form. `own-problem-replies.ts` has the replies. */
-import { MAX_PROBLEM_CHARS, PROBLEM_TEMPLATE } from '@quorum/judge/problem-text';
+/** `/design problem`, its buttons and its form, and the web app's endpoints for the same. */
+
+import { MAX_PROBLEM_CHARS } from '@quorum/judge/problem-text';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import type { ActionArgs } from '../../../bot/action-id.ts';
 import {
   type ActionInteraction,
   allowAll,
+  defineEndpoints,
   defineSubcommand,
   getFormFieldValue,
   UserError,
 } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
-import { getFormDraft, hashDraftText } from '../../../bot/form-drafts.ts';
-import { type FileConstraints, readTextAttachment } from '../../../chat/attachments.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, type ChatUser, type Form, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { hashDraftText } from '../../../bot/form-drafts.ts';
+import { readTextAttachment } from '../../../chat/attachments.ts';
+import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { ownProblemActions } from '../actions.ts';
+import type { OwnProblemsApi } from '../api.ts';
 import {
   deleteOwnProblem,
-  describeOwnProblem,
   EDIT_CONFLICT_MESSAGE,
-  requireOwnProblem,
+  offerByName,
+  offerOwnProblem,
+  offerTemplate,
   saveOwnProblem,
-} from '../own-problems/library.ts';
-import { isOwnProblemId, MAX_SAVED_PROBLEM_LENGTH } from '../own-problems/rules.ts';
+} from '../flows/own-problems.ts';
+import { refreshOwnProblem } from '../flows/targets.ts';
+import { MAX_SAVED_PROBLEM_LENGTH } from '../rules/own-problems.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
-import { createManageButton, OWN_PROBLEMS_BUTTON } from './judge-replies.ts';
+import { OWN_PROBLEMS_BUTTON } from '../views/buttons.ts';
+import { rejectWithTypedText } from '../views/drafts.ts';
 import {
+  ACCEPTED_PROBLEM_FILES,
+  auditOwnProblem,
   buildAuditReply,
+  buildDeletionPrompt,
   buildFormatReply,
-  buildOwnProblemListReply,
-  buildOwnProblemReply,
-  buildTemplateReply,
+  buildProblemForm,
+  type ComposeArgs,
   createProblemFileBlock,
+  describeOwnProblem,
   getEditableText,
-} from './own-problem-replies.ts';
-import { rejectWithTypedText } from './submit.ts';
-
-const ACCEPTED_PROBLEM_FILES: FileConstraints = {
-  endings: ['.problem', '.txt', '.md'],
-  largest: MAX_SAVED_PROBLEM_LENGTH,
-};
+  listOwnProblems,
+  listProblemTemplates,
+} from '../views/own-problems.ts';
 
 const readUpload = async ({ files }: DesignContext) =>
   (await readTextAttachment(files.file, ACCEPTED_PROBLEM_FILES))?.text;
@@ -76,43 +79,13 @@ export const problemSubcommand = defineSubcommand<DesignServices, typeof problem
     const typedText = problem.slice(name.length).trim();
     try {
       const source = (await readUpload(context)) ?? typedText;
-      if (source === '') return await showByName(name, context);
-      return buildOwnProblemReply(await saveOwnProblem(name || undefined, source, context), context);
+      if (source === '') return await offerByName(name, context);
+      return offerOwnProblem(await saveOwnProblem(name || undefined, source, context), context);
     } catch (error) {
       return rejectWithTypedText(error, typedText);
     }
   },
 });
-
-async function showByName(name: string | undefined, context: DesignContext): Promise<Reply> {
-  if (!name) return buildOwnProblemListReply(context);
-  if (name.toLowerCase() === 'format') return buildFormatReply(context);
-  if (!isOwnProblemId(name)) return buildTemplateReply(name, context);
-  return buildOwnProblemReply(
-    await describeOwnProblem(await requireOwnProblem(name, context), context),
-    context,
-  );
-}
-
-type ComposeArgs = ActionArgs<typeof ownProblemActions.compose>;
-
-function buildProblemForm({ problemId, templateId }: ComposeArgs, user: ChatUser): Form | undefined {
-  const { compose } = ownProblemActions;
-  const args = { problemId, templateId };
-  if (!compose.canFit(args)) return undefined;
-  const value = problemId || templateId ? getFormDraft(user, compose.id(args))?.text : PROBLEM_TEMPLATE;
-  if (value === undefined) return undefined;
-  return {
-    action: compose.id({ ...args, openedHash: hashDraftText(value) }),
-    title: problemId ? 'Edit your problem' : 'New problem',
-    about: 'Describe the operations, rules and load. Your text is saved even if it has errors.',
-    submit: 'Save',
-    fields: [
-      { kind: 'paragraph', name: 'problem', label: 'Problem', maxLength: MAX_PROBLEM_CHARS, value },
-      { kind: 'file', name: 'file', label: 'Or upload a file', accepts: ACCEPTED_PROBLEM_FILES },
-    ],
-  };
-}
 
 async function handleProblemForm(
   interaction: ActionInteraction<ComposeArgs>,
@@ -121,7 +94,7 @@ async function handleProblemForm(
   const { problemId, templateId, openedHash } = interaction.args;
   // The button reaches this handler if its form could not open, because the text was no longer in memory.
   if (context.chatEvent.kind !== 'submit') {
-    const { blocks } = await showByName(problemId ?? templateId, context);
+    const { blocks } = await offerByName(problemId ?? templateId, context);
     return privateReply(text('The text has been reloaded. Press the button again to continue.'), ...blocks);
   }
   const typedText = getFormFieldValue(interaction, 'problem');
@@ -134,19 +107,19 @@ async function handleProblemForm(
       'You edited the problem and also uploaded one. Clear the box, or save without the file.',
     );
   if (problemId !== undefined && upload === undefined) {
-    const savedHash = hashDraftText(getEditableText((await requireOwnProblem(problemId, context)).text));
+    const savedHash = hashDraftText(getEditableText((await refreshOwnProblem(problemId, context)).text));
     // A request that runs again after a crash finds its own text.
     if (savedHash !== openedHash && savedHash !== hashDraftText(typedText))
       throw new UserError(EDIT_CONFLICT_MESSAGE);
   }
-  return buildOwnProblemReply(await saveOwnProblem(problemId, upload ?? typedText, context), context);
+  return offerOwnProblem(await saveOwnProblem(problemId, upload ?? typedText, context), context);
 }
 
 export const ownProblemActionHandlers: ActionHandlers<typeof ownProblemActions, DesignServices> = {
   own: {
     policy: allowAll,
     ackMode: 'private',
-    run: ({ args, selectedValues: [id = args.problemId] }, context) => showByName(id, context),
+    run: ({ args, selectedValues: [id = args.problemId] }, context) => offerByName(id, context),
   },
   compose: {
     policy: allowAll,
@@ -158,35 +131,28 @@ export const ownProblemActionHandlers: ActionHandlers<typeof ownProblemActions, 
   template: {
     policy: allowAll,
     ackMode: 'private',
-    run: ({ selectedValues: [id = ''] }, context) => buildTemplateReply(id, context),
+    run: ({ selectedValues: [id = ''] }, context) => offerTemplate(id, context),
   },
   format: { policy: allowAll, ackMode: 'private', run: (_interaction, context) => buildFormatReply(context) },
   download: {
     policy: allowAll,
     ackMode: 'private',
     run: async ({ args }, context) =>
-      privateReply(createProblemFileBlock(await requireOwnProblem(args.problemId, context))),
+      privateReply(createProblemFileBlock(await refreshOwnProblem(args.problemId, context))),
   },
   audit: {
     policy: allowAll,
     ackMode: 'private',
-    run: ({ args }, context) => buildAuditReply(args.problemId, context),
+    run: async ({ args }, context) =>
+      buildAuditReply(await refreshOwnProblem(args.problemId, context), context),
   },
   delete: {
     policy: allowAll,
     ackMode: 'private',
     async run({ args }, context) {
-      const { id, title } = await requireOwnProblem(args.problemId, context);
-      return privateReply(
-        text(`Delete **${escapeDisplayName(title)}**, with your designs for it? This can’t be undone.`),
-        buttons(
-          await offerConfirmation(
-            { action: ownProblemActions.deleted.id(args), label: 'Delete problem' },
-            context,
-          ),
-          { ...createManageButton(id), label: 'Keep it' },
-        ),
-      );
+      const problem = await refreshOwnProblem(args.problemId, context);
+      const button = { action: ownProblemActions.deleted.id(args), label: 'Delete problem' };
+      return buildDeletionPrompt(problem, await offerConfirmation(button, context));
     },
   },
   deleted: {
@@ -199,3 +165,41 @@ export const ownProblemActionHandlers: ActionHandlers<typeof ownProblemActions, 
     },
   },
 };
+
+const idSchema = z.object({ id: z.string().max(200) });
+
+export const ownProblemEndpoints = defineEndpoints<OwnProblemsApi, DesignServices>({
+  'design/own-problems': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, context) => ({ problems: await listOwnProblems(context) }),
+  },
+  'design/own-problem': {
+    input: idSchema,
+    policy: allowAll,
+    run: async ({ id }, context) => describeOwnProblem(await refreshOwnProblem(id, context), context),
+  },
+  'design/save-problem': {
+    input: idSchema.partial().extend({ text: z.string().max(MAX_SAVED_PROBLEM_LENGTH) }),
+    policy: allowAll,
+    run: ({ id, text }, context) => saveOwnProblem(id, text, context),
+  },
+  'design/delete-problem': {
+    input: idSchema,
+    policy: allowAll,
+    async run({ id }, context) {
+      await deleteOwnProblem(id, context);
+      return {};
+    },
+  },
+  'design/audit-problem': {
+    input: idSchema,
+    policy: allowAll,
+    run: async ({ id }, context) => auditOwnProblem(await refreshOwnProblem(id, context), context),
+  },
+  'design/templates': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, context) => ({ templates: await listProblemTemplates(context) }),
+  },
+});

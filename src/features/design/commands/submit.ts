@@ -1,7 +1,6 @@
-/** `/design submit`, its buttons and its forms. `judge-replies.ts` has the replies. */
+/** `/design submit`, its buttons and its forms. */
 
 import { extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { formatThousands, InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
@@ -12,65 +11,51 @@ import {
   getFormFieldValue,
   UserError,
 } from '../../../bot/command.ts';
-import { getFormDraft, hashDraftText, saveChatDraftOrWarn } from '../../../bot/form-drafts.ts';
-import { type FileConstraints, readTextAttachment } from '../../../chat/attachments.ts';
-import {
-  appendBlocks,
-  buttons,
-  code,
-  type Form,
-  type MessageBlock,
-  privateReply,
-  type Reply,
-  type SelectOption,
-  text,
-} from '../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { getProblemCatalog } from '../../../content/problems/index.ts';
-import {
-  findFlawedDesign,
-  listJudgedTitles,
-  parseTargetName,
-} from '../../../content/problems/judged-targets.ts';
-import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.ts';
+import { getFormDraft, hashDraftText } from '../../../bot/form-drafts.ts';
+import { readTextAttachment } from '../../../chat/attachments.ts';
+import { appendBlocks, buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { findFlawedDesign, parseTargetName } from '../../../content/problems/judged-targets.ts';
+import { looksLikeDrawing } from '../../../drawings/formats.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
-import { judgeActions } from '../actions.ts';
-import type { JudgeTarget } from '../api.ts';
-import { formatFollowUp, getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
-import { attackSubmission } from '../judge/attack.ts';
+import { judgeActions, toActionArgs, toTarget } from '../actions.ts';
+import { revealAnswer, revealListedDesignInChat } from '../flows/answers.ts';
+import { offerProblem, recheckAndListProblems, recheckAndOfferBrief } from '../flows/brief.ts';
+import { cacheDraftForm, cacheWriteForm, saveAsDraft, saveDesign } from '../flows/drafts.ts';
+import { disputeSubmission, submitDesign } from '../flows/submissions.ts';
+import { refreshUnlockedTarget } from '../flows/targets.ts';
+import { offerNewVerdict, offerVerdict, submitFromChat } from '../flows/verdict.ts';
+import { getShownVerdict } from '../rules/submissions.ts';
+import type { TargetRequest } from '../rules/targets.ts';
+import { MAX_DISPUTE_NOTE_LENGTH } from '../rules/wording.ts';
+import type { DesignContext, DesignServices } from '../services.ts';
+import { requireSubmission } from '../views/access.ts';
 import {
-  createDraftButton,
-  createWriteButton,
+  askAboutReservedAnswer,
+  buildAnswerReply,
+  isAnswerReserved,
+  requireListedDesign,
+} from '../views/answers.ts';
+import { buildDetailsReply } from '../views/brief.ts';
+import {
+  ACCEPTED_DESIGN_FILES,
+  buildDesignForm,
+  findLatestSubmission,
   findOfferedDesign,
   getInitialFormText,
-  importDrawingIntoDraft,
-} from '../judge/drafts.ts';
-import { requireListedDesign, revealListedDesignInChat } from '../judge/listed-designs.ts';
+  rejectWithTypedText,
+  type WriteArgs,
+} from '../views/drafts.ts';
+import { buildHintReply } from '../views/hints.ts';
+import { buildHistoryReply } from '../views/history.ts';
+import { buildNotationReply } from '../views/notation.ts';
 import {
-  disputeSubmission,
-  refreshUnlockedTarget,
-  requireSubmission,
-  submitDesign,
-} from '../judge/submissions.ts';
-import type { TargetRequest } from '../judge/targets.ts';
-import { buildNotationReply } from '../notation-help.ts';
-import { loadOwnDesign } from '../saved-designs.ts';
-import type { DesignContext, DesignServices } from '../services.ts';
-import {
-  buildAnswerReply,
-  buildBriefReply,
-  buildDetailsReply,
-  buildHintReply,
-  buildHistoryReply,
-  buildOpeningReply,
-  buildProblemListReply,
-  buildSubmissionReply,
-} from './judge-replies.ts';
-
-const ACCEPTED_DESIGN_FILES: FileConstraints = {
-  ...CHAT_DRAWING_FILES,
-  endings: ['.design', ...CHAT_DRAWING_FILES.endings],
-};
+  buildPastedDesignReply,
+  buildPastedDrawingReply,
+  buildUnmatchedDesignReply,
+  findPastedDesign,
+  loadOwnDesign,
+} from '../views/pasted-design.ts';
+import { buildDisputeForm } from '../views/verdict.ts';
 
 export const designFileOption = z
   .string()
@@ -109,23 +94,17 @@ export const submitSubcommand = defineSubcommand<DesignServices, typeof submitIn
     const typedText = design ?? pastedText;
     if (typedText === '' && !context.files.file?.length)
       return request.problem === ''
-        ? buildProblemListReply(context)
-        : buildOpeningReply(await refreshUnlockedTarget(request, context), context);
+        ? recheckAndListProblems(context)
+        : offerProblem(await refreshUnlockedTarget(request, context), context);
     try {
       if (request.problem === '')
         throw new UserError('Name the problem that this design is for, as in `/design submit payments`.');
-      return await judgeAndReply(request, (await readUpload(context)) ?? typedText, context);
+      return await submitFromChat(request, (await readUpload(context)) ?? typedText, context);
     } catch (error) {
       return rejectWithTypedText(error, typedText);
     }
   },
 });
-
-/** Chat clients discard a command once it is sent, so a rejection returns the only copy. Other errors are rethrown. */
-export function rejectWithTypedText(error: unknown, typedText: string): Reply {
-  if (typedText === '' || !(error instanceof UserError || error instanceof InvalidInputError)) throw error;
-  return { ...privateReply(text(error.message), text('You wrote:'), code(typedText)), isRejection: true };
-}
 
 /** Where a command is typed as text, the design follows the problem's name on new lines or in a code block. */
 export function parseProblemOption(input: string): { request: TargetRequest; pastedText: string } {
@@ -140,81 +119,8 @@ export async function readUpload({ files }: DesignContext): Promise<string | und
   return source && !looksLikeDrawing(source) ? extractDesign(source, { keepsLineNumbers: true }) : source;
 }
 
-/** Takes a design out of its code block, saves it as the learner's draft, and returns it with any warning. */
-export async function saveAsDraft(
-  target: JudgeTarget,
-  source: string,
-  context: DesignContext,
-  openedHash?: string,
-): Promise<{ designText: string; warning: MessageBlock[] }> {
-  if (looksLikeDrawing(source))
-    throw new UserError(
-      'That is a drawing. Import it with `/design submit`, and add its tables and flows first.',
-    );
-  const designText = extractDesign(source);
-  if (designText.length > MAX_DESIGN_LENGTH)
-    throw new UserError(`A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
-  const warning = await saveChatDraftOrWarn(getProblemDraftName(target), designText, openedHash, context);
-  return { designText, warning };
-}
-
-async function judgeAndReply(
-  request: TargetRequest,
-  source: string,
-  context: DesignContext,
-  openedHash?: string,
-): Promise<Reply> {
-  const target = await refreshUnlockedTarget(request, context);
-  if (looksLikeDrawing(source)) return importDrawingIntoDraft(target, source, context);
-  const { designText, warning } = await saveAsDraft(target, source, context, openedHash);
-  return appendBlocks(
-    await replyWithVerdict(await submitDesign(target, designText, context), context),
-    warning,
-  );
-}
-
-export async function replyWithVerdict(
-  { submission, reward }: Awaited<ReturnType<typeof submitDesign>>,
-  context: DesignContext,
-): Promise<Reply> {
-  const offersAttack =
-    !PLATFORM_TRAITS[context.channelRef.platform].isReadByModel &&
-    (await attackSubmission(submission, [], context)) !== undefined;
-  return buildSubmissionReply(submission, context, { reward, offersAttack });
-}
-
-export async function completeJudgedProblem(query: string): Promise<SelectOption[]> {
-  const matchingIds = getProblemCatalog()
-    .search(query)
-    .map(({ id }) => id);
-  return (await listJudgedTitles())
-    .filter(
-      ({ id, title }) =>
-        matchingIds.includes(id) || `${id} ${title}`.toLowerCase().includes(query.toLowerCase()),
-    )
-    .map(({ id, title }) => ({ value: id, label: title }));
-}
-
-export const toTarget = ({ problemId = '', part }: ActionArgs<typeof judgeActions.brief>): JudgeTarget => ({
-  problem: problemId,
-  followUp: part ? Number(/\d+$/.exec(part) ?? 1) : 0,
-});
-
-const resolveTarget = (args: ActionArgs<typeof judgeActions.brief>, context: DesignContext) =>
+const refreshButtonTarget = (args: ActionArgs<typeof judgeActions.brief>, context: DesignContext) =>
   refreshUnlockedTarget(toTarget(args), context);
-
-type WriteArgs = ActionArgs<typeof judgeActions.write>;
-
-const buildDesignForm = (args: WriteArgs, draft: string): Form => ({
-  action: judgeActions.write.id(args),
-  title: 'Submit a design',
-  about: `Your design for \`${args.problemId}\`${args.part ? ` (${formatFollowUp(toTarget(args).followUp)})` : ''}. Declare components and tables, and indent each flow’s statements below its \`on\` line.`,
-  submit: 'Submit',
-  fields: [
-    { kind: 'paragraph', name: 'design', label: 'Design', maxLength: MAX_DESIGN_LENGTH, value: draft },
-    { kind: 'file', name: 'file', label: 'Or upload a file or a drawing', accepts: ACCEPTED_DESIGN_FILES },
-  ],
-});
 
 /** Normalizes line endings, which differ between platforms. */
 const normalizeLines = (source: string): string =>
@@ -231,7 +137,7 @@ async function handleDesignForm(
 ): Promise<Reply> {
   const { args } = interaction;
   const { store, learner, chatEvent } = context;
-  const target = await resolveTarget(args, context);
+  const target = await refreshButtonTarget(args, context);
   const previous =
     args.submissionId === undefined
       ? undefined
@@ -242,7 +148,7 @@ async function handleDesignForm(
       text('The design has been reloaded. Press the button to continue.'),
       buttons(
         args.listedPath === undefined
-          ? await (args.source === 'draft' ? createDraftButton : createWriteButton)(target, previous, context)
+          ? await (args.source === 'draft' ? cacheDraftForm : cacheWriteForm)(target, previous, context)
           : (await revealListedDesignInChat(target.problem, args.listedPath, context)).button,
       ),
     );
@@ -265,7 +171,7 @@ async function handleDesignForm(
     throw new UserError(
       'You edited the design and also uploaded one. Clear the box, or submit without the file.',
     );
-  return judgeAndReply(
+  return submitFromChat(
     target,
     upload ?? typedText,
     context,
@@ -273,45 +179,29 @@ async function handleDesignForm(
   );
 }
 
-const buildDisputeForm = (action: string): Form => ({
-  action,
-  title: 'Dispute the verdict',
-  about:
-    'The person who runs this bot will see your design, its verdict and your note. The verdict stays as it is.',
-  submit: 'Dispute',
-  fields: [
-    {
-      kind: 'paragraph',
-      name: 'note',
-      label: 'Why is the verdict wrong?',
-      maxLength: MAX_DISPUTE_NOTE_LENGTH,
-    },
-  ],
-});
-
 export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServices> = {
   problems: {
     policy: allowAll,
     ackMode: 'private',
-    run: (_interaction, context) => buildProblemListReply(context),
+    run: (_interaction, context) => recheckAndListProblems(context),
   },
   brief: {
     policy: allowAll,
     ackMode: 'private',
     async run({ args, selectedValues: [problemId = args.problemId] }, context) {
-      if (problemId === undefined) return buildProblemListReply(context);
-      return buildOpeningReply(await resolveTarget({ ...args, problemId }, context), context);
+      if (problemId === undefined) return recheckAndListProblems(context);
+      return offerProblem(await refreshButtonTarget({ ...args, problemId }, context), context);
     },
   },
   summary: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildBriefReply(await resolveTarget(args, context), context),
+    run: async ({ args }, context) => recheckAndOfferBrief(await refreshButtonTarget(args, context), context),
   },
   requirements: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildDetailsReply(await resolveTarget(args, context)),
+    run: async ({ args }, context) => buildDetailsReply(await refreshButtonTarget(args, context)),
   },
   write: {
     policy: allowAll,
@@ -330,11 +220,11 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     policy: allowAll,
     ackMode: 'private',
     async run({ args }, context) {
-      const target = await resolveTarget(args, context);
+      const target = await refreshButtonTarget(args, context);
       const design = await findOfferedDesign(target, context);
       if (!design) throw new UserError('That design is no longer available. Please open the problem again.');
       // It is an ordinary submission, but it leaves alone any draft that the learner has started since.
-      return replyWithVerdict(await submitDesign(target, design, context), context);
+      return offerNewVerdict(await submitDesign(target, design, context), context);
     },
   },
   retry: {
@@ -344,7 +234,7 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
       const submission = await requireSubmission(args.submissionId, context);
       const target = await refreshUnlockedTarget(submission, context);
       // The draft is left alone, because the learner may have edited it since.
-      return replyWithVerdict(await submitDesign(target, submission.text, context), context);
+      return offerNewVerdict(await submitDesign(target, submission.text, context), context);
     },
   },
   resize: {
@@ -361,7 +251,7 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
         ? []
         : (await saveAsDraft(target, resizedDesign, context, hashDraftText(submission.text))).warning;
       const result = await submitDesign(target, resizedDesign, context, { isTranslated });
-      return appendBlocks(await replyWithVerdict(result, context), warning);
+      return appendBlocks(await offerNewVerdict(result, context), warning);
     },
   },
   pasted: {
@@ -370,7 +260,7 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     async run({ args }, context) {
       // Anyone can forge a button, so `authorId` only chooses the words of the refusal.
       const pasted = await loadOwnDesign(args.designId, context);
-      if (pasted) return judgeAndReply(toTarget(args), pasted, context);
+      if (pasted) return submitFromChat(toTarget(args), pasted, context);
       throw new UserError(
         args.authorId === context.learner.id
           ? 'That design is no longer available. Paste it again to submit it.'
@@ -381,26 +271,36 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
   hint: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildHintReply(await resolveTarget(args, context), args, context),
+    async run({ args }, context) {
+      const target = await refreshButtonTarget(args, context);
+      const editButton = await cacheDraftForm(target, await findLatestSubmission(target, context), context);
+      return buildHintReply(target, args, editButton);
+    },
   },
   answer: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) =>
-      buildAnswerReply(await resolveTarget(args, context), args.step === 'confirmed', context),
+    async run({ args }, context) {
+      const target = await refreshButtonTarget(args, context);
+      if (target.answers.length === 0) throw new UserError('This problem has no listed design.');
+      if (args.step !== 'confirmed' && (await isAnswerReserved(target.problem, context)))
+        return askAboutReservedAnswer(judgeActions.answer.id({ ...toActionArgs(target), step: 'confirmed' }));
+      await revealAnswer(target, context);
+      return buildAnswerReply(target);
+    },
   },
   history: {
     policy: allowAll,
     ackMode: 'private',
     run: async ({ args }, context) =>
-      buildHistoryReply(await resolveTarget(args, context), args.beforeId, context),
+      buildHistoryReply(await refreshButtonTarget(args, context), args.beforeId, context),
   },
   submission: {
     policy: allowAll,
     ackMode: 'private',
     async run({ selectedValues: [value] }, context) {
       const submission = await requireSubmission(integerArg.catch(0).parse(value), context);
-      return buildSubmissionReply(submission, context, { showsText: true });
+      return offerVerdict(submission, context, { showsText: true });
     },
   },
   dispute: {
@@ -421,3 +321,15 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     run: ({ selectedValues: [title] }) => buildNotationReply(title),
   },
 };
+
+/** Offers to submit the design in a message to the judge. Returns `undefined` if there is none. */
+export async function offerToUsePastedDesign(
+  message: string,
+  context: DesignContext,
+): Promise<Reply | undefined> {
+  if (looksLikeDrawing(message)) return buildPastedDrawingReply();
+  const pasted = await findPastedDesign(message, context);
+  if (!pasted) return undefined;
+  if (pasted.problems.length === 0) return buildUnmatchedDesignReply();
+  return buildPastedDesignReply(pasted, await saveDesign(pasted.text, context), context.learner.id);
+}

@@ -16,7 +16,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import type { ProblemReading } from '../jobs.ts';
-import { MAX_OWN_PROBLEMS, OWN_PROBLEM_ID_PREFIX } from '../own-problems/rules.ts';
+import { MAX_OWN_PROBLEMS, OWN_PROBLEM_ID_PREFIX } from '../rules/own-problems.ts';
 import { designSubmissionTables } from './submissions.ts';
 import { designTranslationTables } from './translations.ts';
 

@@ -6,7 +6,7 @@ import { and, desc, eq, gte, inArray, isNotNull, lt, max, notLike, type SQL, sql
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import { type Database, defineTables, fetchFirstRow, type RowOf } from '../../../infra/db/sql/index.ts';
 import type { DesignSubmission, JudgeTarget, ProblemStatus, SubmissionPage } from '../api.ts';
-import { OWN_PROBLEM_ID_PREFIX } from '../own-problems/rules.ts';
+import { OWN_PROBLEM_ID_PREFIX } from '../rules/own-problems.ts';
 
 const DEFAULT_PAGE_SIZE = 50;
 
@@ -149,12 +149,9 @@ export function createDesignSubmissionRepository(database: Database) {
       const found = await selectLatest(and(matchTarget(learner, target), isEarlier), size + 1);
       return { submissions: found.slice(0, size), hasEarlierSubmissions: found.length > size };
     },
-    /** Returns the learner's latest submissions to a problem, most recent first. */
-    list: (
-      learner: number,
-      target: JudgeTarget,
-      limit = DEFAULT_PAGE_SIZE,
-    ): Promise<readonly DesignSubmission[]> => selectLatest(matchTarget(learner, target), limit),
+    /** Returns the learner's latest submission to a problem. */
+    findLatest: async (learner: number, target: JudgeTarget): Promise<DesignSubmission | undefined> =>
+      (await selectLatest(matchTarget(learner, target), 1))[0],
     /** Returns the learner's latest accepted submission to a problem. */
     findSolution: async (learner: number, target: JudgeTarget): Promise<DesignSubmission | undefined> =>
       (await selectLatest(and(matchTarget(learner, target), eq(submissions.isAccepted, true)), 1))[0],

@@ -4,7 +4,7 @@ import { and, desc, eq } from 'drizzle-orm';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import { type Database, defineTables } from '../../../infra/db/sql/index.ts';
 import type { JudgeTarget, TranslationReview } from '../api.ts';
-import type { TranslationSource } from '../translation/review.ts';
+import type { TranslationSource } from '../rules/translation-review.ts';
 
 export interface TranslationContent
   extends Pick<TranslationSource, 'messages' | 'previousDesign' | 'shownDesign' | 'judgedMessageCount'> {

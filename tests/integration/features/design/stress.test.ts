@@ -34,7 +34,9 @@ it('works on a design that has a race, and makes no submission', async () => {
     'At 2x the peak with db and api killed',
   );
   const target = { problem: 'payments', followUp: 0 };
-  expect(await group.store.designSubmissions.list(await ana.getLearnerId(), target)).toHaveLength(1);
+  expect(
+    (await group.store.designSubmissions.listPage(await ana.getLearnerId(), target)).submissions,
+  ).toHaveLength(1);
 });
 
 it('says what is missing or wrong', async () => {

@@ -84,7 +84,7 @@ describe('a colleague’s design', () => {
 
   it('leads to a blank page once it is fixed', async () => {
     await submit(RIGHT_DESIGN);
-    const [own] = await group.store.designSubmissions.list(await ana.getLearnerId(), PAYMENTS);
+    const own = await group.store.designSubmissions.findLatest(await ana.getLearnerId(), PAYMENTS);
     group.workers.stub(judgeJob, () => own!.verdict);
     expect(await submit(`# A colleague’s design\n${RIGHT_DESIGN}`)).toMatch(/^Accepted.*blank page/s);
     expect(ana.buttons.map(({ label }) => label)).toEqual([
@@ -223,7 +223,7 @@ it('reaches every submission, however many have followed it', async () => {
   await submit(LOST_CHARGE_DESIGN);
   const { designSubmissions } = group.store;
   const learner = await ana.getLearnerId();
-  const [first] = await designSubmissions.list(learner, PAYMENTS);
+  const first = await designSubmissions.findLatest(learner, PAYMENTS);
   const { at, verdict } = first!;
   for (let i = 0; i < 50; i++)
     await designSubmissions.save(learner, `later-${i}`, { ...PAYMENTS, at, verdict, text: `# ${i}` });
@@ -279,7 +279,9 @@ it('adds a drawing’s components to the draft, once, without submitting anythin
     await ana.forge({ kind: 'command', name: 'design', subcommand: 'stress', options }),
     'That is a drawing',
   );
-  expect(await group.store.designSubmissions.list(await ana.getLearnerId(), PAYMENTS)).toHaveLength(1);
+  expect(
+    (await group.store.designSubmissions.listPage(await ana.getLearnerId(), PAYMENTS)).submissions,
+  ).toHaveLength(1);
   expect(await submit('```mermaid\nflowchart LR\n  a[API] --> r[(Redis)]\n```')).toContain('Redis: redis');
   await expect(submit(BOOKING_DRAWING.slice(0, 200))).rejects.toThrow('incomplete or damaged');
 });
@@ -387,7 +389,7 @@ it('exports and erases submissions', async () => {
   await ana.run('/privacy export');
   expect(ana.readFile('.json')).toMatch(/designAnswerViews.*designSubmissions.*My private notes/s);
   await group.store.learners.erase(id);
-  expect(await group.store.designSubmissions.list(id, PAYMENTS)).toEqual([]);
+  expect((await group.store.designSubmissions.listPage(id, PAYMENTS)).submissions).toEqual([]);
   expect(await group.store.designSubmissions.listViewedProblems(id)).toEqual([]);
 });
 

@@ -8,7 +8,7 @@ import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adap
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
-import { requireListedDesign } from '../../../../src/features/design/judge/listed-designs.ts';
+import { requireListedDesign } from '../../../../src/features/design/views/answers.ts';
 import { checkDiscordMessage } from '../../../support/discord/rules.ts';
 import { findRequestSchemaErrors } from '../../../support/discord/schema.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';

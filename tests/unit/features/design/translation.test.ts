@@ -2,7 +2,7 @@ import { createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { listDecisions } from '@quorum/judge/readback';
 import { expect, it } from 'vitest';
 import { listJudgedTitles, requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
-import { reviewTranslation } from '../../../../src/features/design/translation/review.ts';
+import { reviewTranslation } from '../../../../src/features/design/rules/translation-review.ts';
 import { PAYMENTS_CASE } from '../../../support/models/translations.ts';
 
 const { asSaid, repaired, quotes, description } = PAYMENTS_CASE;

@@ -1,0 +1,178 @@
+/** Translations outside an interview. Chat, the web app and MCP all call these functions. */
+import { DAY_MS, formatThousands, HOUR_MS } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
+import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
+import type { JudgeTarget, PendingTranslation, TranslationReview } from '../api.ts';
+import { reviewTranslationJob } from '../jobs.ts';
+import type { TargetRequest } from '../rules/targets.ts';
+import { isSameTarget } from '../rules/targets.ts';
+import type { Translation } from '../rules/translation.ts';
+import type { ReviewedTranslation } from '../rules/translation-review.ts';
+import type { DesignContext, JudgeContext } from '../services.ts';
+import type { TranslationContent } from '../store/translations.ts';
+import { submitDesign } from './submissions.ts';
+import { refreshUnlockedTarget } from './targets.ts';
+import { requestTranslation } from './translator-model.ts';
+
+/** This limits a description together with its answers and corrections. */
+const MAX_CONVERSATION_LENGTH = 30_000;
+
+/** Quorum can't see where an assistant's conversation ends. After this long, the user gets the whole design again. */
+const ASSISTANT_CONVERSATION_MS = HOUR_MS;
+
+const STALE_READBACK_TEXT =
+  'That readback is no longer current, so nothing was submitted. Use the latest one, or describe your design again.';
+
+/** Every confirmation of a readback has the same key, so they make one submission. */
+const getConfirmationKey = (id: number) => `translation:${id}`;
+
+/** A follow-up starts from the solution to the original problem. */
+const findStartingDesign = async ({ problem, followUp }: JudgeTarget, { store, learner }: JudgeContext) =>
+  followUp > 0
+    ? (await store.designSubmissions.findSolution(learner.id, { problem, followUp: 0 }))?.text
+    : undefined;
+
+const findLatest = async (target: JudgeTarget, { store, learner }: JudgeContext) =>
+  (await store.designTranslations.list(learner.id)).find((one) => isSameTarget(one, target));
+
+/** Returns what the next translation builds on, in which nothing is left to confirm. */
+const toConversation = ({ design, review: _review, ...content }: TranslationContent) => ({
+  ...content,
+  shownDesign: design ?? content.shownDesign,
+});
+
+async function saveTranslation(
+  target: JudgeTarget,
+  { design, review }: ReviewedTranslation,
+  content: TranslationContent,
+  { store, learner }: JudgeContext,
+): Promise<PendingTranslation> {
+  // A guess is not kept, so that it can be neither confirmed nor exported.
+  const id = await store.designTranslations.replace(learner.id, target, {
+    ...content,
+    ...(review.kind === 'readback' && { design, review, shownDesign: undefined }),
+  });
+  return { id, review };
+}
+
+/**
+ * Reviews what an assistant wrote. Quorum can't see its conversation, so the quotes remain unverified.
+ *
+ * @throws UserError or InvalidInputError if the problem is unavailable or the text has mistakes.
+ */
+export async function receiveTranslation(
+  request: TargetRequest,
+  translation: Translation,
+  context: JudgeContext,
+) {
+  const target = await refreshUnlockedTarget(request, context);
+  const receivedAt = context.now();
+  const earlier = toConversation((await findLatest(target, context))?.content ?? {});
+  const isRecent =
+    earlier.receivedAt !== undefined && receivedAt - earlier.receivedAt < ASSISTANT_CONVERSATION_MS;
+  const shownDesign = isRecent ? earlier.shownDesign : undefined;
+  const source = {
+    brief: target.summary.brief,
+    previousDesign: await findStartingDesign(target, context),
+    shownDesign,
+  };
+  const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
+  return {
+    ...(await saveTranslation(target, reviewed, { shownDesign, receivedAt }, context)),
+    notes: reviewed.notes,
+  };
+}
+
+/**
+ * Has the operator's model translate a description.
+ *
+ * @param continues Whether the message adds to the learner's last description for this problem.
+ * @throws UserError if there is no model or it fails. The earlier messages stay as they were.
+ */
+export async function translateDescription(
+  request: JudgeTarget,
+  message: string,
+  continues: boolean,
+  context: DesignContext,
+): Promise<PendingTranslation> {
+  const { translatorModel, store, learner, now } = context;
+  if (!translatorModel)
+    throw new UserError('This server has no language model, so write the design in the notation.');
+  if (message.trim() === '') throw new UserError('The description was empty. Write a few sentences.');
+  if (await store.exams.isTakingExam(learner.id, now()))
+    throw new UserError('Describing a design in words is unavailable during an exam.');
+  const target = await refreshUnlockedTarget(request, context);
+  const earlier = (continues && (await loadConversation(target, context))) || {
+    previousDesign: await findStartingDesign(target, context),
+  };
+  const content = { ...earlier, messages: [...(earlier.messages ?? []), message] };
+  if (content.messages.join('').length > MAX_CONVERSATION_LENGTH)
+    throw new UserError(
+      `A description and its corrections can have ${formatThousands(MAX_CONVERSATION_LENGTH)} characters in all. Start a new one.`,
+    );
+  const reviewed = await requestTranslation(
+    translatorModel,
+    { learner: learner.id, interviewKey: `translation:${Math.floor(now() / DAY_MS)}` },
+    { ...content, brief: target.summary.brief },
+    context,
+  );
+  if (reviewed === 'over-budget')
+    throw new UserError(
+      `${USAGE_LIMIT_TEXT}, so nothing was submitted. Write the design in the notation, or try again after midnight UTC.`,
+    );
+  if (!reviewed)
+    throw new UserError(
+      'The language model couldn’t write that down, so nothing was submitted. Try again, or write the design in the notation.',
+    );
+  return saveTranslation(target, reviewed, content, context);
+}
+
+async function loadConversation(
+  target: JudgeTarget,
+  context: JudgeContext,
+): Promise<Omit<TranslationContent, 'design' | 'review'> | undefined> {
+  const latest = await findLatest(target, context);
+  if (!latest) return undefined;
+  const { design, messages } = latest.content;
+  return (await context.store.designSubmissions.findByEvent(getConfirmationKey(latest.id)))
+    ? { messages, previousDesign: design, judgedMessageCount: messages?.length }
+    : toConversation(latest.content);
+}
+
+async function requireReadback(id: number, { store, learner }: JudgeContext) {
+  const stored = (await store.designTranslations.list(learner.id)).find((one) => one.id === id);
+  if (stored?.content.design === undefined) throw new UserError(STALE_READBACK_TEXT);
+  return { ...stored, design: stored.content.design };
+}
+
+/** @throws UserError if the readback is someone else's, or has been replaced or withdrawn. */
+export async function loadTranslationReview(id: number, context: JudgeContext): Promise<TranslationReview> {
+  const { review } = (await requireReadback(id, context)).content;
+  if (!review) throw new UserError(STALE_READBACK_TEXT);
+  return review;
+}
+
+/**
+ * Submits exactly the text that was read back. It is safe to repeat.
+ *
+ * @throws UserError if the readback is someone else's, or has been replaced or withdrawn.
+ */
+export async function confirmTranslation(id: number, context: JudgeContext) {
+  const stored = await requireReadback(id, context);
+  const target = await refreshUnlockedTarget(stored, context);
+  return submitDesign(
+    target,
+    stored.design,
+    { ...context, eventKey: getConfirmationKey(id) },
+    { isTranslated: true },
+  );
+}
+
+/** Keeps a readback that the learner has called wrong from being confirmed, and returns its problem. */
+export async function withdrawTranslation(id: number, context: JudgeContext): Promise<JudgeTarget> {
+  const stored = await requireReadback(id, context);
+  // Once it has been judged, it is the design that the next change starts from.
+  if (await context.store.designSubmissions.findByEvent(getConfirmationKey(id))) return stored;
+  await context.store.designTranslations.replace(context.learner.id, stored, toConversation(stored.content));
+  return stored;
+}

@@ -1,0 +1,66 @@
+/** The labels, prompts and limits that chat and the web app share. */
+import type { ProblemStatus, RecheckState } from '../api.ts';
+
+/**
+ * Keeps the judge's Markdown, which quotes problems and designs, from holding a link, a tag or a clickable command. A
+ * zero-width space breaks each without changing how it reads. The adapters already escape mentions and their own markup.
+ */
+export const breakLinks = (markdown: string): string =>
+  markdown.replace(
+    /:(?=\/\/)|\](?=\()|\b(?:mailto|https?)(?=:)|\{(?=time:|channel:)|`(?= ?\/[a-z])/gi,
+    '$&\u200b',
+  );
+
+export const PROBLEM_STATUS_LABELS: Readonly<Record<ProblemStatus, string>> = {
+  'not-started': 'Not started',
+  attempted: 'Attempted',
+  solved: 'Solved',
+};
+
+export const RESERVED_ANSWER_QUESTION =
+  'Your group is saving this problem for an interview, which the answer would give away. Do you want to open it anyway?';
+export const OPEN_RESERVED_ANSWER_LABEL = 'Open it anyway';
+
+export const NO_LONGER_PASSES_LABEL = 'No longer passes';
+
+export const NO_LONGER_PASSES_EXPLANATION =
+  'An earlier version of the judge accepted your solution, but it no longer passes. The problem stays solved.';
+
+export const FLAWED_DESIGN_TASK =
+  '**A colleague’s design for this problem has one flaw.** Find it and fix it. To see how it fails, submit it as is.';
+export const BLANK_PAGE_TASK =
+  '**You have solved this problem.** In an interview, you start with a blank page, so try that next.';
+export const START_FROM_SCRATCH_LABEL = 'Start from scratch';
+
+export const APPLY_SIZES_LABEL = 'Apply the sizes';
+export const SKETCH_INSTEAD_LABEL = 'Sketch in words instead';
+
+/** Tells someone who submitted sentences how those can be judged. */
+export const explainDescribing = (hasModel: boolean): string =>
+  hasModel
+    ? 'To have your sentences written down and judged, press “Describe in words.”'
+    : 'Judging sentences takes a language model. Whoever runs Quorum can turn one on by setting `MODEL_PROVIDER`, `MODEL_NAME` and `MODEL_KEY`.';
+
+export const MAX_DISPUTE_NOTE_LENGTH = 1000;
+
+/** This many characters fit in a form on every platform. */
+export const MAX_DESCRIPTION_LENGTH = 3000;
+export const DESCRIPTION_PROMPT =
+  'Say where the data is kept and what each operation does, step by step. You’ll confirm a readback before anything is judged.';
+export const CORRECTION_PROMPT = 'What should be different? Say it in your own words.';
+export const TRANSLATION_QUESTIONS_TITLE = 'Before I read your design back, tell me more';
+/** The heading of a readback, by the scope of its summary. */
+export const READBACK_TITLES = {
+  whole: 'Is this your design?',
+  changes: 'Are these your changes?',
+  unchanged: 'Nothing changed. Is this your design?',
+} as const;
+export const READBACK_EXPLANATION =
+  'Confirm only if this is what you meant. Translated designs don’t count toward rankings or certificates.';
+export const ORIGIN_LABELS = {
+  translated: 'Translated from words',
+  assistant: 'Sent by an assistant',
+} as const;
+
+export const formatRecheckState = (state: RecheckState | undefined): string =>
+  state ? ` · ${state === 'failing' ? NO_LONGER_PASSES_LABEL : 'Not yet checked by the new judge'}` : '';

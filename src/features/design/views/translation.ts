@@ -1,0 +1,163 @@
+/** Reads a design back in English, and presents a translation in chat, for practice and interviews alike. */
+
+import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
+import { truncateAtWord } from '@quorum/util';
+import type { ActionArgs } from '../../../bot/action-id.ts';
+import { UserError } from '../../../bot/command.ts';
+import { getFormDraft } from '../../../bot/form-drafts.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
+import type { ChatUser, Form, Reply } from '../../../chat/index.ts';
+import {
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  type Platform,
+  privateReply,
+  text,
+} from '../../../chat/index.ts';
+import { translationActions } from '../actions.ts';
+import type { PendingTranslation, TranslationReview } from '../api.ts';
+import { readbackJob, toJobInput } from '../jobs.ts';
+import type { ResolvedTarget } from '../rules/targets.ts';
+import {
+  breakLinks,
+  CORRECTION_PROMPT,
+  DESCRIPTION_PROMPT,
+  MAX_DESCRIPTION_LENGTH,
+  READBACK_EXPLANATION,
+  READBACK_TITLES,
+  TRANSLATION_QUESTIONS_TITLE,
+} from '../rules/wording.ts';
+import type { DesignViewContext } from '../services.ts';
+import { createBriefButton } from './buttons.ts';
+import { buildJudgeText, MAX_INLINE_LENGTH } from './judging.ts';
+
+export const formatTranslationQuestions = (questions: readonly string[]): string =>
+  breakLinks([`**${TRANSLATION_QUESTIONS_TITLE}**`, ...questions.map((one) => `- ${one}`)].join('\n'));
+
+/** Shows the questions, or else the summary of the design or of its changes. The caller adds the buttons. */
+export function buildTranslationBlocks(review: TranslationReview, platform: Platform): MessageBlock[] {
+  if (review.kind === 'questions') return [text(formatTranslationQuestions(review.questions))];
+  const { scope, sections } = review.summary;
+  return [
+    heading(READBACK_TITLES[scope]),
+    ...buildReadbackBlocks(sections, platform),
+    footnote(READBACK_EXPLANATION),
+  ];
+}
+
+/** Shows the whole design with its guarantees, and the words that the translator quoted. Questions have no longer form. */
+export function buildFullReadbackBlocks(review: TranslationReview, platform: Platform): MessageBlock[] {
+  if (review.kind === 'questions') return buildTranslationBlocks(review, platform);
+  const { sections, decisions, areQuotesVerified } = review;
+  const quoted = {
+    kind: 'notes',
+    title: areQuotesVerified ? 'Your words' : 'Your words, according to your assistant (unverified)',
+    sentences: decisions.map(({ question, quotes }) => ({
+      line: 0,
+      text: `${question} ${quotes.map((quote) => `“${escapeDisplayName(quote)}”`).join(' ')}`,
+    })),
+  } as const;
+  return [
+    heading('Your design in full'),
+    ...buildReadbackBlocks(decisions.length > 0 ? [...sections, quoted] : sections, platform),
+    footnote(READBACK_EXPLANATION),
+  ];
+}
+
+/** @param fullAction Shows the full readback. Leave it out below the full readback itself. */
+export const buildConfirmationButtons = (
+  confirmAction: string,
+  correctAction: string,
+  fullAction?: string,
+): MessageBlock =>
+  buttons(
+    { action: confirmAction, label: 'Confirm', style: 'primary' },
+    { action: correctAction, label: 'Correct it' },
+    ...(fullAction ? [{ action: fullAction, label: 'Full readback' }] : []),
+  );
+
+/** Builds the buttons below a readback outside an interview. */
+export const buildPracticeButtons = (id: number, shown: 'summary' | 'full'): MessageBlock =>
+  buildConfirmationButtons(
+    translationActions.confirm.id({ id }),
+    translationActions.amend.id({ id }),
+    shown === 'summary' ? translationActions.readback.id({ id }) : undefined,
+  );
+
+/** An assistant takes the answers and corrections itself, so it gets no form. */
+export const buildAssistantTranslationBlocks = (
+  { id, review }: PendingTranslation,
+  platform: Platform,
+): MessageBlock[] => [
+  ...buildTranslationBlocks(review, platform),
+  ...(review.kind === 'readback' ? [buildPracticeButtons(id, 'summary')] : []),
+];
+
+/** Steps are not a Markdown list, because a chat client would renumber them, and has no way to write `2.1`. */
+const formatSection = ({ title, sentences }: ReadbackSection): string =>
+  [`**${title}**`, ...sentences.map((one) => `${one.step ? `**${one.step}.**` : '-'} ${one.text}`)].join(
+    '\n',
+  );
+
+function buildReadbackBlocks(sections: readonly ReadbackSection[], platform: Platform): MessageBlock[] {
+  const paragraphs = sections.map(formatSection);
+  const hasLengthLimit = platform === 'discord' || platform === 'slack';
+  if (!hasLengthLimit || paragraphs.join('').length <= MAX_INLINE_LENGTH)
+    return paragraphs.map(buildJudgeText);
+  const bytes = new TextEncoder().encode(formatReadback(sections));
+  return [
+    text('It is too long for a message, so here it is as a file.'),
+    { kind: 'file', name: 'design-in-english.txt', bytes },
+  ];
+}
+
+/** @param notice Says where the learner's words are sent. */
+export function buildDescriptionForm(
+  args: ActionArgs<typeof translationActions.describe>,
+  notice: string,
+  user: ChatUser,
+): Form {
+  const action = translationActions.describe.id(args);
+  const prompt = args.step ? (getFormDraft(user, action)?.text ?? CORRECTION_PROMPT) : DESCRIPTION_PROMPT;
+  return {
+    action,
+    title: 'Describe your design',
+    about: `${prompt}\n\n${notice}`,
+    submit: 'Read it back',
+    fields: [
+      {
+        kind: 'paragraph',
+        name: 'words',
+        label: 'In your own words',
+        required: true,
+        maxLength: MAX_DESCRIPTION_LENGTH,
+      },
+    ],
+  };
+}
+
+/** This much text fits above a form's fields on every platform. */
+const MAX_PROMPT_LENGTH = 2000;
+
+export const formatAnswerPrompt = (questions: readonly string[]): string =>
+  truncateAtWord(formatTranslationQuestions(questions), MAX_PROMPT_LENGTH);
+
+/** @throws UserError if the design's text has mistakes. */
+export async function buildEnglishReply(
+  target: ResolvedTarget,
+  designText: string,
+  { workers, channelRef }: DesignViewContext,
+): Promise<Reply> {
+  const sections = await workers.run(readbackJob, toJobInput(target, designText));
+  if (!sections) throw new UserError('That design has mistakes in its text. Submit it again to see them.');
+  return privateReply(
+    heading('Your design in plain English'),
+    ...buildReadbackBlocks(sections, channelRef.platform),
+    footnote(
+      `${escapeDisplayName(target.title)}. This says what the design does, and not whether it is right.`,
+    ),
+    buttons(createBriefButton(target)),
+  );
+}
