@@ -47,7 +47,6 @@ type Effect =
   | 'cluster'
   | 'guestSessions'
   | 'interviewerModel'
-  | 'issuer'
   | 'model';
 
 /**
@@ -57,7 +56,7 @@ type Effect =
 export type ReadOnly<Services> = {
   readonly [Name in keyof Services as Exclude<Name, Effect>]: Name extends 'store'
     ? ReadOnlyStore<Services[Name]>
-    : Name extends 'grading' | 'learning' | 'planAdvisor' | 'translatorModel'
+    : Name extends 'grading' | 'issuer' | 'learning' | 'planAdvisor' | 'translatorModel'
       ? Reads<Services[Name]>
       : Name extends 'messenger'
         ? (platform: Platform) => Reads<Messenger> | undefined

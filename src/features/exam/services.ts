@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
+import type { ReadOnly, ReadOnlyStore, Reads } from '../../bot/read-only.ts';
 import type { Messenger } from '../../chat/adapter.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
 import type { Platform } from '../../chat/index.ts';
@@ -16,9 +17,9 @@ import type { BugHuntSolutionRepository, ExerciseAttemptRepository } from '../ex
 import type { AnswerRepository, LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 import type { ExposureStore } from '../season/index.ts';
-import type { CertificateKeyStore } from './certificate/keys.ts';
 import type { CertificateRepository } from './store/certificates.ts';
 import type { ExamRepository } from './store/exams.ts';
+import type { CertificateKeyStore } from './store/key-store.ts';
 
 /** The repositories that this feature uses. */
 export interface ExamStore extends OutboxStore, ExposureStore {
@@ -55,3 +56,8 @@ export interface ExamServices {
 
 /** What this feature's handlers receive: the request and the services. */
 export type ExamContext = RequestContext & ExamServices;
+
+export type ExamViewServices = ReadOnly<ExamServices>;
+export type ExamViewContext = ReadOnly<ExamContext>;
+export type ExamViewStore = ReadOnlyStore<ExamStore>;
+export type CertificateKeyViewStore = Reads<CertificateKeyStore>;

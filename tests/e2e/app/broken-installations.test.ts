@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { openCertificateKeyStore } from '../../../src/features/exam/certificate/keys.ts';
+import { openCertificateKeyStore } from '../../../src/features/exam/store/key-store.ts';
 import { isTransactionPooler } from '../../../src/infra/db/postgres/pooler.ts';
 import { SqliteProcessLock } from '../../../src/infra/db/sqlite/process-lock.ts';
 import type { HealthReport } from '../../../src/infra/ops/health.ts';
@@ -29,7 +29,7 @@ async function storeCertificateAndLoseKey(folder: string): Promise<void> {
     { platform: 'page', workspaceId: 'page', id: 'ana', name: 'Ana' },
     1,
   );
-  const { did } = await openCertificateKeyStore(store.certificateKeys).getCurrentKey();
+  const { did } = await openCertificateKeyStore(store.certificateKeys).ensureSigningKey();
   await store.certificates.reserve(id, { code: 'c', scope: 'page:page', at: 1 });
   await store.certificates.saveCredential('c', JSON.stringify({ issuer: { id: did } }));
   expect(await store.certificates.hasAnySignedByOtherKey([did])).toBe(false);

@@ -1,7 +1,7 @@
 import { DAY_MS } from '@quorum/util';
 import { beforeEach, expect, it } from 'vitest';
 import { isGeneratedQuestionId } from '../../../../src/content/questions/generated.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
+import { EXAM_RULES } from '../../../../src/features/exam/rules/item-selection.ts';
 import { expectRejection } from '../../../support/app/replies.ts';
 import { passExercise, qualifyForCertificate } from '../../../support/exam/exam.ts';
 import {
@@ -36,7 +36,7 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
     filter: {},
     at: group.now,
   });
-  for (const i of seenIds.keys()) await store.practiceSessions.presentItem(session.id, i, group.now);
+  for (const i of seenIds.keys()) await store.practiceSessions.markShown(session.id, i, group.now);
 
   const first = await takeExam(ana, 2);
   expect(ana.replyText).toMatch(
