@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import type { ReplayedCardHistory, Review } from '../../src/features/practice/store/reviews.ts';
+import type { ReplayedCardHistory, Review } from '../../src/features/practice/rules/answer-log.ts';
 import {
   createAnswer,
   createCardState,
@@ -227,7 +227,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       expect(await reopened.learners.exportData(ana)).toEqual({});
       expect(await reopened.learners.find(createChatUser('Ana'))).toBeUndefined();
       expect(await reopened.learners.exportData(ben)).toEqual(exported);
-      expect((await reopened.deliveries.listPending('page', TEST_NOON_MS)).rows).toHaveLength(1);
+      expect((await reopened.deliveries.pruneAndListPending('page', TEST_NOON_MS)).rows).toHaveLength(1);
       expect(await reopened.leaderboards.list(board)).toMatchObject([{ learner: ben, rank: 1 }]);
     });
   });

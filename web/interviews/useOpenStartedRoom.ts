@@ -2,10 +2,10 @@ import { difference } from 'es-toolkit/array';
 import { useEffect, useRef } from 'react';
 import { useLocation, useParams } from 'wouter';
 import type { WebChatMessage } from '../../adapters/web/wire.ts';
+import { interviewApi } from '../api/interviews.ts';
 import { listButtons } from '../chat/MessageBlock.tsx';
 import { isPrivateChannel, useChatStore } from '../chat/store.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { interviewApi } from './api.ts';
 
 /** Takes someone who waits in chat to the room when their interview starts, as the waiting room would. */
 export function useOpenStartedRoom(): void {

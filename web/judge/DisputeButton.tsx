@@ -4,7 +4,7 @@ import type { DesignSubmission } from '../../src/features/design/api.ts';
 import { MAX_DISPUTE_NOTE_LENGTH } from '../../src/features/design/rules/wording.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { designApi } from '../design/api.ts';
+import { designApi } from '../api/design.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { refuseExcessLength } from '../lib/length-limit.ts';
 import { usePendingAction } from '../lib/pending-action.ts';

@@ -7,7 +7,7 @@ import { InlineCode } from '../components/InlineCode.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { VERDICT_STYLES } from '../judge/VerdictView.tsx';
-import { NoLongerPassesBadge } from './Badges.tsx';
+import { NoLongerPassesBadge } from '../components/Badges.tsx';
 import type { SubmissionHistory } from './useSubmissionHistory.ts';
 
 interface SubmissionListProps {

@@ -27,15 +27,7 @@ import {
   listNewNames,
   listStatements,
 } from './names.ts';
-import { checkSchema, checkSqlStatement, findQuotedString, isInPostgres } from './sql/check.ts';
 import {
-  CACHE_TYPES,
-  type ComponentType,
-  type Condition,
-  type Expression,
-  type Finding,
-  type Flow,
-  type FlowDesign,
   findConflictKey,
   findLease,
   findRefusingKey,
@@ -44,7 +36,6 @@ import {
   getKeyId,
   hasSqlMeaning,
   isTableStatement,
-  LEASES_TABLE,
   listAssignments,
   listConjuncts,
   listExpressions,
@@ -55,15 +46,26 @@ import {
   listSortKeys,
   listTerms,
   listTestedColumns,
+  receivesFrom,
+  usesFound,
+} from './queries.ts';
+import { checkSchema, checkSqlStatement, findQuotedString, isInPostgres } from './sql/check.ts';
+import {
+  CACHE_TYPES,
+  type ComponentType,
+  type Condition,
+  type Expression,
+  type Finding,
+  type Flow,
+  type FlowDesign,
+  LEASES_TABLE,
   type Mistake,
   RETRY_STATUS,
-  receivesFrom,
   type Statement,
   type StatementOf,
   TABLE_TYPES,
   type Table,
   type TableStatement,
-  usesFound,
 } from './syntax.ts';
 import { checkWorkflowStatement } from './workflows.ts';
 

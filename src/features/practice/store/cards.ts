@@ -1,25 +1,18 @@
 import { and, eq, getTableColumns, gt, lte } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
-  buildBatchInsert,
   type Database,
   defineTables,
   equalsPlaceholder,
   fetchFirstRow,
   getUpsertIncomingValue,
+  insertBatchInto,
   placeholderFor,
   prepareBatchQuery,
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import type { FsrsCardState, FsrsGrade } from '../../leaderboard/store/review-tables.ts';
-
-export type { FsrsCardState, FsrsGrade };
-
-export interface ReviewCard extends FsrsCardState {
-  readonly question: string;
-  readonly topic: string;
-}
+import type { FsrsCardState, ReviewCard } from '../rules/answer-log.ts';
 
 export const cardTables = defineTables((schema) => {
   const { table, integer, real, text, primaryKey, index } = schema;
@@ -53,7 +46,7 @@ export const cardTables = defineTables((schema) => {
 const upsertCards = prepareBatchQuery((db) => {
   const { cards } = cardTables(db);
   const { learner, question, ...valueColumns } = getTableColumns(cards);
-  return buildBatchInsert(db, cards).onConflictDoUpdate({
+  return insertBatchInto(db, cards).onConflictDoUpdate({
     target: [learner, question],
     set: Object.fromEntries(
       Object.entries(valueColumns).map(([name, column]) => [name, getUpsertIncomingValue(column)]),
