@@ -1,13 +1,23 @@
 import { MessageSquareText } from 'lucide-react';
 import { lazy, type SubmitEvent, Suspense, useState } from 'react';
-import type { JudgedProblemDetails, PendingTranslation, SubmissionDetails } from '../../src/features/design/api.ts';
-import { CORRECTION_PROMPT, DESCRIPTION_PROMPT, MAX_DESCRIPTION_LENGTH, READBACK_TITLES, TRANSLATION_QUESTIONS_TITLE } from '../../src/features/design/rules/wording.ts';
+import type {
+  JudgedProblemDetails,
+  PendingTranslation,
+  SubmissionDetails,
+} from '../../src/features/design/api.ts';
+import {
+  CORRECTION_PROMPT,
+  DESCRIPTION_PROMPT,
+  MAX_DESCRIPTION_LENGTH,
+  READBACK_TITLES,
+  TRANSLATION_QUESTIONS_TITLE,
+} from '../../src/features/design/rules/wording.ts';
+import { designApi } from '../api/design.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Loading } from '../components/Page.tsx';
-import { designApi } from '../api/design.ts';
 import { useDraft } from '../lib/drafts.ts';
 import { refuseExcessLength } from '../lib/length-limit.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';

@@ -3,11 +3,11 @@ import { formatBill } from '@quorum/judge/rounding';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
 import { getShownVerdict, isNoLongerPassing } from '../../src/features/design/browser.ts';
 import { ORIGIN_LABELS } from '../../src/features/design/rules/wording.ts';
+import { NoLongerPassesBadge } from '../components/Badges.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { VERDICT_STYLES } from '../judge/VerdictView.tsx';
-import { NoLongerPassesBadge } from '../components/Badges.tsx';
 import type { SubmissionHistory } from './useSubmissionHistory.ts';
 
 interface SubmissionListProps {
