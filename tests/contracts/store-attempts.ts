@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
-import {
-  type ExerciseAttempt,
-  MAX_SAVED_FAILED_RUNS,
-} from '../../src/features/exercises/store/exercise-attempts.ts';
+import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../../src/features/exercises/rules/attempts.ts';
 import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/database/store.ts';
 
 const createAttempt = (

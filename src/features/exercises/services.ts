@@ -20,7 +20,7 @@ import type { BugHuntSolutionRepository } from './store/bug-hunt-solutions.ts';
 import type { ExerciseAttemptRepository } from './store/exercise-attempts.ts';
 
 /** The repositories that this feature uses. */
-export interface ExerciseStore extends TransactionalStore, RunStore {
+interface ExerciseStore extends TransactionalStore, RunStore {
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly drafts: DraftRepository;
   readonly bugHuntSolutions: BugHuntSolutionRepository;

@@ -4,7 +4,7 @@ import {
   applyBreakItMove,
   listAvailableFaultMoves,
   startBreakItGame,
-} from '../../../src/features/exercises/break-game.ts';
+} from '../../../src/features/exercises/rules/break-game.ts';
 import type { BreakItTask } from '../../../src/grader/break-tasks.ts';
 
 /**

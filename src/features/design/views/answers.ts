@@ -3,7 +3,6 @@
 import { summarizeVerdict } from '@quorum/judge/report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { InvalidInputError } from '@quorum/util';
-import type { RequestContext } from '../../../bot/command.ts';
 import { UserError } from '../../../bot/command.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { buttons, code, heading, privateReply, type Reply, text } from '../../../chat/index.ts';
@@ -11,11 +10,12 @@ import { findListedDesign, getDesignFile } from '../../../content/problems/judge
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { readTextFile } from '../../../lib/text-file.ts';
-import { type ExposureServices, loadExposure } from '../../season/index.ts';
+import { type ExposureViewServices, loadExposure } from '../../season/index.ts';
 import { judgeJob } from '../jobs.ts';
 import type { ResolvedTarget } from '../rules/targets.ts';
 import { formatTargetTitle } from '../rules/targets.ts';
 import { OPEN_RESERVED_ANSWER_LABEL, RESERVED_ANSWER_QUESTION } from '../rules/wording.ts';
+import type { DesignViewContext } from '../services.ts';
 import { requireBuiltInTarget } from './access.ts';
 import { createBriefButton } from './buttons.ts';
 import type { WorkerViewServices } from './judging.ts';
@@ -77,8 +77,8 @@ export async function describeFixVerdict(
   return 'The judge couldn’t check this design just now.';
 }
 
-export type ReservationViewContext = Pick<RequestContext, 'learner' | 'channelRef'> &
-  ExposureServices & { now(): number };
+export type ReservationViewContext = Pick<DesignViewContext, 'learner' | 'channelRef' | 'now'> &
+  ExposureViewServices;
 
 /**
  * An answer opens with one press, unless that would spoil an interview that the learner's group has yet to hold. Someone

@@ -1,52 +1,27 @@
 /** The endpoints of the web app's exercise workspace. */
 
-import { requireDefined, truncate } from '@quorum/util';
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../bot/command.ts';
-import { API_CHEAT_SHEET, API_REFERENCE } from '../../../grader/api-reference.ts';
-import {
-  type CodingExercise,
-  loadExercise,
-  MAX_SUBMISSION_CHARACTERS,
-  type SubmissionGrade,
-} from '../../../grader/index.ts';
-import { loadJavaApiReference } from '../../../grader/java/api-reference.ts';
-import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
+import { loadExercise, MAX_SUBMISSION_CHARACTERS } from '../../../grader/index.ts';
 import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published-notice.ts';
-import { buildGradeReport } from '../../../grader/report.ts';
-import type { GradeReport } from '../../../grader/report-types.ts';
 import { assertStageExists, MAX_SEED } from '../../../grader/run-plan.ts';
-import type {
-  AttemptSummary,
-  ExerciseApi,
-  ExerciseDetails,
-  ExerciseSolution,
-  ExerciseSummary,
-} from '../api.ts';
-import { describeKeptPass } from '../scoring.ts';
-import type { ExerciseContext, ExerciseServices } from '../services.ts';
-import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../store/exercise-attempts.ts';
+import type { ExerciseApi, ExerciseSolution } from '../api.ts';
 import {
-  ERASED_DURING_GRADING_NOTICE,
-  findCurrentStageIndex,
   gradeAndRecordSubmission,
-  loadFailedRun,
+  replayFailingRun,
   runExample,
-} from '../submissions.ts';
-import { excerptTraceForWeb, replayFailingRun } from './failing-run.ts';
-import { saveLocalGrade } from './local-grading.ts';
+  saveLocalGrade,
+} from '../flows/submissions.ts';
+import type { ExerciseServices } from '../services.ts';
+import { ERASED_DURING_GRADING_NOTICE, loadFailedRun } from '../views/grade.ts';
+import { findCurrentStageIndex, loadAllProgress } from '../views/progress.ts';
 import {
-  type ExerciseProgress,
-  hasUnlockedStage,
-  loadAllProgress,
-  loadExerciseProgress,
-} from './progress.ts';
+  buildWebReport,
+  excerptTraceForWeb,
+  loadExerciseDetails,
+  summarizeExercise,
+} from '../views/workspace.ts';
 import { attemptAuthorPolicy } from './submit.ts';
-
-/** A submission controls the length of its error message, which is sent again with every progress update. */
-const MAX_DETAIL_LENGTH = 2000;
-
-const MAX_LISTED_ATTEMPTS = 30;
 
 const idSchema = z.string().max(80);
 const solutionSchema = z.object({
@@ -154,91 +129,4 @@ async function assertGradable(
     throw new UserError('Your solution is empty. Write some code before you submit it.');
   if (language === 'java' && (await grading.getJavaUnavailableReason()))
     throw new UserError('This server can’t run Java. Use `quorum grade` to grade your solution locally.');
-}
-
-const summarizeAttempt = (attempt: ExerciseAttempt, progress: ExerciseProgress): AttemptSummary => ({
-  id: attempt.id,
-  at: attempt.at,
-  language: attempt.language,
-  verdict: attempt.verdict,
-  isGradedLocally: attempt.isGradedLocally,
-  passedStageCount: attempt.passedStageIds.length,
-  passedRunCount: attempt.passedRunCount,
-  runCount: attempt.runCount,
-  failedCheck: attempt.violatedProperty ?? undefined,
-  hasUnlockedStage: hasUnlockedStage(attempt, progress),
-});
-
-function summarizeExercise(progress: ExerciseProgress, { learning }: ExerciseServices): ExerciseSummary {
-  const { exercise, attempts, best } = progress;
-  const { id, title, topic, level, stages } = exercise;
-  return {
-    id,
-    title,
-    topic: learning.bank.topics.find((candidate) => candidate.id === topic)?.title ?? topic,
-    level,
-    stageCount: stages.length,
-    attemptCount: attempts.length,
-    best: best && summarizeAttempt(best, progress),
-  };
-}
-
-async function loadExerciseDetails(id: string, context: ExerciseContext): Promise<ExerciseDetails> {
-  const exercise = await loadExercise(id);
-  const progress = requireDefined(
-    (await loadExerciseProgress([exercise], context))[0],
-    'the exercise progress',
-  );
-  const attempts = progress.attempts.slice(-MAX_LISTED_ATTEMPTS).reverse();
-  const latestFailures = await Promise.all(
-    attempts
-      .filter(({ violatedProperty }) => violatedProperty !== null)
-      .slice(0, MAX_SAVED_FAILED_RUNS)
-      .map((attempt) => context.store.exerciseAttempts.get(attempt.id)),
-  );
-  const findSavedRun = (attempt: ExerciseAttempt) =>
-    latestFailures.find((saved) => saved?.id === attempt.id)?.reproCase;
-  const [latest] = attempts;
-  const lastSource = latest && findSavedRun(latest)?.source;
-  const java = loadJavaExerciseFiles(id);
-  return {
-    ...summarizeExercise(progress, context),
-    lessonId: exercise.lesson,
-    sources: exercise.sources,
-    brief: exercise.brief,
-    stages: exercise.stages.map(({ title, markdown, hints }, i) =>
-      i <= progress.passedStageCount ? { title, instructions: markdown, hints } : { title, hints: [] },
-    ),
-    apiReferences: { typescript: API_REFERENCE, java: loadJavaApiReference() },
-    starters: {
-      // The workspace shows the API reference beside the editor instead.
-      typescript: { fileName: `${id}.ts`, source: exercise.starter.replace(API_CHEAT_SHEET, '') },
-      java: { fileName: java.name, source: java.starter },
-    },
-    maxSourceLength: MAX_SUBMISSION_CHARACTERS,
-    attempts: attempts.map((attempt) => ({
-      ...summarizeAttempt(attempt, progress),
-      hasSavedRun: findSavedRun(attempt) !== undefined,
-    })),
-    keptPassNotice: latest && describeKeptPass(latest, progress.attempts),
-    ...(lastSource && {
-      lastSolution: {
-        exercise: id,
-        language: latest.language === 'java' ? 'java' : 'typescript',
-        source: lastSource,
-      },
-    }),
-  };
-}
-
-function buildWebReport(
-  exercise: CodingExercise,
-  grade: SubmissionGrade,
-  { source }: ExerciseSolution,
-): GradeReport {
-  const report = buildGradeReport(exercise, grade, { source });
-  const { problem } = report;
-  return problem
-    ? { ...report, problem: { ...problem, detail: truncate(problem.detail, MAX_DETAIL_LENGTH) } }
-    : report;
 }

@@ -10,42 +10,36 @@ import {
   defineSubcommand,
   UserError,
 } from '../../../bot/command.ts';
-import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
-import { buttons, privateReply, type Reply, reply } from '../../../chat/index.ts';
+import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { loadExercise } from '../../../grader/index.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
+import { cacheSolutionForms } from '../flows/submissions.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
+import { autocompleteBreakItTask } from '../views/break-game.ts';
 import {
-  autocompleteBreakItTask,
-  breakItActionHandlers,
-  breakItInvitationButton,
-  breakItSubcommand,
-} from './break/index.ts';
+  buildExerciseListReply,
+  renderExercise,
+  renderExerciseHints,
+  renderExerciseSelect,
+  renderExerciseStage,
+} from '../views/exercise.ts';
+import { ACCEPTED_SUBMISSION_FILES, createExampleForm, createSubmissionForm } from '../views/forms.ts';
+import { renderJavaStarter } from '../views/local-grading.ts';
+import { loadAllProgress, loadExerciseProgress, renderExerciseProgressOverview } from '../views/progress.ts';
+import { completeExercise, withRequestedExercise } from '../views/subject.ts';
+import { breakItActionHandlers, breakItSubcommand } from './break-game.ts';
 import { exerciseEndpoints } from './endpoints.ts';
-import { recordLocalGrade, renderJavaStarter } from './local-grading.ts';
-import { loadAllProgress, loadExerciseProgress, renderExerciseProgressOverview } from './progress.ts';
-import { completeExercise, withRequestedExercise } from './subject.ts';
 import {
-  ACCEPTED_SUBMISSION_FILES,
   attemptAuthorPolicy,
-  createExampleForm,
-  createSubmissionForm,
   gradeSubmittedSolution,
-  prepareSolutionForms,
+  recordLocalGrade,
   runSubmittedExample,
   sendFailedAttemptTrace,
   showFailedAttemptRun,
 } from './submit.ts';
-import {
-  renderExercise,
-  renderExerciseHints,
-  renderExerciseList,
-  renderExerciseSelect,
-  renderExerciseStage,
-} from './view.ts';
 
 const exerciseIdOption = z
   .string()
@@ -75,7 +69,7 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: listExercises,
+      run: (_input, context) => buildExerciseListReply(context),
     }),
     show: defineSubcommand({
       summary: 'Show an exercise with its starter code and hints, or open a failing run by its ID',
@@ -83,10 +77,10 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
       policy: allowAll,
       input: z.object({ id: exerciseIdOption.optional().meta({ takesPhrase: true }) }),
       async run({ id }, context) {
-        if (id === undefined) return listExercises({}, context);
+        if (id === undefined) return buildExerciseListReply(context);
         return (await context.store.exerciseAttempts.get(id))
           ? showFailedAttemptRun(id, context)
-          : withRequestedExercise(id, context, (exerciseId) => showExercise(exerciseId, context));
+          : withRequestedExercise(id, context, (exerciseId) => offerExercise(exerciseId, context));
       },
     }),
     submit: defineSubcommand({
@@ -131,12 +125,12 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
   actions: bindActionHandlers(exerciseActions, {
     rate: { policy: allowAll, ackMode: 'private', run: rateExercise },
     ...breakItActionHandlers,
-    list: { policy: allowAll, ackMode: 'private', run: listExercises },
+    list: { policy: allowAll, ackMode: 'private', run: (_input, context) => buildExerciseListReply(context) },
     open: {
       policy: allowAll,
       ackMode: 'private',
       run: ({ selectedValues, args }, context) =>
-        showExercise(selectedValues[0] ?? args.exerciseId ?? '', context),
+        offerExercise(selectedValues[0] ?? args.exerciseId ?? '', context),
     },
     stage: {
       policy: allowAll,
@@ -187,16 +181,9 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
 
 export default exerciseCommand;
 
-async function listExercises(_input: unknown, context: ExerciseContext): Promise<Reply> {
-  return privateReply(
-    ...renderExerciseList(await loadAllProgress(context)),
-    buttons(breakItInvitationButton, createSubcommandButton('/exercise status', 'My results')),
-  );
-}
-
-async function showExercise(id: string, context: ExerciseContext): Promise<Reply> {
+async function offerExercise(id: string, context: ExerciseContext): Promise<Reply> {
   const [progress] = await loadExerciseProgress([await loadExercise(id)], context);
-  await prepareSolutionForms(id, context);
+  await cacheSolutionForms(id, context);
   return privateReply(
     ...renderExercise(requireDefined(progress, 'the exercise progress')),
     ...buildBrowserBlocks(`exercises/${id}`, context),

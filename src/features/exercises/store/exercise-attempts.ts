@@ -12,41 +12,7 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-
-/**
- * Few runs are saved, because a source file can be 500 kB and is useful only while its author is debugging.
- */
-export const MAX_SAVED_FAILED_RUNS = 5;
-
-export interface ExerciseAttempt {
-  /** A short id that cannot be guessed from another. Anyone who has it can step through the failing run. */
-  readonly id: string;
-  readonly learner: number;
-  readonly exercise: string;
-  /** The id of the chat event that delivered the submission. */
-  readonly event: string;
-  readonly at: number;
-  readonly language: string;
-  /**
-   * Whether it was graded on the learner's own machine. Such an attempt is labeled, and counts for neither
-   * leaderboards nor the exam.
-   */
-  readonly isGradedLocally: boolean;
-  /**
-   * `error` means that the submission could not be graded. An internal error of the bot is not recorded as an
-   * attempt.
-   */
-  readonly verdict: 'pass' | 'fail' | 'error';
-  /** The ids of the stages that passed, in order. */
-  readonly passedStageIds: readonly string[];
-  /** The property that was violated, if any. */
-  readonly violatedProperty: string | null;
-  /** How many runs passed, out of the `runCount` that were run. */
-  readonly passedRunCount: number;
-  readonly runCount: number;
-  /** The ids of questions related to the failure, for the next review. */
-  readonly reviewQuestionIds: readonly string[];
-}
+import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS } from '../rules/attempts.ts';
 
 /** Everything needed to reproduce a failure. */
 export interface SubmissionReproCase {

@@ -1,6 +1,7 @@
 import type { Command } from '../../../bot/command.ts';
-import { completePuzzle, reviewSubcommand } from '../chat/review.ts';
 import type { PuzzleServices } from '../services.ts';
+import { completePuzzle } from '../views/list.ts';
+import { reviewSubcommand } from './review.ts';
 
 /** `/puzzle`. Its buttons, endpoints and MCP tool keep the names that they have under `/design review`. */
 const puzzleCommand: Command<PuzzleServices> = {

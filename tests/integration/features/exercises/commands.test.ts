@@ -15,7 +15,7 @@ import {
   renderExercise,
   renderExerciseHints,
   renderExerciseStage,
-} from '../../../../src/features/exercises/commands/view.ts';
+} from '../../../../src/features/exercises/views/exercise.ts';
 import { listExerciseIds, loadExercise } from '../../../../src/grader/index.ts';
 import { encodeLocalGradeToken } from '../../../../src/grader/submission-code.ts';
 import { startWorkers } from '../../../../src/infra/start-workers.ts';

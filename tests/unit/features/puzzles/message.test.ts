@@ -13,7 +13,7 @@ import { buildMovePicker, MAX_BUTTON_LABEL_LENGTH } from '../../../../src/bot/st
 import { type MessageBlock, type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { listPuzzles, readPuzzle } from '../../../../src/content/puzzles.ts';
 import type { Part, Wording } from '../../../../src/features/puzzles/actions.ts';
-import { buildPuzzleMessage } from '../../../../src/features/puzzles/chat/message.ts';
+import { buildPuzzleMessage } from '../../../../src/features/puzzles/views/message.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 /** Lists every turn of a game at par, every move that leaves it, a given-up attack and every fix. */

@@ -1,5 +1,6 @@
 /** `/puzzle` and its buttons. */
-import { PUZZLE_LEVELS, type PuzzleLevel } from '@quorum/judge/puzzle-play';
+
+import { PUZZLE_LEVELS } from '@quorum/judge/puzzle-play';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { integerArg } from '../../../bot/action-id.ts';
@@ -10,30 +11,12 @@ import {
   defineSubcommand,
   UserError,
 } from '../../../bot/command.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
-import { listPuzzles } from '../../../content/puzzles.ts';
-import { listProtocolPuzzles, renderProtocolPuzzle } from '../../exercises/index.ts';
-import { puzzleActions, type Wording } from '../actions.ts';
-import { chooseNextPuzzle } from '../next-puzzle.ts';
-import { actOnPuzzle, listPuzzleSummaries, requirePuzzle, resumePuzzle } from '../plays.ts';
-import type { PuzzleContext, PuzzleServices } from '../services.ts';
-import { buildPuzzleList } from './list.ts';
-import { buildPuzzleMessage, formatSharedResult } from './message.ts';
-
-const listLevel = async (level: PuzzleLevel | undefined, context: PuzzleContext) =>
-  buildPuzzleList(await listPuzzleSummaries(context), level ?? 'easy');
-
-export async function resumePuzzleInChat(
-  { puzzleId, level, wording }: { puzzleId?: string; level?: PuzzleLevel; wording?: Wording },
-  context: PuzzleContext,
-): Promise<Reply> {
-  const id = puzzleId ?? (await chooseNextPuzzle(context, level))?.id;
-  if (id === undefined) return privateReply(...(await listLevel(level, context)));
-  if (listProtocolPuzzles(context).some((one) => one.id === id.toLowerCase()))
-    return privateReply(...(await renderProtocolPuzzle(id, context)));
-  return privateReply(...buildPuzzleMessage(await resumePuzzle(id, context), { wording }, context));
-}
+import { privateReply, reply } from '../../../chat/index.ts';
+import { puzzleActions } from '../actions.ts';
+import { actOnPuzzle, resumePuzzle, resumePuzzleInChat } from '../flows/plays.ts';
+import type { PuzzleServices } from '../services.ts';
+import { buildPuzzleList, requirePuzzle } from '../views/list.ts';
+import { buildPuzzleMessage, buildSharedResultReply } from '../views/message.ts';
 
 const reviewInput = z.object({
   puzzle: z
@@ -57,22 +40,12 @@ export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewIn
   policy: allowAll,
   input: reviewInput,
   async run({ puzzle, level }, context) {
-    if (puzzle?.toLowerCase() === 'list') return privateReply(...(await listLevel(level, context)));
+    if (puzzle?.toLowerCase() === 'list') return privateReply(...(await buildPuzzleList(context, level)));
     // In `/puzzle hard`, the level is in the puzzle's position.
     const typedLevel = PUZZLE_LEVELS.find((one) => one === puzzle?.toLowerCase());
     return resumePuzzleInChat(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
   },
 });
-
-export const completePuzzle = (
-  query: string,
-  chosenLevel: unknown,
-  services: Pick<PuzzleServices, 'scenarios'>,
-): SelectOption[] =>
-  [...listPuzzles(), ...listProtocolPuzzles(services)]
-    .filter(({ level }) => level === (chosenLevel ?? level))
-    .map(({ id, title, level }) => ({ value: id, label: `${title} (${level})` }))
-    .filter(({ value, label }) => `${value} ${label}`.toLowerCase().includes(query.toLowerCase()));
 
 /** Handlers touch only the requester's own row, so this keeps a stray press from making a move in their puzzle. */
 const playerOnly: AuthorizationPolicy<unknown, ActionInteraction<{ playerId: number }>> = {
@@ -92,7 +65,7 @@ export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleSe
   puzzles: {
     policy: allowAll,
     ackMode: 'update',
-    run: async ({ args }, context) => reply(...(await listLevel(args.level, context))),
+    run: async ({ args }, context) => reply(...(await buildPuzzleList(context, args.level))),
   },
   puzzle: {
     policy: allowAll,
@@ -120,20 +93,6 @@ export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleSe
     policy: playerOnly,
     ackMode: 'reply',
     isAlwaysPublic: true,
-    async run({ args }, context) {
-      const puzzle = requirePuzzle(args.puzzleId);
-      const score = (await context.store.puzzlePlays.get(context.learner.id, puzzle.id))?.score;
-      if (!score) throw new UserError('Finish the puzzle before you share your result.');
-      return reply(
-        text(
-          `**${escapeDisplayName(context.user.name)}** · ${formatSharedResult(puzzle, score, context).join('\n')}`,
-        ),
-        buttons({
-          action: puzzleActions.review.id({ puzzleId: puzzle.id }),
-          label: 'Play',
-          style: 'primary',
-        }),
-      );
-    },
+    run: ({ args }, context) => buildSharedResultReply(requirePuzzle(args.puzzleId), context),
   },
 };

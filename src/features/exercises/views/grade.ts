@@ -2,14 +2,16 @@
  * Renders the single message that follows a submission: accepted, in progress, graded, and stepped through.
  */
 
-import { formatVirtualTime } from '@quorum/sim';
+import { formatVirtualTime, validateAndResolveRunConfig } from '@quorum/sim';
 import {
   formatApproximateDuration,
   formatCountWithNoun,
   formatTimeLeft,
   getElementOrThrow,
+  InvalidInputError,
   truncateAtWord,
 } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
@@ -29,6 +31,8 @@ import type {
   RenderedGradingViolation,
   SubmissionGrade,
 } from '../../../grader/index.ts';
+import { loadExercise } from '../../../grader/index.ts';
+import type { SubmissionLanguage } from '../../../grader/language.ts';
 import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published-notice.ts';
 import { buildGradeReport, describeViolation } from '../../../grader/report.ts';
 import type { GradeReport, GradingProblem } from '../../../grader/report-types.ts';
@@ -36,16 +40,16 @@ import { formatRunTrace, type RunTraceLine } from '../../../grader/run-trace.ts'
 import { formatStackFrame } from '../../../grader/stack-trace.ts';
 import { buildRunStepButtons, formatRunAltText } from '../../run-view/index.ts';
 import { exerciseActions } from '../actions.ts';
-import type { ScoredAttempt } from '../scoring.ts';
-import type { ExerciseAttempt } from '../store/exercise-attempts.ts';
-import type { runExample } from '../submissions.ts';
+import type { ExerciseAttempt, ScoredAttempt } from '../rules/attempts.ts';
+import { MAX_SAVED_FAILED_RUNS } from '../rules/attempts.ts';
+import type { ExerciseViewServices } from '../services.ts';
 import {
   createHintButton,
   createLessonButton,
   createRunButton,
   createSubmitButton,
   renderExerciseStage,
-} from './view.ts';
+} from './exercise.ts';
 
 /** Earlier faults beyond this many are only counted. */
 const MAX_LISTED_FAULTS = 5;
@@ -178,7 +182,11 @@ export function renderGrade(
 export function renderExampleRun(
   exercise: CodingExercise,
   source: string,
-  { stageNumber, grade, trace }: Awaited<ReturnType<typeof runExample>>,
+  {
+    stageNumber,
+    grade,
+    trace,
+  }: { stageNumber: number; grade: SubmissionGrade; trace: readonly RunTraceLine[] },
 ): MessageBlock[] {
   const { problem } = buildGradeReport(exercise, grade, { source });
   return [
@@ -338,4 +346,39 @@ function renderStages(report: GradeReport): MessageBlock {
     return `${'▰'.repeat((PROGRESS_BAR_WIDTH * completed) / total).padEnd(PROGRESS_BAR_WIDTH, '▱')} ${title}: ${completed} of ${formatCountWithNoun(total, 'run')}`;
   });
   return text([...lines, ...report.warnings.map((warning) => `⚠ ${warning}`)].join('\n'));
+}
+
+export const ERASED_DURING_GRADING_NOTICE =
+  'You erased your data while the tests were running, so this result wasn’t saved.';
+
+export const NOT_REPRODUCIBLE_MESSAGE =
+  'That failure could not be reproduced. Either the exercise’s tests have changed since then or the solution is nondeterministic. Earlier passes and points are not affected. Submit the code again for a current result.';
+
+/** @throws UserError if the run is no longer saved, or this server can no longer reproduce it. */
+export async function loadFailedRun(id: string, { store, grading }: ExerciseViewServices) {
+  const attempt = await store.exerciseAttempts.get(id);
+  if (!attempt?.reproCase || attempt.violatedProperty === null)
+    throw new UserError(
+      `That run is no longer available. Only a learner’s last ${MAX_SAVED_FAILED_RUNS} failing runs are saved for each exercise. Submit the same file again to reproduce it.`,
+    );
+  const exercise = await loadExercise(attempt.exercise);
+  const { reproCase } = attempt;
+  const property = attempt.violatedProperty;
+  const language = attempt.language as SubmissionLanguage;
+  if (language === 'java' && (await grading.getJavaUnavailableReason()))
+    throw new UserError(
+      'This server can no longer run Java. Use `quorum grade` to reproduce the run locally.',
+    );
+  try {
+    validateAndResolveRunConfig(exercise.grader.scenario, reproCase.runConfig);
+  } catch (error) {
+    // The run names a preset, setting or node that the exercise no longer has.
+    throw error instanceof InvalidInputError ? new UserError(NOT_REPRODUCIBLE_MESSAGE) : error;
+  }
+  return {
+    exercise,
+    attempt,
+    code: { exercise: exercise.id, source: reproCase.source, language },
+    run: { runConfig: reproCase.runConfig, property },
+  };
 }

@@ -1,4 +1,5 @@
 /** The one message in which a puzzle is played. */
+
 import {
   describeDamage,
   type EndingView,
@@ -11,12 +12,17 @@ import {
 import { requireDefined } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { canSender } from '../../../bot/assistant-policy.ts';
-import type { RequestContext } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
+import type { Reads } from '../../../bot/read-only.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
-import { type Button, buttons, type MessageBlock } from '../../../chat/index.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
+import type { GuestSessions } from '../../../chat/guest-sessions.ts';
+import type { Reply } from '../../../chat/index.ts';
+import { type Button, buttons, type MessageBlock, reply, text } from '../../../chat/index.ts';
 import { type Part, puzzleActions, type Wording } from '../actions.ts';
 import type { PuzzleState } from '../api.ts';
+import type { PuzzleViewContext } from '../services.ts';
 import {
   buildNotationSection,
   buildRunDetails,
@@ -27,13 +33,13 @@ import {
 import { layOutTurn, placeLines, type Section } from './layout.ts';
 import { createListButton } from './list.ts';
 
-type MessageContext = Pick<RequestContext, 'channelRef' | 'user' | 'guestSessions'> & {
+type MessageViewContext = Pick<PuzzleViewContext, 'channelRef' | 'user'> & {
   readonly learner: { readonly id: number };
 };
 
 interface Turn extends PuzzleState {
   readonly wording: Wording;
-  readonly context: MessageContext;
+  readonly context: MessageViewContext;
   /** Switches between the notation and English. */
   readonly wordingButton: Button;
   toAction(kind: ActionArgs<typeof puzzleActions.play>['kind'], index?: number): string;
@@ -202,10 +208,10 @@ function presentFix(turn: Turn): Stage {
 }
 
 /** Returns the lines of a result that spoils nothing, with the ways to play the same puzzle. */
-export const formatSharedResult = (
+const formatSharedResult = (
   { id, title, level }: Pick<Puzzle, 'id' | 'title' | 'level'>,
   score: PuzzleScore,
-  { guestSessions }: MessageContext,
+  { guestSessions }: MessageViewContext & { readonly guestSessions?: Reads<GuestSessions> },
 ): string[] => [
   `Design review: ${title} (${level})`,
   formatPuzzleScore(score),
@@ -265,7 +271,7 @@ const STAGES = {
 export function buildPuzzleMessage(
   state: PuzzleState,
   { wording = 'notation', page = 0, part }: { wording?: Wording; page?: number; part?: Part },
-  context: MessageContext,
+  context: MessageViewContext,
 ): MessageBlock[] {
   const { view, revision, notice, isReplay } = state;
   const args = { playerId: context.learner.id, puzzleId: view.id, wording };
@@ -300,4 +306,16 @@ export function buildPuzzleMessage(
     buttons(...controls, ...pageButtons),
     ...(isDetails && extras.length > 0 ? [buttons(...extras)] : []),
   ];
+}
+
+/** @throws UserError if the learner hasn't finished the puzzle. */
+export async function buildSharedResultReply(puzzle: Puzzle, context: PuzzleViewContext): Promise<Reply> {
+  const score = (await context.store.puzzlePlays.get(context.learner.id, puzzle.id))?.score;
+  if (!score) throw new UserError('Finish the puzzle before you share your result.');
+  return reply(
+    text(
+      `**${escapeDisplayName(context.user.name)}** · ${formatSharedResult(puzzle, score, context).join('\n')}`,
+    ),
+    buttons({ action: puzzleActions.review.id({ puzzleId: puzzle.id }), label: 'Play', style: 'primary' }),
+  );
 }

@@ -1,22 +1,28 @@
-/** Grades and records submissions, and loads their failing runs, for both chat and the web app. */
-
-import { validateAndResolveRunConfig } from '@quorum/sim';
-import { getElementOrThrow, InvalidInputError } from '@quorum/util';
-import { UserError } from '../../bot/command.ts';
-import { getCurrentRequester } from '../../chat/request-context.ts';
+/** Grades, records and replays submissions, for both chat and the web app. */
+import { getElementOrThrow } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
+import { refreshFormDraft } from '../../../bot/form-drafts.ts';
+import { getCurrentRequester } from '../../../chat/request-context.ts';
 import {
   type CodingExercise,
   type GradingListeners,
   getFailingRun,
-  loadExercise,
   type SubmissionGrade,
-} from '../../grader/index.ts';
-import type { SubmissionLanguage, SubmittedCode } from '../../grader/language.ts';
-import { JobTimeoutError } from '../../infra/workers/errors.ts';
-import { publishedSolutionJob } from './jobs.ts';
-import { type ScoredAttempt, saveAttemptAndAwardPoints } from './scoring.ts';
-import type { ExerciseContext, ExerciseServices } from './services.ts';
-import { MAX_SAVED_FAILED_RUNS } from './store/exercise-attempts.ts';
+} from '../../../grader/index.ts';
+import type { SubmittedCode } from '../../../grader/language.ts';
+import type { RunTraceLine } from '../../../grader/run-trace.ts';
+import { decodeLocalGradeToken } from '../../../grader/submission-code.ts';
+import type { TracedRun } from '../../../grader/tasks.ts';
+import { JobTimeoutError } from '../../../infra/workers/errors.ts';
+import type { FailingRun } from '../api.ts';
+import { publishedSolutionJob } from '../jobs.ts';
+import type { ScoredAttempt } from '../rules/attempts.ts';
+import type { ExerciseContext, ExerciseServices } from '../services.ts';
+import { listDraftNames } from '../views/forms.ts';
+import { NOT_REPRODUCIBLE_MESSAGE } from '../views/grade.ts';
+import { findCurrentStageIndex } from '../views/progress.ts';
+import { excerptTraceForWeb } from '../views/workspace.ts';
+import { saveAttemptAndAwardPoints } from './scoring.ts';
 
 type SubmissionOutcome = { readonly grade: SubmissionGrade } & (
   | { readonly status: 'recorded'; readonly scored: ScoredAttempt }
@@ -25,20 +31,6 @@ type SubmissionOutcome = { readonly grade: SubmissionGrade } & (
   /** The learner erased their data during grading. */
   | { readonly status: 'erased' }
 );
-
-export const ERASED_DURING_GRADING_NOTICE =
-  'You erased your data while the tests were running, so this result wasn’t saved.';
-
-/** Returns the index of the last stage whose instructions the learner can read. */
-export async function findCurrentStageIndex(
-  { id, stages }: CodingExercise,
-  { store, learner }: ExerciseContext,
-): Promise<number> {
-  const passedCounts = (await store.exerciseAttempts.listByLearner(learner.id))
-    .filter(({ exercise }) => exercise === id)
-    .map(({ passedStageIds }) => passedStageIds.length);
-  return Math.min(Math.max(0, ...passedCounts), stages.length - 1);
-}
 
 /** Returns the grade of only the stages before the one that failed. */
 const omitFailedStage = (grade: SubmissionGrade): SubmissionGrade => ({
@@ -127,34 +119,65 @@ const isCopy = (
     throw error;
   });
 
-export const NOT_REPRODUCIBLE_MESSAGE =
-  'That failure could not be reproduced. Either the exercise’s tests have changed since then or the solution is nondeterministic. Earlier passes and points are not affected. Submit the code again for a current result.';
-
-/** @throws UserError if the run is no longer saved, or this server can no longer reproduce it. */
-export async function loadFailedRun(id: string, { store, grading }: ExerciseServices) {
-  const attempt = await store.exerciseAttempts.get(id);
-  if (!attempt?.reproCase || attempt.violatedProperty === null)
-    throw new UserError(
-      `That run is no longer available. Only a learner’s last ${MAX_SAVED_FAILED_RUNS} failing runs are saved for each exercise. Submit the same file again to reproduce it.`,
-    );
-  const exercise = await loadExercise(attempt.exercise);
-  const { reproCase } = attempt;
-  const property = attempt.violatedProperty;
-  const language = attempt.language as SubmissionLanguage;
-  if (language === 'java' && (await grading.getJavaUnavailableReason()))
-    throw new UserError(
-      'This server can no longer run Java. Use `quorum grade` to reproduce the run locally.',
-    );
-  try {
-    validateAndResolveRunConfig(exercise.grader.scenario, reproCase.runConfig);
-  } catch (error) {
-    // The run names a preset, setting or node that the exercise no longer has.
-    throw error instanceof InvalidInputError ? new UserError(NOT_REPRODUCIBLE_MESSAGE) : error;
-  }
+/** @throws UserError if the run no longer fails. */
+export async function replayFailingRun(
+  code: SubmittedCode & { readonly exercise: string },
+  run: TracedRun,
+  { grading }: ExerciseServices,
+): Promise<FailingRun> {
+  const trace = await grading.trace(code, run);
+  const failure = trace.at(-1);
+  if (failure?.kind !== 'failure') throw new UserError(NOT_REPRODUCIBLE_MESSAGE);
   return {
-    exercise,
-    attempt,
-    code: { exercise: exercise.id, source: reproCase.source, language },
-    run: { runConfig: reproCase.runConfig, property },
+    playback: await grading.recordPlayback(code, run),
+    failedAtUs: failure.at,
+    ...excerptTraceForWeb(trace),
   };
+}
+
+/**
+ * Saves a submission code from chat or the web app as an attempt that earns no points.
+ *
+ * @throws InvalidInputError if the code is not valid for this exercise.
+ */
+export async function saveLocalGrade(
+  exercise: CodingExercise,
+  submissionCode: string,
+  context: ExerciseContext,
+): Promise<ScoredAttempt> {
+  const grade = decodeLocalGradeToken(submissionCode, exercise);
+  const { done, passed, seeds } = grade;
+  const isSolved = done.length === exercise.stages.length;
+  return saveAttemptAndAwardPoints(
+    exercise,
+    {
+      language: grade.language,
+      passedStageIds: done,
+      passedRunCount: passed,
+      runCount: seeds,
+      isGradedLocally: true,
+      verdict: isSolved ? 'pass' : 'fail',
+      violatedProperty: null,
+    },
+    context,
+  );
+}
+
+/** Call this before showing a button that opens one of the forms. */
+export async function cacheSolutionForms(exerciseId: string, context: ExerciseContext): Promise<void> {
+  for (const name of listDraftNames(exerciseId)) await refreshFormDraft(context.learner.id, name, context);
+}
+
+/** The result is worth sending without its trace, so a busy grader or a canceled request yields no lines. */
+export async function traceFailure(
+  code: SubmittedCode,
+  grade: SubmissionGrade,
+  { grading }: ExerciseServices,
+): Promise<readonly RunTraceLine[]> {
+  const run = getFailingRun(grade);
+  if (!run) return [];
+  return grading.trace({ ...code, exercise: grade.exercise }, run).catch((error: unknown) => {
+    if (error instanceof UserError || getCurrentRequester().signal?.aborted) return [];
+    throw error;
+  });
 }

@@ -3,19 +3,23 @@
  * as its moves, which the judge replays at each press, so play survives a restart and any attack that works counts.
  */
 import { hash } from 'node:crypto';
-import { NEW_PLAY, PUZZLE_LEVELS, type Puzzle, type PuzzleView } from '@quorum/judge/puzzle-play';
+import type { PuzzleLevel } from '@quorum/judge/puzzle-play';
+import { NEW_PLAY, type Puzzle, type PuzzleView } from '@quorum/judge/puzzle-play';
 import { JUDGE_VERSION } from '@quorum/judge/verdict';
 import { InvalidInputError } from '@quorum/util';
-import { memoize, sortBy } from 'es-toolkit';
-import { canSender } from '../../bot/assistant-policy.ts';
-import { UserError } from '../../bot/command.ts';
-import { findPuzzle, listPuzzles } from '../../content/puzzles.ts';
-import { listProtocolPuzzles } from '../exercises/index.ts';
-import type { PuzzleRequest, PuzzleState, PuzzleSummary } from './api.ts';
-import { editPuzzleJob, playPuzzleJob } from './jobs.ts';
+import { memoize } from 'es-toolkit';
+import { canSender } from '../../../bot/assistant-policy.ts';
+import { UserError } from '../../../bot/command.ts';
+import { privateReply, type Reply } from '../../../chat/index.ts';
+import { listProtocolPuzzles, renderProtocolPuzzle } from '../../exercises/index.ts';
+import type { Wording } from '../actions.ts';
+import type { PuzzleRequest, PuzzleState } from '../api.ts';
+import { editPuzzleJob, playPuzzleJob } from '../jobs.ts';
+import type { PuzzleContext } from '../services.ts';
+import type { StoredPuzzlePlay } from '../store/plays.ts';
+import { buildPuzzleList, chooseNextPuzzle, requirePuzzle } from '../views/list.ts';
+import { buildPuzzleMessage } from '../views/message.ts';
 import { creditAttempt } from './scoring.ts';
-import type { PuzzleContext } from './services.ts';
-import type { StoredPuzzlePlay } from './store/plays.ts';
 
 const OLD_REVISION_NOTICE =
   'That choice was for an earlier turn, so nothing changed. Here is where you are now.';
@@ -28,13 +32,6 @@ const getFingerprint = memoize(({ problem, design, fixes, answer }: Puzzle): str
     JSON.stringify([JUDGE_VERSION, problem, design, fixes.map((fix) => fix.design), answer]),
   ).slice(0, 16),
 );
-
-/** @throws UserError if there is no such puzzle. */
-export function requirePuzzle(id: string): Puzzle {
-  const puzzle = findPuzzle(id.toLowerCase());
-  if (!puzzle) throw new UserError('There is no puzzle with that ID. Run `/puzzle list` to see them all.');
-  return puzzle;
-}
 
 /** Checks whether an attack that won in another version of the puzzle wins in this one too. */
 async function isStillWinning(
@@ -70,7 +67,8 @@ function carryOver(
   };
 }
 
-async function loadPlay(
+/** Returns the learner's play. If the puzzle or the judge has changed since, it first saves what can be carried over. */
+async function carryOverPlay(
   puzzle: Puzzle,
   context: PuzzleContext,
 ): Promise<{ row: StoredPuzzlePlay; notice?: string }> {
@@ -93,7 +91,7 @@ async function loadPlay(
   const reset = { ...row, ...carryOver(row, keepsMoves), fingerprint, revision: row.revision + 1 };
   return (await store.puzzlePlays.save(reset))
     ? { row: reset, notice: keepsMoves ? undefined : CHANGED_PUZZLE_NOTICE }
-    : loadPlay(puzzle, context);
+    : carryOverPlay(puzzle, context);
 }
 
 const toState = (
@@ -109,13 +107,13 @@ const toState = (
 });
 
 /**
- * Shows a puzzle where the learner left it.
+ * Returns a puzzle where the learner left it, and credits the attempt if it has ended.
  *
  * @throws UserError if there is no such puzzle.
  */
 export async function resumePuzzle(id: string, context: PuzzleContext): Promise<PuzzleState> {
   const puzzle = requirePuzzle(id);
-  const { row, notice } = await loadPlay(puzzle, context);
+  const { row, notice } = await carryOverPlay(puzzle, context);
   const { view } = await context.workers.run(playPuzzleJob, { puzzle, play: row.play });
   // Crediting again earns nothing more, and says what the attempt earned.
   return {
@@ -135,7 +133,7 @@ export async function actOnPuzzle(
 ): Promise<PuzzleState> {
   const { store, workers, eventKey, now } = context;
   const puzzle = requirePuzzle(id);
-  const { row, notice } = await loadPlay(puzzle, context);
+  const { row, notice } = await carryOverPlay(puzzle, context);
   const refuse = async () => ({
     ...(await resumePuzzle(id, context)),
     notice: notice ?? OLD_REVISION_NOTICE,
@@ -179,24 +177,13 @@ export async function actOnPuzzle(
   return state ?? refuse();
 }
 
-/** Lists the design puzzles and the protocol puzzles together, by level. */
-export async function listPuzzleSummaries(context: PuzzleContext): Promise<PuzzleSummary[]> {
-  const { store, learner } = context;
-  const plays = await store.puzzlePlays.list(learner.id);
-  const solutions = await store.bugHuntSolutions.listSolved(learner.id);
-  const designPuzzles = listPuzzles().map(({ id, title, level, story }): PuzzleSummary => {
-    const row = plays.find(({ puzzle }) => puzzle === id);
-    const status = row?.score ? 'finished' : row ? 'started' : 'not-started';
-    const score = row?.score ?? undefined;
-    return { id, type: 'design', title, level, story, path: `/puzzles/${id}`, status, score };
-  });
-  const protocolPuzzles = listProtocolPuzzles(context).map(
-    (puzzle): PuzzleSummary => ({
-      ...puzzle,
-      type: 'protocol',
-      path: `/puzzles/protocol/${puzzle.id}`,
-      status: solutions.some(({ task }) => task === puzzle.id) ? 'finished' : 'not-started',
-    }),
-  );
-  return sortBy([...designPuzzles, ...protocolPuzzles], [({ level }) => PUZZLE_LEVELS.indexOf(level)]);
+export async function resumePuzzleInChat(
+  { puzzleId, level, wording }: { puzzleId?: string; level?: PuzzleLevel; wording?: Wording },
+  context: PuzzleContext,
+): Promise<Reply> {
+  const id = puzzleId ?? (await chooseNextPuzzle(context, level))?.id;
+  if (id === undefined) return privateReply(...(await buildPuzzleList(context, level)));
+  if (listProtocolPuzzles(context).some((one) => one.id === id.toLowerCase()))
+    return privateReply(...(await renderProtocolPuzzle(id, context)));
+  return privateReply(...buildPuzzleMessage(await resumePuzzle(id, context), { wording }, context));
 }

@@ -4,25 +4,13 @@ import { setImmediate } from 'node:timers/promises';
 import { formatApproximateDuration, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { type CodingExercise, listExerciseIds, loadExercise } from '../../../grader/index.ts';
-import type { ExerciseContext } from '../services.ts';
-import type { ExerciseAttempt } from '../store/exercise-attempts.ts';
-
-export interface ExerciseProgress {
-  readonly exercise: CodingExercise;
-  /** The learner's attempts, oldest first. */
-  readonly attempts: readonly ExerciseAttempt[];
-  /**
-   * An attempt that solved the exercise, or else the one that passed the most stages. Ties go to one that the bot
-   * graded, then to the one with more passing runs, then to the earliest.
-   */
-  readonly best?: ExerciseAttempt;
-  /** How many stages were passed, whether graded by the bot or locally. The stage after them is unlocked. */
-  readonly passedStageCount: number;
-}
+import type { ExerciseAttempt } from '../rules/attempts.ts';
+import { type ExerciseProgress, hasUnlockedStage } from '../rules/attempts.ts';
+import type { ExerciseViewContext } from '../services.ts';
 
 export async function loadExerciseProgress(
   exercises: readonly CodingExercise[],
-  { store, learner }: ExerciseContext,
+  { store, learner }: ExerciseViewContext,
 ): Promise<ExerciseProgress[]> {
   const all = await store.exerciseAttempts.listByLearner(learner.id);
   return exercises.map((exercise) => {
@@ -38,13 +26,8 @@ export async function loadExerciseProgress(
   });
 }
 
-/** Returns whether the attempt passed a stage that none of the earlier attempts had passed. */
-export const hasUnlockedStage = (attempt: ExerciseAttempt, { attempts }: ExerciseProgress): boolean =>
-  attempts.find(({ passedStageIds }) => passedStageIds.length >= attempt.passedStageIds.length) === attempt &&
-  attempt.passedStageIds.length > 0;
-
 /** Returns the learner's progress on every exercise, easiest first. */
-export async function loadAllProgress(context: ExerciseContext) {
+export async function loadAllProgress(context: ExerciseViewContext) {
   const all: CodingExercise[] = [];
   for (const id of listExerciseIds()) {
     all.push(await loadExercise(id));
@@ -100,4 +83,15 @@ export function renderExerciseProgressOverview(all: readonly ExerciseProgress[])
     text(lines.join('\n')),
     ...(all.some(({ best }) => best?.isGradedLocally) ? [footnote(LOCAL_GRADE_NOTICE)] : []),
   ];
+}
+
+/** Returns the index of the last stage whose instructions the learner can read. */
+export async function findCurrentStageIndex(
+  { id, stages }: CodingExercise,
+  { store, learner }: ExerciseViewContext,
+): Promise<number> {
+  const passedCounts = (await store.exerciseAttempts.listByLearner(learner.id))
+    .filter(({ exercise }) => exercise === id)
+    .map(({ passedStageIds }) => passedStageIds.length);
+  return Math.min(Math.max(0, ...passedCounts), stages.length - 1);
 }

@@ -1,11 +1,11 @@
 /** Implements `PuzzlesApi`. */
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import * as z from 'zod';
-import { allowAll, defineEndpoints } from '../../bot/command.ts';
-import type { PuzzlesApi } from './api.ts';
-import { chooseNextPuzzle } from './next-puzzle.ts';
-import { actOnPuzzle, listPuzzleSummaries, resumePuzzle } from './plays.ts';
-import type { PuzzleServices } from './services.ts';
+import { allowAll, defineEndpoints } from '../../../bot/command.ts';
+import type { PuzzlesApi } from '../api.ts';
+import { actOnPuzzle, resumePuzzle } from '../flows/plays.ts';
+import type { PuzzleServices } from '../services.ts';
+import { chooseNextPuzzle, listPuzzleSummaries } from '../views/list.ts';
 
 const idSchema = z.object({ id: z.string().max(200) });
 

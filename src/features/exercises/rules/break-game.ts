@@ -14,8 +14,8 @@ import {
   withInjectedFault,
 } from '@quorum/sim/exploration';
 import { getElementOrThrow } from '@quorum/util';
-import { UserError } from '../../bot/command.ts';
-import type { BreakItTask } from '../../grader/break-tasks.ts';
+import { UserError } from '../../../bot/command.ts';
+import type { BreakItTask } from '../../../grader/break-tasks.ts';
 
 /** This is as many moves as fit into a button's action id. */
 export const MAX_BREAK_IT_MOVES = 5;

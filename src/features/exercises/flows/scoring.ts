@@ -3,43 +3,19 @@
  * review.
  */
 
-import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
-import { canSender } from '../../bot/assistant-policy.ts';
-import type { ChannelRef, ChatUser } from '../../chat/index.ts';
-import type { QuestionBank } from '../../content/questions/index.ts';
-import type { CodingExercise } from '../../grader/index.ts';
-import type { Learner } from '../../infra/db/index.ts';
-import { type Award, LIMIT_NOTICE } from '../leaderboard/index.ts';
-import { recordAchievement, recordPractice } from '../practice/index.ts';
-import { loadExposure } from '../season/index.ts';
-import type { ExerciseStore } from './services.ts';
-import type { ExerciseAttempt, SubmissionReproCase } from './store/exercise-attempts.ts';
+import { getElementOrThrow } from '@quorum/util';
+import { canSender } from '../../../bot/assistant-policy.ts';
+import type { CodingExercise } from '../../../grader/index.ts';
+import { type Award, LIMIT_NOTICE } from '../../leaderboard/index.ts';
+import { recordAchievement, recordPractice } from '../../practice/index.ts';
+import { loadExposure } from '../../season/index.ts';
+import type { ExerciseAttempt } from '../rules/attempts.ts';
+import { describeKeptPass, type ScoredAttempt } from '../rules/attempts.ts';
+import type { ExerciseContext } from '../services.ts';
+import type { SubmissionReproCase } from '../store/exercise-attempts.ts';
 
 /** How many questions a failure adds to the learner's reviews. */
 const REVIEW_QUESTION_COUNT = 2;
-
-export interface ScoredAttempt {
-  readonly attempt: ExerciseAttempt;
-  /** The position of this attempt among the learner's attempts at the exercise, starting at 1. */
-  readonly attemptNumber: number;
-  readonly points: number;
-  /** Present if those points reached the weekly limit. */
-  readonly pointsNotice?: string;
-  /** Whether this attempt passed a stage that no earlier attempt had passed. */
-  readonly hasUnlockedStage: boolean;
-  /** Present if an earlier attempt got further. See `describeKeptPass`. */
-  readonly keptPassNotice: string | undefined;
-}
-
-interface ScoringContext {
-  readonly store: ExerciseStore;
-  readonly learning: { readonly bank: QuestionBank };
-  readonly learner: Learner;
-  readonly user: ChatUser;
-  readonly channelRef: ChannelRef;
-  readonly eventKey: string;
-  now(): number;
-}
 
 /**
  * Saves the attempt and awards points for its stages, in one transaction. It is idempotent per chat event.
@@ -57,12 +33,11 @@ export async function saveAttemptAndAwardPoints(
     | 'passedRunCount'
     | 'runCount'
   >,
-  context: ScoringContext,
+  context: ExerciseContext,
   failed?: SubmissionReproCase,
 ): Promise<ScoredAttempt> {
   const { store, learner, eventKey, now } = context;
-  const { language, isGradedLocally, verdict, passedStageIds, violatedProperty, passedRunCount, runCount } =
-    result;
+  const { isGradedLocally, verdict, passedStageIds } = result;
   const earlierAttempts = (await store.exerciseAttempts.listByLearner(learner.id)).filter(
     (other) => other.exercise === exercise.id && other.event !== eventKey,
   );
@@ -70,20 +45,7 @@ export async function saveAttemptAndAwardPoints(
     verdict === 'fail' ? await pickReviewQuestions(exercise, passedStageIds.length, context) : [];
   const identity = { learner: learner.id, exercise: exercise.id, event: eventKey, at: now() };
   return store.transaction(async () => {
-    const attempt = await store.exerciseAttempts.save(
-      {
-        ...identity,
-        language,
-        isGradedLocally,
-        verdict,
-        passedStageIds,
-        violatedProperty,
-        passedRunCount,
-        runCount,
-        reviewQuestionIds,
-      },
-      failed,
-    );
+    const attempt = await store.exerciseAttempts.save({ ...identity, ...result, reviewQuestionIds }, failed);
     let points = 0;
     let pointsNotice: string | undefined;
     for (const stage of isGradedLocally || !canSender('compete', context) ? [] : passedStageIds) {
@@ -109,28 +71,10 @@ export async function saveAttemptAndAwardPoints(
   });
 }
 
-/**
- * Tells a learner that what they passed earlier stays passed, and why this attempt can fall short of it. Returns
- * undefined unless one of `attempts`, which are at the same exercise, got further than `attempt`.
- */
-export function describeKeptPass(
-  attempt: ExerciseAttempt,
-  attempts: readonly ExerciseAttempt[],
-): string | undefined {
-  if (attempt.verdict === 'pass') return undefined;
-  const isSolved = attempts.some(({ verdict }) => verdict === 'pass');
-  const stageCount = Math.max(0, ...attempts.map(({ passedStageIds }) => passedStageIds.length));
-  if (!isSolved && stageCount <= attempt.passedStageIds.length) return undefined;
-  const achievement = isSolved
-    ? 'solved this exercise'
-    : `passed ${formatCountWithNoun(stageCount, 'stage')}`;
-  return `You already ${achievement}, and you keep that pass and everything it earned. Results can differ because any edit to your code changes some of the runs that test it, and because the checks improve over time.`;
-}
-
 function creditStage(
   { id, topic, level }: CodingExercise,
   stage: string,
-  { store, learner, channelRef, eventKey, now }: ScoringContext,
+  { store, learner, channelRef, eventKey, now }: ExerciseContext,
 ): Promise<Award> {
   return recordAchievement(
     {
@@ -156,7 +100,7 @@ const extractKeywords = (text: string) => new Set(text.toLowerCase().match(/\b[a
 async function pickReviewQuestions(
   { lesson, stages }: CodingExercise,
   stageIndex: number,
-  { store, learning, learner, now }: ScoringContext,
+  { store, learning, learner, now }: ExerciseContext,
 ): Promise<string[]> {
   const { title, markdown, hints } = stages[stageIndex] ?? getElementOrThrow(stages, 0);
   const stageKeywords = extractKeywords([title, markdown, ...hints].join(' '));

@@ -1,12 +1,24 @@
 /** Renders exercises before anything is submitted: the list, a task, and its hints. */
 
 import { getElementOrThrow } from '@quorum/util';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
-import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import {
+  type Button,
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../chat/index.ts';
 import type { CodingExercise } from '../../../grader/index.ts';
 import type { ExerciseHintArgs } from '../actions.ts';
 import { exerciseActions } from '../actions.ts';
-import { type ExerciseProgress, formatExerciseProgress } from './progress.ts';
+import type { ExerciseProgress } from '../rules/attempts.ts';
+import type { ExerciseViewContext } from '../services.ts';
+import { formatExerciseProgress, loadAllProgress } from './progress.ts';
 
 export const renderExerciseList = (all: readonly ExerciseProgress[]): MessageBlock[] => [
   heading('Coding exercises'),
@@ -148,4 +160,14 @@ export function renderExerciseHints(
       ...(hintCount < stage.hints.length ? [createHintButton(exercise, stage.id, hintCount)] : []),
     ),
   ];
+}
+
+export async function buildExerciseListReply(context: ExerciseViewContext): Promise<Reply> {
+  return privateReply(
+    ...renderExerciseList(await loadAllProgress(context)),
+    buttons(
+      { action: exerciseActions.break.id(), label: 'Protocol puzzles' },
+      createSubcommandButton('/exercise status', 'My results'),
+    ),
+  );
 }

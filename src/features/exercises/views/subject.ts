@@ -1,4 +1,5 @@
 /** Finds the exercise for an ID, or for a subject in a learner's own words. */
+
 import { splitIntoLowercaseWords } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
 import { createCommandButton } from '../../../bot/command-buttons.ts';
@@ -6,9 +7,9 @@ import { offerSubjects, type Subject, toSubjectOption } from '../../../bot/subje
 import { buttons, privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
 import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
 import { exerciseActions } from '../actions.ts';
-import type { ExerciseContext } from '../services.ts';
+import type { ExerciseViewContext } from '../services.ts';
+import { renderExerciseList } from './exercise.ts';
 import { loadExerciseProgress } from './progress.ts';
-import { renderExerciseList } from './view.ts';
 
 const ALL_EXERCISES_BUTTON = createCommandButton('/exercise', 'All exercises');
 
@@ -21,7 +22,7 @@ const listExercises = (subjects: readonly Subject[]) =>
 /** Calls `run` if the words mean one exercise. Otherwise, it lists the subject's exercises, offers the closest, or says that there is none. */
 export async function withRequestedExercise(
   words: string,
-  context: ExerciseContext,
+  context: ExerciseViewContext,
   run: (exerciseId: string) => Promise<Reply>,
 ): Promise<Reply> {
   const id = splitIntoLowercaseWords(words).join('-');
@@ -51,6 +52,6 @@ export async function withRequestedExercise(
 
 export const completeExercise = (
   typed: string,
-  { subjects }: Pick<ExerciseContext, 'subjects'>,
+  { subjects }: Pick<ExerciseViewContext, 'subjects'>,
 ): SelectOption[] =>
   listExercises(subjects.complete(typed)).map(({ id, title }) => toSubjectOption({ name: id, title }));

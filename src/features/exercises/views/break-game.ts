@@ -1,4 +1,5 @@
 /** The messages of protocol puzzles. */
+
 import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
 import { formatVirtualTime, TraceNarrator } from '@quorum/sim';
 import type { RunMoment } from '@quorum/sim/exploration';
@@ -9,29 +10,30 @@ import {
   requireDefined,
   truncateAtWord,
 } from '@quorum/util';
-import { createContinueButton, crossFeatureActions } from '../../bot/links.ts';
-import { createRewindButtons } from '../../bot/stepper.ts';
-import { disambiguateNames, escapeDisplayName } from '../../chat/display-names.ts';
-import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
+import { createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
+import { createRewindButtons } from '../../../bot/stepper.ts';
+import { disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
+import type { SelectOption } from '../../../chat/index.ts';
+import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import {
   type BreakItTask,
   getBreakItTask,
   getLearnerBreakItVariant,
   getScoreOffsetUs,
   listBreakItTasks,
-} from '../../grader/break-tasks.ts';
-import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../leaderboard/index.ts';
-import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../run-view/index.ts';
-import { exerciseActions } from './actions.ts';
+} from '../../../grader/break-tasks.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../leaderboard/index.ts';
+import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../../run-view/index.ts';
+import { exerciseActions } from '../actions.ts';
 import {
   type BreakItGame,
   listAvailableFaultMoves,
   MAX_BREAK_IT_MOVES,
   startBreakItGame,
-} from './break-game.ts';
-import type { ExerciseContext, ExerciseViewContext, ExerciseViewServices } from './services.ts';
-import type { BugHuntSolutionScore } from './store/bug-hunt-solutions.ts';
+} from '../rules/break-game.ts';
+import type { ExerciseViewContext, ExerciseViewServices } from '../services.ts';
+import type { BugHuntSolutionScore } from '../store/bug-hunt-solutions.ts';
 
 /** The number of rows on a leaderboard, and the longest alt text that every platform accepts. */
 const LEADERBOARD_SIZE = 10;
@@ -85,7 +87,7 @@ export async function renderBreakItTaskList({
   scenarios,
   store,
   learner,
-}: ExerciseContext): Promise<MessageBlock[]> {
+}: ExerciseViewContext): Promise<MessageBlock[]> {
   const tasks = listBreakItTasks(scenarios);
   const solved = await store.bugHuntSolutions.listSolved(learner.id);
   const describeTask = (task: BreakItTask) => {
@@ -196,21 +198,16 @@ function renderControls(
   );
 }
 
-/** Renders a solved game. Only now is the bug named and the run saved under an id. */
+/** Renders a solved game. Only now is the bug named. */
 export async function renderSolvedBreakItGame(
   game: BreakItGame,
   detail: string,
   score: BugHuntSolutionScore,
-  context: ExerciseContext,
+  runIds: { readonly flawed: string; readonly correct: string },
+  context: ExerciseViewContext,
 ): Promise<MessageBlock[]> {
-  const { task, run } = game;
-  const { mutant: _, ...correctConfig } = run.runConfig;
-  const createOpenButton = async (label: string, runConfig: typeof correctConfig): Promise<Button> => ({
-    action: crossFeatureActions.simulate.open.id({
-      runId: await context.store.runs.save(runConfig, context.now()),
-    }),
-    label,
-  });
+  const { task } = game;
+  const { open } = crossFeatureActions.simulate;
   const extraMoves = score.moveCount - task.par.moves;
   const delayUs = score.failsAtUs - task.par.failsAtUs;
   const improvement =
@@ -230,8 +227,8 @@ export async function renderSolvedBreakItGame(
     await renderBreakItLeaderboard(task, context),
     buttons(
       createContinueButton(),
-      await createOpenButton('Step through', run.runConfig),
-      await createOpenButton('Run without the bug', correctConfig),
+      { action: open.id({ runId: runIds.flawed }), label: 'Step through' },
+      { action: open.id({ runId: runIds.correct }), label: 'Run without the bug' },
       { action: exerciseActions.break.id({ taskId: task.id }), label: 'Try again' },
       { action: exerciseActions.break.id(), label: 'More puzzles' },
     ),
@@ -240,7 +237,7 @@ export async function renderSolvedBreakItGame(
 
 export async function renderBreakItLeaderboard(
   task: BreakItTask,
-  context: ExerciseContext,
+  context: ExerciseViewContext,
 ): Promise<MessageBlock> {
   const { store, channelRef, learner } = context;
   const candidates = await store.bugHuntSolutions.getLeaderboard(
@@ -297,3 +294,11 @@ async function renderTimeline(
     title: summary.headline,
   };
 }
+
+export const autocompleteBreakItTask = (
+  typed: string,
+  { scenarios }: Pick<ExerciseViewServices, 'scenarios'>,
+): SelectOption[] =>
+  listBreakItTasks(scenarios)
+    .filter(({ id, title }) => `${id} ${title}`.toLowerCase().includes(typed.toLowerCase()))
+    .map(({ id, title }) => ({ value: id, label: id, description: title }));

@@ -13,12 +13,11 @@ import {
 } from '../../../chat/index.ts';
 import type { CodingExercise } from '../../../grader/index.ts';
 import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
-import { decodeLocalGradeToken } from '../../../grader/submission-code.ts';
 import { exerciseActions } from '../actions.ts';
-import { saveAttemptAndAwardPoints } from '../scoring.ts';
-import type { ExerciseContext } from '../services.ts';
+import type { ScoredAttempt } from '../rules/attempts.ts';
+import type { ExerciseViewContext } from '../services.ts';
+import { createSubmitButton } from './exercise.ts';
 import { LOCAL_GRADE_NOTICE } from './progress.ts';
-import { createSubmitButton } from './view.ts';
 
 const createFileBlock = (name: string, source: string, title: string): MessageBlock => ({
   kind: 'file',
@@ -38,7 +37,7 @@ const renderLocalInstructions = (id: string, name: string): MessageBlock[] => [
 
 export async function renderJavaStarter(
   { id }: CodingExercise,
-  { grading }: ExerciseContext,
+  { grading }: ExerciseViewContext,
 ): Promise<Reply> {
   const java = loadJavaExerciseFiles(id);
   return privateReply(
@@ -61,45 +60,12 @@ export function renderLocalJavaInstructions({ id }: CodingExercise, source: stri
   );
 }
 
-/**
- * Saves a submission code from chat or the web app as an attempt that earns no points.
- *
- * @throws InvalidInputError if the code is not valid for this exercise.
- */
-export async function saveLocalGrade(
+export function renderLocalGrade(
   exercise: CodingExercise,
-  submissionCode: string,
-  context: ExerciseContext,
-) {
-  const grade = decodeLocalGradeToken(submissionCode, exercise);
-  const { done, passed, seeds } = grade;
-  const isSolved = done.length === exercise.stages.length;
-  const { hasUnlockedStage, keptPassNotice } = await saveAttemptAndAwardPoints(
-    exercise,
-    {
-      language: grade.language,
-      passedStageIds: done,
-      passedRunCount: passed,
-      runCount: seeds,
-      isGradedLocally: true,
-      verdict: isSolved ? 'pass' : 'fail',
-      violatedProperty: null,
-    },
-    context,
-  );
-  return { ...grade, isSolved, hasUnlockedStage, keptPassNotice };
-}
-
-export async function recordLocalGrade(
-  exercise: CodingExercise,
-  submissionCode: string,
-  context: ExerciseContext,
-): Promise<Reply> {
-  const { done, passed, seeds, isSolved, hasUnlockedStage, keptPassNotice } = await saveLocalGrade(
-    exercise,
-    submissionCode,
-    context,
-  );
+  { attempt, hasUnlockedStage, keptPassNotice }: ScoredAttempt,
+): Reply {
+  const { passedStageIds: done, passedRunCount: passed, runCount: seeds } = attempt;
+  const isSolved = attempt.verdict === 'pass';
   return privateReply(
     heading(
       `${exercise.title}: ${isSolved ? 'solved' : `${done.length} of ${formatCountWithNoun(exercise.stages.length, 'stage')}`} (graded locally)`,

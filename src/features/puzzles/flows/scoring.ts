@@ -3,12 +3,12 @@
  * is for the kind, so that it can come back in another puzzle.
  */
 import { isPuzzleSolved, type Puzzle, type PuzzleLevel, type PuzzleScore } from '@quorum/judge/puzzle-play';
-import { isRequestFromChannel } from '../../bot/access.ts';
-import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { type Award, describeAward, loadCurrentStreak } from '../leaderboard/index.ts';
-import { recordAchievement, scheduleCardOnceMissed, toBugCardId } from '../practice/index.ts';
-import type { PuzzleContext } from './services.ts';
-import type { StoredPuzzlePlay } from './store/plays.ts';
+import { isRequestFromChannel } from '../../../bot/access.ts';
+import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
+import { type Award, describeAward, loadCurrentStreak } from '../../leaderboard/index.ts';
+import { recordAchievement, scheduleCardOnceMissed, toBugCardId } from '../../practice/index.ts';
+import type { PuzzleContext } from '../services.ts';
+import type { StoredPuzzlePlay } from '../store/plays.ts';
 
 /** Each level on the questions' scale of 1 to 5. */
 export const PUZZLE_DIFFICULTIES: Readonly<Record<PuzzleLevel, number>> = { easy: 2, medium: 3, hard: 4 };
