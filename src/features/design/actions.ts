@@ -1,7 +1,6 @@
 import { TEST_NAMES } from '@quorum/judge/verdict';
 import * as z from 'zod';
-import type { ActionArgs } from '../../bot/action-id.ts';
-import { defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
+import { type ActionArgs, defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
 import { formatFollowUpSlug } from '../../lib/drafts.ts';
 import type { JudgeTarget } from './api.ts';
@@ -10,7 +9,7 @@ export const judgeActions = {
   ...crossFeatureActions.judge,
   ...defineActions('design', {
     problems: noArgs,
-    /** The form opens with the submission or else the starter. With `source`, it opens as `createDraftButton` says. */
+    /** The form opens with the submission or else the starter. With `source`, it opens as `cacheDraftForm` says. */
     write: judgedProblemArgs.extend({
       submissionId: integerArg.optional(),
       source: z.literal('draft').optional(),
@@ -41,11 +40,10 @@ export const judgeActions = {
     history: judgedProblemArgs.extend({ beforeId: integerArg.optional() }),
     /** A select supplies the id of the submission. */
     submission: noArgs,
+    /** Shows a submission in plain English. */
+    explain: z.object({ submissionId: integerArg }),
   }),
 };
-
-/** `explain` shows a submission in plain English. */
-export const readbackActions = defineActions('design', { explain: z.object({ submissionId: integerArg }) });
 
 /** `attack` opens Try to break it yourself, `move` continues it, `steps` shows the verdict, and `trace` shows all of it. */
 export const attackActions = defineActions('design', {

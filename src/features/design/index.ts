@@ -24,7 +24,7 @@ export { reviewTranslationJob } from './jobs.ts';
 export { TRANSLATION_RULES, type Translation, translationSchema } from './rules/translation.ts';
 export type { ReviewedTranslation } from './rules/translation-review.ts';
 export { APPLY_SIZES_LABEL, breakLinks, CORRECTION_PROMPT, ORIGIN_LABELS } from './rules/wording.ts';
-export type { DesignServices, DesignViewServices } from './services.ts';
+export type { DesignServices } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';
 export { assertNotInterviewedOn } from './views/access.ts';

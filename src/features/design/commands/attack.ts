@@ -3,10 +3,8 @@
 import { MAX_ATTACK_MOVES } from '@quorum/judge/puzzle-play';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import type { ActionArgs } from '../../../bot/action-id.ts';
-import { integerArg } from '../../../bot/action-id.ts';
-import type { ActionInteraction } from '../../../bot/command.ts';
-import { allowAll, defineEndpoints } from '../../../bot/command.ts';
+import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
+import { type ActionInteraction, allowAll, defineEndpoints } from '../../../bot/command.ts';
 import type { Reply } from '../../../chat/index.ts';
 import { attackActions } from '../actions.ts';
 import type { AttackApi } from '../api.ts';

@@ -13,7 +13,6 @@ import {
   attackActions,
   judgeActions,
   ownProblemActions,
-  readbackActions,
   stressActions,
   translationActions,
 } from '../actions.ts';
@@ -26,7 +25,7 @@ import { ownProblemActionHandlers, ownProblemEndpoints, problemSubcommand } from
 import { stressActionHandlers, stressSubcommand } from './stress.ts';
 import { judgeActionHandlers, offerToUsePastedDesign, submitSubcommand } from './submit.ts';
 import { judgeEndpoints } from './submit-endpoints.ts';
-import { readbackActionHandlers, translationActionHandlers, translationEndpoints } from './translation.ts';
+import { translationActionHandlers, translationEndpoints } from './translation.ts';
 
 /** The `/design` command submits a design for a problem to the judge. */
 const designCommand: Command<DesignServices> = defineCommandGroup({
@@ -80,7 +79,6 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     {
       ...judgeActions,
       ...ownProblemActions,
-      ...readbackActions,
       ...stressActions,
       ...attackActions,
       ...translationActions,
@@ -89,7 +87,6 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     {
       ...judgeActionHandlers,
       ...ownProblemActionHandlers,
-      ...readbackActionHandlers,
       ...stressActionHandlers,
       ...attackActionHandlers,
       ...translationActionHandlers,

@@ -22,7 +22,7 @@ import { revealAnswer, revealListedDesignInChat } from '../flows/answers.ts';
 import { offerProblem, recheckAndListProblems, recheckAndOfferBrief } from '../flows/brief.ts';
 import { cacheDraftForm, cacheWriteForm, saveAsDraft, saveDesign } from '../flows/drafts.ts';
 import { disputeSubmission, submitDesign } from '../flows/submissions.ts';
-import { refreshUnlockedTarget } from '../flows/targets.ts';
+import { refreshTarget, refreshUnlockedTarget } from '../flows/targets.ts';
 import { offerNewVerdict, offerVerdict, submitFromChat } from '../flows/verdict.ts';
 import { getShownVerdict } from '../rules/submissions.ts';
 import type { TargetRequest } from '../rules/targets.ts';
@@ -55,6 +55,7 @@ import {
   findPastedDesign,
   loadOwnDesign,
 } from '../views/pasted-design.ts';
+import { buildEnglishReply } from '../views/translation.ts';
 import { buildDisputeForm } from '../views/verdict.ts';
 
 export const designFileOption = z
@@ -301,6 +302,14 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     async run({ selectedValues: [value] }, context) {
       const submission = await requireSubmission(integerArg.catch(0).parse(value), context);
       return offerVerdict(submission, context, { showsText: true });
+    },
+  },
+  explain: {
+    policy: allowAll,
+    ackMode: 'private',
+    async run({ args }, context) {
+      const submission = await requireSubmission(args.submissionId, context);
+      return buildEnglishReply(await refreshTarget(submission, context), submission.text, context);
     },
   },
   dispute: {

@@ -1,14 +1,12 @@
-/** The form and buttons for describing a design in words or reading it back, and the web app's endpoints for the same. */
+/** The form and buttons for describing a design in words, and the web app's endpoints for the same. */
 
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, defineEndpoints, getFormFieldValue } from '../../../bot/command.ts';
 import { cacheFormText } from '../../../bot/form-drafts.ts';
 import { buttons, privateReply, text } from '../../../chat/index.ts';
-import type { readbackActions } from '../actions.ts';
 import { toTarget, translationActions } from '../actions.ts';
 import type { TranslationApi } from '../api.ts';
-import { refreshTarget } from '../flows/targets.ts';
 import {
   confirmTranslation,
   loadTranslationReview,
@@ -18,11 +16,9 @@ import {
 import { offerNewVerdict } from '../flows/verdict.ts';
 import { CORRECTION_PROMPT, MAX_DESCRIPTION_LENGTH } from '../rules/wording.ts';
 import type { DesignServices } from '../services.ts';
-import { requireSubmission } from '../views/access.ts';
 import { createDescribeButtons } from '../views/buttons.ts';
 import {
   buildDescriptionForm,
-  buildEnglishReply,
   buildFullReadbackBlocks,
   buildPracticeButtons,
   buildTranslationBlocks,
@@ -101,14 +97,3 @@ export const translationEndpoints = defineEndpoints<TranslationApi, DesignServic
     },
   },
 });
-
-export const readbackActionHandlers: ActionHandlers<typeof readbackActions, DesignServices> = {
-  explain: {
-    policy: allowAll,
-    ackMode: 'private',
-    async run({ args }, context) {
-      const submission = await requireSubmission(args.submissionId, context);
-      return buildEnglishReply(await refreshTarget(submission, context), submission.text, context);
-    },
-  },
-};

@@ -18,7 +18,7 @@ import { judgeActions, toActionArgs } from '../actions.ts';
 import type { DesignSubmission, JudgeTarget } from '../api.ts';
 import { importDrawingJob } from '../jobs.ts';
 import type { ResolvedTarget } from '../rules/targets.ts';
-import type { DesignContext, JudgeContext, JudgeViewContext } from '../services.ts';
+import type { DesignContext, JudgeContext } from '../services.ts';
 import type { ReservationViewContext } from '../views/answers.ts';
 import { EDIT_LABEL } from '../views/buttons.ts';
 import {
@@ -33,7 +33,7 @@ import {
 export function cacheWriteForm(
   target: ResolvedTarget,
   submission: DesignSubmission | undefined,
-  context: JudgeViewContext,
+  context: JudgeContext,
   source?: 'draft',
 ): Button {
   const action = judgeActions.write.id({ ...toActionArgs(target), submissionId: submission?.id, source });
@@ -91,8 +91,5 @@ export async function saveAsDraft(
 /** Saves a design's text for the current learner, and returns the short id by which a button or form refers to it. */
 export const saveDesign = (
   text: string,
-  {
-    store,
-    learner,
-  }: Pick<DesignContext, 'learner'> & { readonly store: Pick<DesignContext['store'], 'designs'> },
+  { store, learner }: Pick<DesignContext, 'store' | 'learner'>,
 ): Promise<string> => store.designs.save(text, learner.id);

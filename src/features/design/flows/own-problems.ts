@@ -8,6 +8,7 @@ import { ownProblemActions } from '../actions.ts';
 import type { OwnProblem } from '../api.ts';
 import { isOwnProblemId } from '../rules/own-problems.ts';
 import type { DesignContext, JudgeContext } from '../services.ts';
+import { requireOwnProblem } from '../views/access.ts';
 import { readProblemInWorker } from '../views/judging.ts';
 import {
   buildFormatReply,
@@ -58,7 +59,7 @@ export async function saveOwnProblem(
 /** @throws UserError if the problem isn't the learner's. */
 export async function deleteOwnProblem(id: string, context: DesignContext): Promise<void> {
   const { store, learner } = context;
-  await refreshOwnProblem(id, context);
+  await requireOwnProblem(id, context);
   await store.ownProblems.delete(learner.id, id);
   await clearFormDrafts(await store.learners.listIdentities(learner.id), context);
 }

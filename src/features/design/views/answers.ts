@@ -12,14 +12,12 @@ import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { readTextFile } from '../../../lib/text-file.ts';
 import { type ExposureViewServices, loadExposure } from '../../season/index.ts';
 import { judgeJob } from '../jobs.ts';
-import type { ResolvedTarget } from '../rules/targets.ts';
-import { formatTargetTitle } from '../rules/targets.ts';
+import { formatTargetTitle, type ResolvedTarget } from '../rules/targets.ts';
 import { OPEN_RESERVED_ANSWER_LABEL, RESERVED_ANSWER_QUESTION } from '../rules/wording.ts';
 import type { DesignViewContext } from '../services.ts';
 import { requireBuiltInTarget } from './access.ts';
 import { createBriefButton } from './buttons.ts';
-import type { WorkerViewServices } from './judging.ts';
-import { judgeInWorker } from './judging.ts';
+import { judgeInWorker, type WorkerViewServices } from './judging.ts';
 import { buildCounterexampleBlocks } from './verdict.ts';
 
 /** @throws UserError if the problem has no such design. */

@@ -3,8 +3,7 @@
 import type { AttackView } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun } from '@quorum/util';
 import { createRewindButtons } from '../../../bot/stepper.ts';
-import type { Button, Platform } from '../../../chat/index.ts';
-import { buttons, type Reply, reply, text } from '../../../chat/index.ts';
+import { type Button, buttons, type Platform, type Reply, reply, text } from '../../../chat/index.ts';
 import {
   buildNotationSection,
   buildRunDetails,

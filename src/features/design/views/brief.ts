@@ -21,8 +21,7 @@ import { judgeActions, toActionArgs } from '../actions.ts';
 import type { JudgedProblemDetails, JudgeTarget } from '../api.ts';
 import { OWN_PROBLEM_EXPLANATION, OWN_PROBLEM_STATE_LABELS } from '../rules/own-problems.ts';
 import { getRecheckState, isNoLongerPassing, isSolved } from '../rules/submissions.ts';
-import type { ResolvedTarget } from '../rules/targets.ts';
-import { formatTargetTitle, getTargetPath } from '../rules/targets.ts';
+import { formatTargetTitle, getTargetPath, type ResolvedTarget } from '../rules/targets.ts';
 import { FLAWED_DESIGN_TASK, formatRecheckState, PROBLEM_STATUS_LABELS } from '../rules/wording.ts';
 import type { DesignViewContext, JudgeViewContext } from '../services.ts';
 import { getProblemStatus } from './access.ts';
@@ -74,7 +73,7 @@ export async function describeJudgedProblem(
   return { ...details, own: { version: target.own.version, isProven } };
 }
 
-export const buildSectionBlock = ({ title, items }: BriefSection): MessageBlock =>
+const buildSectionBlock = ({ title, items }: BriefSection): MessageBlock =>
   buildJudgeText([`**${title}**`, ...items.map((item) => `- ${item}`)].join('\n'));
 
 export const buildBriefBlocks = (brief: Brief): MessageBlock[] =>

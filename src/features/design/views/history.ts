@@ -5,8 +5,7 @@ import { buttons, formatTimeTag, heading, privateReply, type Reply, text } from 
 import { judgeActions, toActionArgs } from '../actions.ts';
 import type { DesignSubmission } from '../api.ts';
 import { isNoLongerPassing } from '../rules/submissions.ts';
-import type { ResolvedTarget } from '../rules/targets.ts';
-import { formatTargetTitle } from '../rules/targets.ts';
+import { formatTargetTitle, type ResolvedTarget } from '../rules/targets.ts';
 import { formatRecheckState, ORIGIN_LABELS } from '../rules/wording.ts';
 import type { DesignViewContext } from '../services.ts';
 import { createBriefButton } from './buttons.ts';

@@ -10,11 +10,12 @@ import { UserError } from '../../../bot/command.ts';
 import { getFormDraft, hashDraftText } from '../../../bot/form-drafts.ts';
 import type { FileConstraints } from '../../../chat/attachments.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import type { ChatUser, Form } from '../../../chat/index.ts';
 import {
   type Button,
   buttons,
+  type ChatUser,
   code,
+  type Form,
   footnote,
   heading,
   type MessageBlock,

@@ -5,8 +5,7 @@ import { InvalidInputError } from '@quorum/util';
 import { fitButtonLabel } from '../../../bot/links.ts';
 import { buttons, footnote, type Reply, reply, text } from '../../../chat/index.ts';
 import { judgeActions } from '../actions.ts';
-import type { RecognizedDesign } from '../jobs.ts';
-import { recognizeDesignJob } from '../jobs.ts';
+import { type RecognizedDesign, recognizeDesignJob } from '../jobs.ts';
 import type { DesignViewContext } from '../services.ts';
 import { PROBLEMS_BUTTON } from './buttons.ts';
 

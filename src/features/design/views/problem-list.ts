@@ -2,8 +2,7 @@
 
 import { truncateAtWord } from '@quorum/util';
 import { partition } from 'es-toolkit';
-import type { SelectOption } from '../../../chat/index.ts';
-import { buttons, heading, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { buttons, heading, privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { isSizingOnly } from '../../../content/problems/judged.ts';
 import { listJudgedTitles } from '../../../content/problems/judged-targets.ts';

@@ -6,14 +6,16 @@ import type { ActionArgs } from '../../../bot/action-id.ts';
 import { UserError } from '../../../bot/command.ts';
 import { getFormDraft } from '../../../bot/form-drafts.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import type { ChatUser, Form, Reply } from '../../../chat/index.ts';
 import {
   buttons,
+  type ChatUser,
+  type Form,
   footnote,
   heading,
   type MessageBlock,
   type Platform,
   privateReply,
+  type Reply,
   text,
 } from '../../../chat/index.ts';
 import { translationActions } from '../actions.ts';

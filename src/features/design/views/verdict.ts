@@ -4,17 +4,16 @@ import { findBug } from '@quorum/judge/bugs';
 import { findFailedTest, findHintTopic } from '@quorum/judge/hints';
 import { hasLostLineBreaks, hasProse } from '@quorum/judge/notation';
 import { canAbridge, describeVerdict, type VerdictTextOptions } from '@quorum/judge/report';
-import type { Verdict } from '@quorum/judge/verdict';
-import { isTimeoutVerdict, type NextQuestion } from '@quorum/judge/verdict';
+import { isTimeoutVerdict, type NextQuestion, type Verdict } from '@quorum/judge/verdict';
 import { compact } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import type { Form } from '../../../chat/index.ts';
 import {
   type Button,
   buttons,
   code,
+  type Form,
   footnote,
   heading,
   type MessageBlock,
@@ -28,12 +27,11 @@ import { listTutorialIds } from '../../../content/problems/judged.ts';
 import { findFlawedDesign } from '../../../content/problems/judged-targets.ts';
 import { encodeImage, type ImageWithAltText } from '../../../infra/render/index.ts';
 import { buildSequenceView } from '../../../infra/render/judge/sequence.ts';
-import { attackActions, judgeActions, readbackActions, stressActions, toActionArgs } from '../actions.ts';
+import { attackActions, judgeActions, stressActions, toActionArgs } from '../actions.ts';
 import type { DesignSubmission, JudgeTarget, SubmissionDetails } from '../api.ts';
 import { sequenceRenderJob } from '../jobs.ts';
 import { getShownVerdict, isColleaguesDesign, isNoLongerPassing } from '../rules/submissions.ts';
-import type { ResolvedTarget } from '../rules/targets.ts';
-import { formatTargetTitle, getTargetPath } from '../rules/targets.ts';
+import { formatTargetTitle, getTargetPath, type ResolvedTarget } from '../rules/targets.ts';
 import {
   APPLY_SIZES_LABEL,
   BLANK_PAGE_TASK,
@@ -244,7 +242,7 @@ export async function buildSubmissionReply(
       ];
   const controls = compact<Button | false | undefined>([
     ...nextSteps,
-    !hasMistakes && { action: readbackActions.explain.id({ submissionId: id }), label: 'In English' },
+    !hasMistakes && { action: judgeActions.explain.id({ submissionId: id }), label: 'In English' },
     verdict.passedTests.includes('Paths') && !nextQuestion?.traffic && createStressButton(target, id),
     !submission.isDisputed &&
       !own && { action: judgeActions.dispute.id({ submissionId: id }), label: 'Dispute' },

@@ -1,8 +1,7 @@
 /** Protocol puzzles (`/exercise break`): the learner finds the faults that expose a hidden bug. */
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import type { Subcommand } from '../../../bot/command.ts';
-import { allowAll, defineSubcommand } from '../../../bot/command.ts';
+import { allowAll, defineSubcommand, type Subcommand } from '../../../bot/command.ts';
 import { type MessageBlock, privateReply, reply, text } from '../../../chat/index.ts';
 import { getBreakItTask } from '../../../grader/break-tasks.ts';
 import { exerciseActions } from '../actions.ts';

@@ -2,10 +2,10 @@ import { requireDefined } from '@quorum/util';
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
-import type { Command } from '../../../bot/command.ts';
 import {
   type ActionInteraction,
   allowAll,
+  type Command,
   defineCommandGroup,
   defineSubcommand,
   UserError,
@@ -14,8 +14,7 @@ import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
 import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { loadExercise } from '../../../grader/index.ts';
-import type { ExerciseHintArgs } from '../actions.ts';
-import { exerciseActions } from '../actions.ts';
+import { type ExerciseHintArgs, exerciseActions } from '../actions.ts';
 import { cacheSolutionForms } from '../flows/submissions.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
 import { autocompleteBreakItTask } from '../views/break-game.ts';

@@ -1,7 +1,6 @@
 /** Handles submissions: grading with progress updates, and reopening a failing run. */
 
-import type { AuthorizationPolicy } from '../../../bot/command.ts';
-import { getFormFieldValue, UserError } from '../../../bot/command.ts';
+import { type AuthorizationPolicy, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { saveChatDraftOrWarn } from '../../../bot/form-drafts.ts';
 import { readTextAttachment } from '../../../chat/attachments.ts';
 import { appendBlocks, privateReply, type Reply, reply, text } from '../../../chat/index.ts';

@@ -9,8 +9,7 @@ import type { CodingExercise } from '../../../grader/index.ts';
 import { type Award, LIMIT_NOTICE } from '../../leaderboard/index.ts';
 import { recordAchievement, recordPractice } from '../../practice/index.ts';
 import { loadExposure } from '../../season/index.ts';
-import type { ExerciseAttempt } from '../rules/attempts.ts';
-import { describeKeptPass, type ScoredAttempt } from '../rules/attempts.ts';
+import { describeKeptPass, type ExerciseAttempt, type ScoredAttempt } from '../rules/attempts.ts';
 import type { ExerciseContext } from '../services.ts';
 import type { SubmissionReproCase } from '../store/exercise-attempts.ts';
 

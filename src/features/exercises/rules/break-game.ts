@@ -4,8 +4,7 @@
  * reveal the bug. A task's run takes about a millisecond, so the game is replayed on every interaction.
  */
 
-import type { SimulationRun } from '@quorum/sim';
-import { simulate } from '@quorum/sim';
+import { type SimulationRun, simulate } from '@quorum/sim';
 import {
   type FaultOption,
   listPuzzleMoves,

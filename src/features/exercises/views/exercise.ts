@@ -14,8 +14,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import type { CodingExercise } from '../../../grader/index.ts';
-import type { ExerciseHintArgs } from '../actions.ts';
-import { exerciseActions } from '../actions.ts';
+import { type ExerciseHintArgs, exerciseActions } from '../actions.ts';
 import type { ExerciseProgress } from '../rules/attempts.ts';
 import type { ExerciseViewContext } from '../services.ts';
 import { formatExerciseProgress, loadAllProgress } from './progress.ts';

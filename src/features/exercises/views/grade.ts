@@ -24,14 +24,14 @@ import {
   type MessageBlock,
   text,
 } from '../../../chat/index.ts';
-import type {
-  CodingExercise,
-  GradingLimits,
-  GradingProgress,
-  RenderedGradingViolation,
-  SubmissionGrade,
+import {
+  type CodingExercise,
+  type GradingLimits,
+  type GradingProgress,
+  loadExercise,
+  type RenderedGradingViolation,
+  type SubmissionGrade,
 } from '../../../grader/index.ts';
-import { loadExercise } from '../../../grader/index.ts';
 import type { SubmissionLanguage } from '../../../grader/language.ts';
 import { PUBLISHED_SOLUTION_NOTICE } from '../../../grader/published-notice.ts';
 import { buildGradeReport, describeViolation } from '../../../grader/report.ts';
@@ -40,8 +40,7 @@ import { formatRunTrace, type RunTraceLine } from '../../../grader/run-trace.ts'
 import { formatStackFrame } from '../../../grader/stack-trace.ts';
 import { buildRunStepButtons, formatRunAltText } from '../../run-view/index.ts';
 import { exerciseActions } from '../actions.ts';
-import type { ExerciseAttempt, ScoredAttempt } from '../rules/attempts.ts';
-import { MAX_SAVED_FAILED_RUNS } from '../rules/attempts.ts';
+import { type ExerciseAttempt, MAX_SAVED_FAILED_RUNS, type ScoredAttempt } from '../rules/attempts.ts';
 import type { ExerciseViewServices } from '../services.ts';
 import {
   createHintButton,

@@ -4,8 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { formatApproximateDuration, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { type CodingExercise, listExerciseIds, loadExercise } from '../../../grader/index.ts';
-import type { ExerciseAttempt } from '../rules/attempts.ts';
-import { type ExerciseProgress, hasUnlockedStage } from '../rules/attempts.ts';
+import { type ExerciseAttempt, type ExerciseProgress, hasUnlockedStage } from '../rules/attempts.ts';
 import type { ExerciseViewContext } from '../services.ts';
 
 export async function loadExerciseProgress(

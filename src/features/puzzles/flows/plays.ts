@@ -3,8 +3,7 @@
  * as its moves, which the judge replays at each press, so play survives a restart and any attack that works counts.
  */
 import { hash } from 'node:crypto';
-import type { PuzzleLevel } from '@quorum/judge/puzzle-play';
-import { NEW_PLAY, type Puzzle, type PuzzleView } from '@quorum/judge/puzzle-play';
+import { NEW_PLAY, type Puzzle, type PuzzleLevel, type PuzzleView } from '@quorum/judge/puzzle-play';
 import { JUDGE_VERSION } from '@quorum/judge/verdict';
 import { InvalidInputError } from '@quorum/util';
 import { memoize } from 'es-toolkit';

@@ -1,7 +1,6 @@
 /** Finds and lists puzzles. `/puzzle list` has the design puzzles and the protocol puzzles of one level. */
 
-import type { Puzzle } from '@quorum/judge/puzzle-play';
-import { PUZZLE_LEVELS, type PuzzleLevel } from '@quorum/judge/puzzle-play';
+import { PUZZLE_LEVELS, type Puzzle, type PuzzleLevel } from '@quorum/judge/puzzle-play';
 import { capitalize } from '@quorum/util';
 import { chunk, sortBy } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
