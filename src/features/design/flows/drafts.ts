@@ -88,8 +88,10 @@ export async function saveAsDraft(
   return { designText, warning };
 }
 
+type SavedDesignContext = Pick<DesignContext, 'learner'> & {
+  readonly store: Pick<DesignContext['store'], 'designs'>;
+};
+
 /** Saves a design's text for the current learner, and returns the short id by which a button or form refers to it. */
-export const saveDesign = (
-  text: string,
-  { store, learner }: Pick<DesignContext, 'store' | 'learner'>,
-): Promise<string> => store.designs.save(text, learner.id);
+export const saveDesign = (text: string, { store, learner }: SavedDesignContext): Promise<string> =>
+  store.designs.save(text, learner.id);
