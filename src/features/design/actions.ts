@@ -1,13 +1,15 @@
 import { TEST_NAMES } from '@quorum/judge/verdict';
 import * as z from 'zod';
-import { defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
+import { type ActionArgs, defineActions, integerArg, noArgs, uniquenessTagArg } from '../../bot/action-id.ts';
 import { crossFeatureActions, judgedProblemArgs } from '../../bot/links.ts';
+import { formatFollowUpSlug } from '../../lib/drafts.ts';
+import type { JudgeTarget } from './api.ts';
 
 export const judgeActions = {
   ...crossFeatureActions.judge,
   ...defineActions('design', {
     problems: noArgs,
-    /** The form opens with the submission or else the starter. With `source`, it opens as `createDraftButton` says. */
+    /** The form opens with the submission or else the starter. With `source`, it opens as `cacheDraftForm` says. */
     write: judgedProblemArgs.extend({
       submissionId: integerArg.optional(),
       source: z.literal('draft').optional(),
@@ -38,11 +40,10 @@ export const judgeActions = {
     history: judgedProblemArgs.extend({ beforeId: integerArg.optional() }),
     /** A select supplies the id of the submission. */
     submission: noArgs,
+    /** Shows a submission in plain English. */
+    explain: z.object({ submissionId: integerArg }),
   }),
 };
-
-/** `explain` shows a submission in plain English. */
-export const readbackActions = defineActions('design', { explain: z.object({ submissionId: integerArg }) });
 
 /** `attack` opens Try to break it yourself, `move` continues it, `steps` shows the verdict, and `trace` shows all of it. */
 export const attackActions = defineActions('design', {
@@ -102,4 +103,14 @@ export const translationActions = defineActions('design', {
   amend: z.object({ id: integerArg }),
   /** Shows the full readback of a translation. */
   readback: z.object({ id: integerArg }),
+});
+
+export const toActionArgs = ({ problem, followUp }: JudgeTarget) => ({
+  problemId: problem,
+  part: followUp > 0 ? formatFollowUpSlug(followUp) : undefined,
+});
+
+export const toTarget = ({ problemId = '', part }: ActionArgs<typeof judgeActions.brief>): JudgeTarget => ({
+  problem: problemId,
+  followUp: part ? Number(/\d+$/.exec(part) ?? 1) : 0,
 });
