@@ -7,8 +7,9 @@
  *
  * Read the folders in this order. Each imports only those that come before it, which a test enforces.
  *  1. `parsing/` finds questions, figures and commands in what a candidate writes. It is pure.
- *  2. `rules/` has the rules and record types, and is pure too. Start with `design.ts`, and `design-machine.ts`, which accepts or refuses a
- *     move. `clock.ts` has the time limits, `lobby-rules.ts` a lobby's deadlines, and `credit-rules.ts` what earns points.
+ *  2. `rules/` has the rules and record types, and is pure too. Start with `design.ts`, and `design-machine.ts`, which
+ *     accepts or refuses a move. `clock.ts` has the time limits, `lobby-rules.ts` a lobby's deadlines, and
+ *     `credit-rules.ts` what earns points.
  *  3. `store/` has the tables. `interviews.ts` holds the design parts, and `rounds.ts` loads either kind as one type.
  *  4. `whiteboard/` has the candidate's drawings and written designs, and takes those to the design checker (the judge).
  *  5. `views/` words what members see, with its buttons. Its services can't write or post.

@@ -103,6 +103,24 @@ it('gives each interview of a pair its own conversation', async () => {
   expect(await auditViewOn('phone', first, 'closed-room')).toEqual([]);
 }, 120_000);
 
+it('takes an interviewer who waits in chat to the room, and lets them go back', async () => {
+  const interviewer = await openPage('Wim', '/chat/general');
+  const candidate = await openPage('Vera', '/interviews?problem=payments');
+  await candidate.getByLabel('Interviewer').selectOption('general');
+  await press(candidate, 'Invite others');
+  await waitForText(interviewer, /Vera is setting up/);
+  await press(interviewer, 'Join');
+  await candidate.getByRole('listitem').getByText('Wim').waitFor();
+  await press(candidate, 'Start');
+  await interviewer.getByRole('region', { name: 'Guide' }).waitFor();
+
+  const lobbies = interviewer.waitForResponse('**/mock/own-lobbies');
+  await interviewer.goBack();
+  await lobbies;
+  await waitForText(interviewer, /Vera started/);
+  expect(interviewer.url()).toContain('/chat/');
+});
+
 it('keeps a candidate’s offline box, unsent answer and open form when the interviewer ends the interview', async () => {
   const { candidate, interviewer } = await startPair('Kalinda', 'Lorenzo');
   await press(candidate, 'Import', 'Close');
