@@ -15,6 +15,7 @@ import {
 } from '../infra/db/index.ts';
 import { assertSenderCan } from './assistant-policy.ts';
 import { type AuthorizationPolicy, PermissionError, type RequestContext, UserError } from './command.ts';
+import type { ReadOnly } from './read-only.ts';
 
 type AccessContext = Pick<RequestContext, 'user' | 'channelRef'>;
 
@@ -58,7 +59,7 @@ export async function listUserIds(
  */
 export async function canReadChannel(
   channel: ChannelRef,
-  context: Pick<RequestContext, 'user' | 'channelRef' | 'learner'> & ChannelAccessServices,
+  context: Pick<RequestContext, 'user' | 'channelRef' | 'learner'> & ReadOnly<ChannelAccessServices>,
 ): Promise<boolean> {
   if (isRequestFromChannel(channel, context)) return true;
   if (channel.isDirect || channel.isBotAbsent) return false;
@@ -98,7 +99,7 @@ export async function canBeNotified(
  */
 export async function buildThreadWarning(
   channelRef: ChannelRef,
-  { store, messenger }: ChannelAccessServices,
+  { store, messenger }: ReadOnly<ChannelAccessServices>,
   learners?: readonly number[],
 ): Promise<MessageBlock[]> {
   const platformMessenger = messenger(channelRef.platform);

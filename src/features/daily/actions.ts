@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { type ActionArgs, defineAction, defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
+import type { Unit } from '../../content/syllabus.ts';
 
 const dailyPostArgs = z.object({ postId: integerArg });
 export type DailyPostArgs = z.output<typeof dailyPostArgs>;
@@ -14,7 +15,7 @@ const sharingArgs = z.object({ scheduleId: integerArg, learner: integerArg.optio
 /** An empty id means the current channel, which may not have a schedule yet. */
 const optionalScheduleId = z.union([z.literal(''), integerArg]).default('');
 
-/** The hashes of the values that a submitted form opened with. See `setup/edited-fields.ts`. */
+/** The hashes of the values that a submitted form opened with. See `rules/edited-fields.ts`. */
 const shown = z.string().optional();
 
 export const dailyActions = {
@@ -121,6 +122,8 @@ export const dailyActions = {
 
 export const SET_UP_BUTTON: Button = { action: dailyActions.start.id(), label: 'Set up', style: 'primary' };
 
+export const QUIZ_BUTTON: Button = { action: crossFeatureActions.quiz.start.id(), label: 'Start a quiz' };
+
 export const createRestartButton = (scheduleId: number): Button => ({
   action: dailyActions.restart.id({ scheduleId }),
   label: 'Restart the season',
@@ -137,3 +140,12 @@ export const createModerateButton = (scheduleId: number): Button => ({
 });
 
 export type ScheduleActionArgs = ActionArgs<typeof dailyActions.setup>;
+
+export const createInterviewButton = ({ secondProblem }: Unit): Button => ({
+  action: crossFeatureActions.mock.lobby.id({ problemId: secondProblem }),
+  label: 'Interview each other',
+});
+
+export type SayArgs = ActionArgs<typeof dailyActions.say>;
+
+export type SharingArgs = z.output<typeof sharingArgs>;

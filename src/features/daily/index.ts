@@ -2,49 +2,44 @@
  * Scheduled posts: a channel's question or puzzle of the day (`/daily`), personal daily questions and reminders.
  *
  * Reading order:
- * 1. `scheduler.ts` asks the database once a minute what is due, so a restart loses nothing.
- * 2. `timing.ts` decides when a post is due, and `pick.ts` chooses its question.
- * 3. `post.ts` posts it, `grading.ts` credits each answer, and `update.ts` edits the post and closes it. `post-content.ts`
- *   builds it from `present.ts` for a question or `puzzle.ts` for a puzzle, and `announce.ts` sends what comes before it.
- *   `next-step.ts` chooses where a verdict leads, and `split.ts` tells how the group answered.
- * 4. `personal.ts` schedules private questions and reminders, and `reminder.ts` decides what a reminder says.
- *   `own-question.ts` asks a member who has no post to play. The web app's Today shows either, through `api.ts`.
- * 5. `leadership.ts` decides which process posts, `dispatcher.ts` in which order, and `pacing.ts` how fast.
- * 6. `suspension.ts` suspends the schedules of a server that has removed the bot, and `auto-pause.ts` pauses those that nobody plays.
- *   `blocked-channel.ts` stops one whose channel is gone.
- * 7. `setup/` has a schedule's forms and settings, `commands/` takes answers, and `store/` holds them. `turnout.ts` counts who takes part.
- * 8. `season/` posts the workspace's season: `next-post.ts` asks its calendar what is due, `present.ts` shows that,
- *   `move.ts` gives it to another channel, and `status.ts` tells organizers where it stands.
- * 9. `discussion/` has members' answers to a follow-up, and the thread that shows them once the post has closed.
- *   `withheld-answers.ts` keeps one private if its author couldn't write there.
+ * 1. `rules/`: `schedule.ts` and `post.ts` have the records, `timing.ts` decides when a post is due, and `settings.ts`
+ *   validates a schedule's settings.
+ * 2. `store/`: `tables.ts` defines posts and answers, and the other files query them. This feature owns and writes the
+ *   schedules too, but `season/store/schedule-tables.ts` defines their table, because every read of a season joins it.
+ * 3. `views/`: `pick.ts` chooses a post's content, `post.ts` shows it, and `verdict.ts` shows a member's result.
+ *   `announcements.ts`, `notices.ts` and `reminder.ts` word the other scheduled messages. `setup/` is for organizers, and
+ *   `discussion/` is for the answers that members write to a follow-up.
+ * 4. `flows/`: `scheduler/` asks the database once a minute what is due, so a restart loses nothing, and its
+ *   `dispatcher.ts` lists every kind of message. `post.ts` sends a post, `play.ts` takes an answer, `grading.ts` credits
+ *   it, and `update.ts` edits the post and closes it.
+ * 5. `commands/`: `index.ts` defines `/daily`, and collects the handlers of the buttons that `actions.ts` declares.
+ *   `endpoints.ts` serves the web app's Today.
  */
 
 export { dailyActions, SET_UP_BUTTON } from './actions.ts';
-export { buildResumeButton } from './auto-pause.ts';
-export { refreshThreadAnswers } from './discussion/thread-answers.ts';
-export { createReminderTracker } from './flows/reminder-status.ts';
-export { followGroupTimezone } from './own-group.ts';
+export { refreshThreadAnswers } from './flows/discussion/thread.ts';
 export {
   beginSavingPersonalSchedule,
+  followGroupTimezone,
   movePersonalScheduleToZone,
-  type PersonalScheduleKind,
   stopPersonalSchedule,
-} from './personal.ts';
-export { buildTodaysPostBlocks } from './post-content.ts';
-export { describeReminder } from './reminder.ts';
-export { createDailyScheduler, type DailyScheduler } from './scheduler.ts';
-export { findSectionLink } from './section.ts';
+} from './flows/personal.ts';
+export { createReminderTracker } from './flows/reminder.ts';
+export { createDailyScheduler, type DailyScheduler } from './flows/scheduler/scheduler.ts';
+export { refreshPostAndListSchedules } from './flows/update.ts';
+export type { DailySchedule, PersonalScheduleKind } from './rules/schedule.ts';
 export type {
   DailyServices,
-  DailyViewContext,
-  DailyViewServices,
   ReminderPlanSource,
   UnitQuestionSource,
 } from './services.ts';
-export { buildScheduleListReply } from './setup/list.ts';
-export { buildSetupForm } from './setup/start.ts';
 export type { DailyAnswerRepository } from './store/daily-answers.ts';
 export type { DailyPostRepository } from './store/daily-posts.ts';
 export type { DiscussionRepository } from './store/discussions.ts';
-export type { DailySchedule, ScheduleRepository } from './store/schedules.ts';
-export { buildTurnoutReply, TURNOUT_BUTTON } from './turnout.ts';
+export type { ScheduleRepository } from './store/schedules.ts';
+export { buildTodaysPostBlocks } from './views/post.ts';
+export { describeReminder } from './views/reminder.ts';
+export { buildSetupForm } from './views/setup/forms.ts';
+export { buildResumeButton } from './views/setup/schedule.ts';
+export { buildTurnoutReply, TURNOUT_BUTTON } from './views/turnout.ts';
+export { findSectionLink } from './views/verdict.ts';

@@ -26,6 +26,7 @@ import type {
 import type { PuzzlePlayRepository, PuzzleServices } from '../puzzles/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { ExposureStore } from '../season/index.ts';
+import type { OpenPlan } from './rules/reminder.ts';
 import type { DailyAnswerRepository } from './store/daily-answers.ts';
 import type { DailyPostRepository } from './store/daily-posts.ts';
 import type { DiscussionRepository } from './store/discussions.ts';
@@ -53,17 +54,7 @@ export interface DailyStore extends OutboxStore, ExposureStore {
 /** The study plan builds on this feature, so what a reminder reads from it is described here. */
 export interface ReminderPlanSource {
   /** Saves today's plan, and returns what is left of it, in order, or `undefined` if the learner has no plan. */
-  savePlanAndListTasks(
-    learner: Learner,
-    now: number,
-  ): Promise<
-    | {
-        readonly daysLeft: number;
-        /** `description` is the title with the task's duration or booked time, as Markdown. */
-        readonly tasks: readonly { title: string; description: string; actionId: string }[];
-      }
-    | undefined
-  >;
+  savePlanAndListTasks(learner: Learner, now: number): Promise<OpenPlan | undefined>;
 }
 
 /** What the personal daily question reads from the study plan. */

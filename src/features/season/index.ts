@@ -25,6 +25,10 @@ export {
 } from './rules/position.ts';
 export { DEFAULT_SEASON_WEEKDAYS, getWeekSpan, isScheduledOn } from './rules/week.ts';
 export type { ExposureServices, ExposureStore, ExposureViewServices } from './services.ts';
-export { DAILY_CONTENTS, type DailyContent } from './store/schedule-tables.ts';
+export {
+  DAILY_CONTENTS,
+  type DailyContent,
+  type DailyQuestionOrReminderKind,
+} from './store/schedule-tables.ts';
 export type { Group, SeasonRepository } from './store/seasons.ts';
 export { type Exposure, loadExposure } from './views/exposure.ts';

@@ -8,7 +8,7 @@ import { type Platform, toPlainText } from '../../../src/chat/index.ts';
 import { createQuestionGeneratorRegistry } from '../../../src/content/questions/generated.ts';
 import { createWorkerQuestionGenerator } from '../../../src/content/questions/jobs.ts';
 import { listUnits } from '../../../src/content/syllabus.ts';
-import { createDailyScheduler } from '../../../src/features/daily/scheduler.ts';
+import { createDailyScheduler } from '../../../src/features/daily/flows/scheduler/scheduler.ts';
 import { buildRoutine } from '../../../src/features/help/index.ts';
 import { createLearningService } from '../../../src/features/practice/flows/learning.ts';
 import { getWorkspaceScope } from '../../../src/infra/db/index.ts';

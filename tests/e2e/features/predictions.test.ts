@@ -2,7 +2,7 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
-import { createDailyScheduler } from '../../../src/features/daily/scheduler.ts';
+import { createDailyScheduler } from '../../../src/features/daily/flows/scheduler/scheduler.ts';
 import { createRecordingLog } from '../../support/app/daily.ts';
 import { createTestCore } from '../../support/app/test-app.ts';
 import {

@@ -1,8 +1,7 @@
-import type { Store } from '../../../src/app/store/index.ts';
-import { openStore } from '../../../src/app/store/index.ts';
+import { openStore, type Store } from '../../../src/app/store/index.ts';
 import type { ChatEvent, ChatUser } from '../../../src/chat/index.ts';
-import type { NewDailyPost } from '../../../src/features/daily/store/daily-posts.ts';
-import type { ScheduleSettings } from '../../../src/features/daily/store/schedules.ts';
+import type { NewDailyPost } from '../../../src/features/daily/rules/post.ts';
+import type { ScheduleSettings } from '../../../src/features/daily/rules/schedule.ts';
 import type {
   AnswerGradeAndPoints,
   FsrsCardState,

@@ -26,7 +26,7 @@ describe('inside a feature', async () => {
     findShapeViolations,
     { 'src/features/daily/stray.ts': '' },
     { 'src/features/daily/lobby/open.ts': '' },
-    { 'src/features/daily/views/planted.ts': "import '../flows/reminder-status.ts';" },
+    { 'src/features/daily/views/planted.ts': "import '../flows/reminder.ts';" },
     {
       'src/features/plan/rules/preferences.ts': append("import type { PlanContext } from '../services.ts';"),
     },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Messenger } from '../../../src/chat/adapter.ts';
 import { type ChannelRef, reply, text } from '../../../src/chat/index.ts';
 import { getCallWorkspaceId, wrapMessenger } from '../../../src/chat/wrap-messenger.ts';
-import { createRateLimitedMessenger } from '../../../src/features/daily/pacing.ts';
+import { createRateLimitedMessenger } from '../../../src/features/daily/flows/scheduler/pacing.ts';
 
 const channelRef: ChannelRef = { platform: 'discord', workspaceId: 'T1', channel: 'general' };
 const posted = { channelRef, messageId: '1' };

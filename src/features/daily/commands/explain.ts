@@ -3,13 +3,14 @@
 import { DAY_MS } from '@quorum/util';
 import type { PostedMessage } from '../../../chat/adapter.ts';
 import { privateReply, type Reply, text } from '../../../chat/index.ts';
-import { getShuffledOptionOrder, type Question } from '../../../content/questions/index.ts';
+import type { Question } from '../../../content/questions/index.ts';
 import { isSeparateRequest, loadAnswerPolicy, WITHHELD_ANSWER_MESSAGE } from '../../course/index.ts';
-import { getPostedQuestion } from '../post-content.ts';
-import { buildSolutionBlocks, buildWithdrawnPostBlocks, getPostShuffleSeed } from '../present.ts';
+import { gradeAndShowPost, gradeAndShowSolution } from '../flows/play.ts';
+import { type DailyPost, getPostOptionOrder, isPostOpen } from '../rules/post.ts';
 import type { DailyContext } from '../services.ts';
-import type { DailyPost } from '../store/daily-posts.ts';
-import { isOpen, showPostOrVerdict, showSolution } from './answers.ts';
+import { getPostedQuestion } from '../views/find-post.ts';
+import { buildWithdrawnPostBlocks } from '../views/question.ts';
+import { buildSolutionBlocks } from '../views/verdict.ts';
 
 const PLAY_FIRST = privateReply(text('That one is still open. Play it first, and then ask me again.'));
 const WITHHELD = privateReply(text(WITHHELD_ANSWER_MESSAGE));
@@ -38,17 +39,17 @@ export async function explainDailyPost(
 
 async function explainChannelPost(post: DailyPost, context: DailyContext): Promise<Reply> {
   const answer = await context.store.dailyPosts.findAnswer(post.id, context.learner.id);
-  const isClosed = !isOpen(post, context);
+  const isClosed = !isPostOpen(post, context.now());
   if (!isClosed && !answer) return PLAY_FIRST;
   if (post.puzzle)
     return privateReply(
-      ...(await (isClosed ? showSolution(post, context) : showPostOrVerdict(post, context))),
+      ...(await (isClosed ? gradeAndShowSolution(post, context) : gradeAndShowPost(post, context))),
     );
   const question = await getPostedQuestion(post, context.learning);
   if (!question) return privateReply(...buildWithdrawnPostBlocks(post));
   return isClosed && (await isWithheld(question, answer?.at, context))
     ? WITHHELD
-    : explain(question, getShuffledOptionOrder(question, getPostShuffleSeed(post.id)));
+    : explain(question, getPostOptionOrder(question, post.id));
 }
 
 /** Applies the policy of `/ask`, except that for a day, it would count a player's own answer as a quiz in progress. */

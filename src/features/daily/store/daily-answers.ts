@@ -30,18 +30,10 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
+import type { DailyAnswer } from '../rules/post.ts';
+import type { AnswerSplit } from '../rules/split.ts';
 import { markPostsStale } from './stale-messages.ts';
-import { type AnswerSplit, dailyAnswerTables, dailyPostTables } from './tables.ts';
-
-export interface DailyAnswer {
-  readonly postId: number;
-  readonly learner: number;
-  readonly response: unknown;
-  readonly at: number;
-  /** The date in the learner's own time zone. */
-  readonly day: string;
-  readonly session?: number;
-}
+import { dailyAnswerTables, dailyPostTables } from './tables.ts';
 
 export type DailyAnswerRepository = ReturnType<typeof createDailyAnswerRepository>;
 

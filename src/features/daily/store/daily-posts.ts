@@ -34,46 +34,14 @@ import {
   prepareQuery,
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
-import type { SeasonPost } from '../../season/index.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { recordSeasonPost } from '../../season/store/seasons.ts';
+import type { DailyPost, NewDailyPost } from '../rules/post.ts';
+import type { QuestionUsage } from '../rules/schedule.ts';
 import { chooseThreadAnswers } from './discussions.ts';
-import { type QuestionUsage, setScheduleDueTimes } from './schedules.ts';
+import { setScheduleDueTimes } from './schedules.ts';
 import { markPostsStale } from './stale-messages.ts';
-import { type AnswerSplit, dailyPostTables } from './tables.ts';
-
-export interface NewDailyPost {
-  readonly schedule: number;
-  readonly day: string;
-  readonly at: number;
-  readonly closesAt?: number;
-  readonly question?: string;
-  /** The ID of a design review puzzle, which takes the place of a question. */
-  readonly puzzle?: string;
-  /** Exactly the season's posts have this, including those of its spare days. */
-  readonly season?: SeasonPost;
-  /** The id of the question or generator whose usage count this post increments. */
-  readonly usageId?: string;
-  readonly generatedQuestion?: unknown;
-  readonly session?: number;
-  readonly leaseExpiresAt: number;
-}
-
-/**
- * One scheduled post. It is claimed and then either posted or dropped. A channel's post is
- * revealed when it closes.
- */
-export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
-  readonly id: number;
-  /** The number of attempts so far. */
-  readonly attemptCount: number;
-  readonly messageId?: string;
-  readonly dropReason?: string;
-  readonly isDeleted: boolean;
-  readonly revealedAt?: number;
-  readonly threadOpenedAt?: number;
-  readonly split?: AnswerSplit;
-}
+import { dailyPostTables } from './tables.ts';
 
 type PostRow = RowOf<typeof dailyPostTables, 'dailyPosts'>;
 
@@ -139,7 +107,7 @@ export function createDailyPostRepository(database: Database) {
       .onConflictDoNothing()
       .returning(),
   );
-  const countUse = prepareQuery((db) =>
+  const incrementUsage = prepareQuery((db) =>
     db
       .insert(questionUsage)
       .values({ ...placeholdersFor(questionUsage, 'schedule', 'question', 'lastUsedOn'), count: 1 })
@@ -265,7 +233,11 @@ export function createDailyPostRepository(database: Database) {
           claims.map(async ({ post }) => {
             const row = await fetchFirstRow(insertPost(tx, { ...EMPTY_POST, ...post }));
             if (row && post.usageId !== undefined)
-              await countUse(tx, { schedule: post.schedule, question: post.usageId, lastUsedOn: post.day });
+              await incrementUsage(tx, {
+                schedule: post.schedule,
+                question: post.usageId,
+                lastUsedOn: post.day,
+              });
             return row;
           }),
         );

@@ -26,70 +26,9 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { SeasonChoice } from '../../season/index.ts';
-import {
-  type DailyContent,
-  type DailyQuestionOrReminderKind,
-  scheduleTables,
-} from '../../season/store/schedule-tables.ts';
+import { type DailyContent, scheduleTables } from '../../season/store/schedule-tables.ts';
+import type { DailySchedule, QuestionUsage, ScheduleSettings } from '../rules/schedule.ts';
 import { dailyPostTables } from './tables.ts';
-
-export interface ScheduleSettings {
-  readonly kind: DailyQuestionOrReminderKind;
-  readonly channelRef: ChannelRef;
-  /**
-   * The id of the learner who receives it; `user` is their chat account. Both are absent for a channel's
-   * schedule.
-   */
-  readonly owner?: number;
-  readonly user?: ChatUser;
-  /** The id of the learner who created a channel's schedule. */
-  readonly creator?: number;
-  /** The time of day, in minutes after local midnight. */
-  readonly minuteOfDay: number;
-  /** An IANA time zone name. */
-  readonly timezone: string;
-  /** ISO weekdays, from 1 (Monday) to 7 (Sunday). */
-  readonly weekdays: readonly number[];
-  /** Dates to skip, such as `2026-12-25`, or `12-25` for every year. */
-  readonly holidays: readonly string[];
-  /** The first date after a pause on which posting resumes. */
-  readonly pausedUntil?: string;
-  /** What a channel gets. The default is questions. */
-  readonly content?: DailyContent;
-  readonly topic?: string;
-  readonly minLevel: number;
-  readonly maxLevel: number;
-  /** Whether questions get harder over the course of the week. */
-  readonly isDifficultyRising: boolean;
-  /** The percentage of questions that are generated from new simulation runs. */
-  readonly generatedPercent: number;
-  /** How many minutes a question stays open. By default it closes at the next post. */
-  readonly closeAfterMinutes?: number;
-  /** The platform's id for a role or user group to mention with the question and its result. */
-  readonly mention?: string;
-  /** When the schedule was created or last changed. Posts that were due earlier are not made up. */
-  readonly updatedAt: number;
-}
-
-export interface DailySchedule extends ScheduleSettings {
-  readonly id: number;
-  /** When the next post is due. It is absent if the schedule is stopped. */
-  readonly nextDueAt?: number;
-  /** The reason why the last post failed. */
-  readonly lastError?: string;
-  /** When the schedule was suspended because the bot was removed from its workspace. */
-  readonly suspendedAt?: number;
-  /** When the schedule was stopped because nobody played. */
-  readonly autoPausedAt?: number;
-  readonly restartedAt?: number;
-}
-
-export interface QuestionUsage {
-  readonly question: string;
-  readonly count: number;
-  /** The local date on which the question was last used. */
-  readonly lastUsedOn: string;
-}
 
 type ScheduleRow = RowOf<typeof scheduleTables, 'schedules'>;
 

@@ -6,14 +6,7 @@ import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners
 import { defineTables } from '../../../infra/db/sql/index.ts';
 import type { SeasonPost } from '../../season/rules/position.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
-
-/** Anonymous totals of a post's answers. `daily/split.ts` decides which answers they include. */
-export interface AnswerSplit {
-  readonly total: number;
-  readonly correct: number;
-  /** How many chose each wrong option, by its key. Some wrong answers may be left out. */
-  readonly wrongByOption: Readonly<Record<string, number>>;
-}
+import type { AnswerSplit } from '../rules/split.ts';
 
 export const dailyPostTables = defineTables((schema) => {
   const { table, id, integer, text, json, flag, primaryKey, index, uniqueIndex } = schema;

@@ -4,7 +4,7 @@ import { type Command, defineCommand, PermissionError, UserError } from '../../.
 import { createCommandButton, createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { buttons, privateReply, reply, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { buildScheduleListReply, buildSetupForm, SET_UP_BUTTON } from '../../daily/index.ts';
+import { buildSetupForm, refreshPostAndListSchedules, SET_UP_BUTTON } from '../../daily/index.ts';
 import type { SetupServices } from '../services.ts';
 
 const GREETING = reply(
@@ -66,7 +66,7 @@ const setupCommand: Command<SetupServices> = defineCommand({
       ...(isBotGuest ? [createSubcommandButton('/settings home', 'Home channel')] : []),
     ];
     return privateReply(
-      ...(await buildScheduleListReply(context)).blocks,
+      ...(await refreshPostAndListSchedules(context)).blocks,
       ...(context.user.managesChannelOnly ? [] : [buttons(...adminButtons)]),
     );
   },

@@ -7,7 +7,7 @@ import { type Button, type MessageBlock, toPlainText } from '../../../../src/cha
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { NO_QUESTION_GENERATORS } from '../../../../src/content/questions/generated.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
-import { startPersonalSchedule } from '../../../../src/features/daily/personal.ts';
+import { startPersonalSchedule } from '../../../../src/features/daily/flows/personal.ts';
 import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { sampleBank } from '../../../support/app/test-app.ts';

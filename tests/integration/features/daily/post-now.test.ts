@@ -2,7 +2,7 @@ import { HOUR_MS } from '@quorum/util';
 import { expect, it, vi } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
-import { postTodaysQuestionNow } from '../../../../src/features/daily/post-now.ts';
+import { postTodaysQuestionNow } from '../../../../src/features/daily/flows/post-now.ts';
 import { createDailySchedule } from '../../../support/app/daily.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';

@@ -3,7 +3,7 @@ import { HOUR_MS } from '@quorum/util';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { findPuzzle, listPuzzles } from '../../../../src/content/puzzles.ts';
-import { buildPuzzleSolutionBlocks } from '../../../../src/features/daily/puzzle.ts';
+import { buildPuzzleSolutionBlocks } from '../../../../src/features/daily/views/puzzle.ts';
 import { loadCurrentStreak } from '../../../../src/features/leaderboard/index.ts';
 import type { Control } from '../../../support/group/chat.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

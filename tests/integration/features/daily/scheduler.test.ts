@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Store } from '../../../../src/app/store/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
-import { createDailyScheduler } from '../../../../src/features/daily/scheduler.ts';
+import { createDailyScheduler } from '../../../../src/features/daily/flows/scheduler/scheduler.ts';
 import { createDailySchedule } from '../../../support/app/daily.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
-import type { ScheduleSettings } from '../../../../src/features/daily/store/schedules.ts';
-import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
+import type { ScheduleSettings } from '../../../../src/features/daily/rules/schedule.ts';
+import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/rules/timing.ts';
 import {
   addDays,
   findCityTimeZones,

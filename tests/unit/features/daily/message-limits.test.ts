@@ -12,11 +12,11 @@ import { loadQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
 import type { Question } from '../../../../src/content/questions/question.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
+import type { DailyPost } from '../../../../src/features/daily/rules/post.ts';
 import {
   buildClosedQuestionBlocks,
   buildOpenQuestionBlocks,
-} from '../../../../src/features/daily/present.ts';
-import type { DailyPost } from '../../../../src/features/daily/store/daily-posts.ts';
+} from '../../../../src/features/daily/views/question.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
 import { createFakeWorkers } from '../../../support/app/workers.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';

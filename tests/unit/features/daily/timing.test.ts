@@ -6,14 +6,14 @@ import { formatChannelTag, formatTimeTag, toPlainText } from '../../../../src/ch
 import { loadInterviewWeights } from '../../../../src/content/interview-weights.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
-import { rankQuestionsLeastUsedFirst } from '../../../../src/features/daily/pick.ts';
+import { rankQuestionsLeastUsedFirst } from '../../../../src/features/daily/rules/rotation.ts';
 import {
   computePostClosingTime,
   findNextUnclaimedOccurrence,
   getQuestionLevelForDay,
   parseAnswerWindow,
   parseLevelRange,
-} from '../../../../src/features/daily/timing.ts';
+} from '../../../../src/features/daily/rules/timing.ts';
 import {
   formatWeekdays,
   parseDatesAndRanges,

@@ -1,0 +1,82 @@
+/** Opens a discussion for a member, and saves what they write in it. */
+
+import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
+import { cacheFormText } from '../../../../bot/form-drafts.ts';
+import { createRefusalError, findOwnPublishRefusal } from '../../../../bot/publishing.ts';
+import { type MessageBlock, privateReply, type Reply, text } from '../../../../chat/index.ts';
+import { escapeMemberText, readMemberText } from '../../../practice/index.ts';
+import type { SayArgs } from '../../actions.ts';
+import type { DailyContext } from '../../services.ts';
+import { type Discussion, loadAccess, requireDiscussion } from '../../views/discussion/access.ts';
+import {
+  buildDiscussionBlocks,
+  getAnswerTextName,
+  getAudience,
+  getAudienceName,
+} from '../../views/discussion/answers.ts';
+import { gradePlay } from '../grading.ts';
+import { changeAnswer } from './thread.ts';
+import { enqueueWithheldAnswer, getAnswerPlace } from './withheld-answers.ts';
+
+/** Grades the member's play if a crash left it ungraded, and caches their written answer for its form. */
+export async function gradeAndShowDiscussion(
+  discussion: Discussion,
+  context: DailyContext,
+  page?: number | 'none',
+): Promise<MessageBlock[]> {
+  const { post, question } = discussion;
+  const access = await loadAccess(discussion, context);
+  const { play, ownAnswer, canRead } = access;
+  if (play) await gradePlay(post, question, play, context);
+  const blocks = await buildDiscussionBlocks(discussion, access, context, page);
+  if (play || canRead) {
+    cacheFormText(getAnswerTextName(post.id), ownAnswer?.text ?? '', context);
+    cacheFormText(getAudienceName(post.id), ownAnswer ? getAudience(ownAnswer) : '', context);
+  }
+  return blocks;
+}
+
+export async function saveWrittenAnswer(
+  { args, fields }: ActionInteraction<SayArgs>,
+  context: DailyContext,
+): Promise<Reply> {
+  const { store, learner, now } = context;
+  const discussion = await requireDiscussion(args, context);
+  const { play, ownAnswer, isRemoved } = await loadAccess(discussion, context);
+  if (!play) throw new UserError('Play the question first. Use `/daily` to see today’s.');
+  const typed = readMemberText(fields.answer);
+  const audience = String(fields.audience) === 'channel' ? 'channel' : 'me';
+  // A blank form changes only the earlier answer's audience. Sharing is the default, so it must have opened on Only me to publish that.
+  const isMoved =
+    ownAnswer && audience !== getAudience(ownAnswer) && (audience === 'me' || args.editing === 'me');
+  const answer = typed || (isMoved && ownAnswer.text);
+  if (!answer)
+    return privateReply(...(await gradeAndShowDiscussion(discussion, context, ownAnswer ? 0 : 'none')));
+
+  // What a hidden member writes stays private even if they show themselves later.
+  const isOffered = audience === 'channel' && !learner.hidden && !isRemoved;
+  const place = getAnswerPlace(discussion.channelRef);
+  const refusal = isOffered ? await findOwnPublishRefusal(place, context) : undefined;
+  // Saving this edit as private would cost the answer its place in the thread, for good. The error gives the text back.
+  if (refusal === 'unchecked' && ownAnswer?.isInThread) throw createRefusalError(refusal);
+  const warning = await changeAnswer(args.postId, learner.id, context, () =>
+    store.transaction(async () => {
+      await store.discussions.saveAnswer(args.postId, {
+        learner: learner.id,
+        text: answer,
+        isShared: isOffered && !refusal,
+        mayBePosted: isOffered && (!refusal || refusal === 'unchecked') && args.notice === 'thread',
+        refusal,
+        at: now(),
+      });
+      if (refusal === 'unchecked') await enqueueWithheldAnswer(args.postId, learner.id, place, context);
+    }),
+  );
+  // The form may have opened without the earlier answer, so that is given back instead of vanishing.
+  const replaced = ownAnswer?.text !== answer && ownAnswer?.text;
+  return privateReply(
+    ...(replaced ? [text(`This replaces your earlier answer: “${escapeMemberText(replaced)}”`)] : []),
+    ...warning,
+    ...(await gradeAndShowDiscussion(discussion, context)),
+  );
+}

@@ -1,0 +1,149 @@
+/**
+ * The messages that come before a day's question: a unit's opening, with the winners of a season that has ended, or last
+ * week's board. Each is enqueued for an occasion, so that losing the question doesn't repeat it.
+ */
+
+import { MINUTE_MS } from '@quorum/util';
+import { compact } from 'es-toolkit';
+import { createSubcommandButton } from '../../../bot/command-buttons.ts';
+import { crossFeatureActions, SET_UP_PLAN_BUTTON } from '../../../bot/links.ts';
+import type { MessageKind } from '../../../bot/outbox.ts';
+import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import { findUnit, listUnits, type Unit } from '../../../content/syllabus.ts';
+import { createInterviewButton } from '../actions.ts';
+import type { DailyPost } from '../rules/post.ts';
+import type { DailySchedule } from '../rules/schedule.ts';
+import type { DailyViewServices } from '../services.ts';
+import { NAMING_KINDS } from '../store/stale-messages.ts';
+import {
+  type Announcement,
+  buildWeeklyBoard,
+  hasGroup,
+  loadLastBoard,
+  loadTopThree,
+  loadWeek,
+} from './boards.ts';
+
+const INTRODUCTION =
+  'Play each question privately, then explain your thinking in two sentences, and compare with the others.';
+const PLAN_OFFER = 'Studying on your own? A study plan fits the course to your interview date.';
+
+function describeUnit({ title, secondProblem }: Unit, number: number): string {
+  const problem = getProblemCatalog().find(secondProblem)?.title ?? secondProblem;
+  return `**Unit ${number} of ${listUnits().length}: ${title}**\nThis unit’s interview: *${problem}*`;
+}
+
+/** Builds the message that opens a unit. After a season's last unit, it also names the winners. */
+async function buildOpening(
+  announcement: Announcement,
+  schedule: DailySchedule,
+  services: DailyViewServices,
+): Promise<MessageBlock[]> {
+  const { season, day } = announcement;
+  const unit = season && findUnit(season.unitId);
+  const ending = await loadEnding(announcement, schedule, services);
+  // Nobody can have played before a channel's first post, so that says nothing about who will.
+  const isNewChannel = (await services.store.dailyPosts.findPrevious(schedule.id, day)) === undefined;
+  const isAlone = !isNewChannel && !(ending?.isGroup ?? (await hasGroup(announcement, services)));
+  const board = isAlone ? undefined : await loadLastBoard(announcement, schedule, services);
+  const controls = compact([
+    unit && { ...createInterviewButton(unit), style: 'primary' as const },
+    ...(ending?.buttons ?? [board?.rankButton]),
+    isAlone && SET_UP_PLAN_BUTTON,
+  ]);
+  return compact([
+    ending && text(ending.markdown),
+    unit && text(`${ending ? 'The next season starts now.\n' : ''}${describeUnit(unit, season.number)}`),
+    isNewChannel && text(INTRODUCTION),
+    ...(board?.blocks ?? []),
+    isAlone && text(PLAN_OFFER),
+    controls.length > 0 && buttons(...controls),
+  ]);
+}
+
+/** Returns what a message says and offers about the season that has just ended, if one has. */
+async function loadEnding(
+  announcement: Announcement,
+  { channelRef }: DailySchedule,
+  services: DailyViewServices,
+) {
+  const span = announcement.season?.ending;
+  if (!span) return undefined;
+  const { leaders, topThree } = await loadTopThree(span, channelRef, services);
+  // A group that has dwindled or has just moved still has its winners.
+  const isGroup = leaders.length > 1 || (await hasGroup(announcement, services));
+  return {
+    isGroup,
+    markdown: `**The season is complete.**${isGroup && topThree ? `\n**Winners:** ${topThree}` : ''}`,
+    buttons: compact([
+      { action: crossFeatureActions.plan.summary.id(span), label: 'My season' },
+      createSubcommandButton('/assess start', 'Take the exam'),
+      isGroup && {
+        action: crossFeatureActions.leaderboard.season.id({ from: span.from }),
+        label: 'Season leaderboard',
+      },
+    ]),
+  };
+}
+
+/** An empty board is never posted, but a posted one empties if everyone on it hides. */
+const EMPTY_BOARD = text('Nobody is on this board anymore.');
+
+/** A rushed announcement may name a member who has left, so it is rendered again this much later. */
+const RECHECK_DELAY_MS = 3 * MINUTE_MS;
+
+/** `isAheadOfPost` is set while its question waits for it. At any other time, it would arrive out of order. */
+type AnnouncementViewServices = DailyViewServices & { readonly isAheadOfPost?: true };
+
+const defineAnnouncement = (
+  name: string,
+  build: (
+    details: Announcement,
+    schedule: DailySchedule,
+    services: DailyViewServices,
+  ) => Promise<MessageBlock[]>,
+): MessageKind<AnnouncementViewServices, Announcement> => ({
+  name,
+  async render({ details }, services) {
+    const schedule = await services.store.schedules.get(details.schedule);
+    if (!schedule) return undefined;
+    if (schedule.suspendedAt !== undefined) return { nextAt: null };
+    const blocks = await build(details, schedule, services);
+    return {
+      blocks: blocks.length > 0 ? blocks : [EMPTY_BOARD],
+      isEditOnly: blocks.length === 0 || !services.isAheadOfPost,
+      nextAt: services.isRushed ? services.now() + RECHECK_DELAY_MS : undefined,
+    };
+  },
+});
+
+const opening = defineAnnouncement(NAMING_KINDS.opening, buildOpening);
+
+const board = defineAnnouncement(NAMING_KINDS.board, buildWeeklyBoard);
+
+export const ANNOUNCEMENTS = [opening, board];
+
+/** Lists what comes before a post, in order, whether or not it has been sent. */
+export async function listAnnouncements(
+  post: DailyPost,
+  schedule: DailySchedule,
+  services: DailyViewServices,
+): Promise<{ readonly kind: string; readonly occasion: string }[]> {
+  if (schedule.kind !== 'channel') return [];
+  const { store } = services;
+  const { season } = post;
+  const previous = await store.dailyPosts.findPrevious(schedule.id, post.day);
+  const previousDay = previous?.day ?? '';
+  if (season) {
+    // The post that replaces a lost one follows the same post, and so has the same occasion.
+    const occasion = `${season.unitId} after ${previousDay}`;
+    const isOpening = season.isFirst || season.unitId !== previous?.season?.unitId;
+    return isOpening ? [{ kind: opening.name, occasion }] : [];
+  }
+  const hasBoard =
+    previous &&
+    (await hasGroup(post, services)) &&
+    previous.at < (await loadWeek(post.at, schedule, services)).from;
+  return hasBoard ? [{ kind: board.name, occasion: previousDay }] : [];
+}

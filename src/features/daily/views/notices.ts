@@ -1,0 +1,49 @@
+/** The messages that tell a channel or an organizer why posts have stopped. `flows/pauses.ts` and `flows/season.ts` enqueue them. */
+
+import type { MessageKind } from '../../../bot/outbox.ts';
+import { buttons, footnote, formatChannelTag, text } from '../../../chat/index.ts';
+import { MAX_LOST_POSTS, MAX_UNPLAYED_POSTS } from '../rules/schedule.ts';
+import type { DailyViewServices } from '../services.ts';
+import { buildResumeButton } from './setup/schedule.ts';
+
+export const pauseNotice: MessageKind<DailyViewServices> = {
+  name: 'pause-notice',
+  async render({ subject }, { store }) {
+    const schedule = await store.schedules.get(Number(subject));
+    if (schedule?.autoPausedAt === undefined) return undefined;
+    const notice = `Nobody played the last ${MAX_UNPLAYED_POSTS} posts, so I’ve paused them. Anyone here can pick up where you left off.`;
+    return { blocks: [text(notice), buttons(buildResumeButton(schedule))], isFinal: true };
+  },
+};
+
+/** A direct message to the creator of a schedule. */
+export const blockedNotice: MessageKind<DailyViewServices, { reason: string; hasStopped?: true }> = {
+  name: 'blocked-channel',
+  async render({ subject, details: { reason, hasStopped } }, { store }) {
+    const schedule = await store.schedules.get(Number(subject));
+    const isTrue = hasStopped ? schedule?.nextDueAt === undefined : schedule?.lastError === reason;
+    const to = schedule && isTrue && (await store.schedules.findCreator(schedule));
+    if (!to) return undefined;
+    const channel = formatChannelTag(schedule.channelRef.channel);
+    const news = hasStopped
+      ? `I’ve stopped the question of the day in ${channel}, because I couldn’t post the last ${MAX_LOST_POSTS}. ${reason} Once that is fixed, use \`/daily post\` there to continue.`
+      : `I couldn’t post the question of the day in ${channel}. ${reason} I’ll retry every hour, and stop if ${MAX_LOST_POSTS} posts in a row are lost.`;
+    const advice = `If the channel is gone, use \`/setup\` in another one${schedule.content === 'season' ? ', and press **Move the season here**. It keeps its position and leaderboard' : ''}.`;
+    return { to, blocks: [text(news), footnote(advice)], isFinal: true };
+  },
+};
+
+/** Tells the channel that a season has left why its posts stop. Its subject is the schedule that took the season. */
+export const moveNotice: MessageKind<DailyViewServices> = {
+  name: 'season-moved',
+  async render({ subject }, { store }) {
+    const season = await store.seasons.findBySchedule(Number(subject));
+    if (!season) return undefined;
+    return {
+      blocks: [text(`The season has moved to ${formatChannelTag(season.channelRef.channel)}.`)],
+      isFinal: true,
+    };
+  },
+  // A season often moves because its channel is gone.
+  onUndeliverable: async () => {},
+};

@@ -1,0 +1,103 @@
+/** What an organizer is told about the workspace's season. */
+
+import { getElementOrThrow } from '@quorum/util';
+import { UserError } from '../../../../bot/command.ts';
+import {
+  buttons,
+  type ChannelRef,
+  footnote,
+  formatChannelTag,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../../chat/index.ts';
+import { listUnits } from '../../../../content/syllabus.ts';
+import { getWorkspaceScope } from '../../../../infra/db/index.ts';
+import { getSeasonStatus, isRestartPending, listUnitsAhead, type Season } from '../../../season/index.ts';
+import { createRestartButton, dailyActions } from '../../actions.ts';
+import type { DailySchedule } from '../../rules/schedule.ts';
+import type { DailyViewContext } from '../../services.ts';
+
+export const loadSeason = async ({ store, channelRef }: DailyViewContext): Promise<Season | undefined> =>
+  (await store.seasons.getGroup(getWorkspaceScope(channelRef))).season;
+
+/** Returns a predicate for "the season", such as `is at unit 2 of 13, **Rate limits**`. */
+export function describePosition(season: Season, now: number): string {
+  const { number, unit } = getElementOrThrow(listUnitsAhead(season, now), 0);
+  const status = getSeasonStatus(season, now);
+  return `is ${status === 'running' ? '' : `${status} `}at unit ${number} of ${listUnits().length}, **${unit.title}**`;
+}
+
+/** Says where the season stands, and what has been chosen to come next. */
+export function buildSeasonStatus(season: Season, { now, user }: DailyViewContext): MessageBlock[] {
+  const chosen = listUnitsAhead(season, now()).find(({ unit }) => unit.id === season.choice?.unitId);
+  const pending = isRestartPending(season)
+    ? ' **It restarts with the next post.**'
+    : chosen && ` The next unit to start is **${chosen.unit.title}**.`;
+  const cancel = { action: dailyActions.cancel.id({ scheduleId: season.schedule }), label: 'Cancel' };
+  return [
+    text(`The season ${describePosition(season, now())}.${pending ?? ''}`),
+    ...(pending && user.isManager ? [buttons(cancel)] : []),
+    ...(!pending && season.isStopped && user.isManager
+      ? [buttons(createRestartButton(season.schedule))]
+      : []),
+  ];
+}
+
+/** Tells someone who asked for the season why their schedule won't post it. Returns no blocks if it will. */
+export async function buildSeasonConflict(
+  { id: scheduleId, channelRef }: DailySchedule,
+  context: DailyViewContext,
+): Promise<MessageBlock[]> {
+  const season = await loadSeason(context);
+  if (!season || season.schedule === scheduleId) return [];
+  const outcome = `${formatChannelTag(channelRef.channel)} gets mixed questions`;
+  // Setup has held back the channel's first post for this answer.
+  const hasPosted = (await context.store.dailyPosts.listLatestTurnout(scheduleId, 1)).length > 0;
+  const keep = {
+    action: dailyActions[hasPosted ? 'manage' : 'early'].id({ scheduleId }),
+    label: 'Keep mixed questions',
+  };
+  return [
+    text(
+      `**Your group already has a season,** in ${formatChannelTag(season.channelRef.channel)}, so ${outcome}. The season ${describePosition(season, context.now())}. Its organizer or an administrator can move it, with its position and leaderboard.`,
+    ),
+    buttons(
+      { action: dailyActions.move.id({ scheduleId }), label: 'Move the season here', style: 'primary' },
+      keep,
+    ),
+  ];
+}
+
+/** @throws UserError if the workspace has no season, or if `scheduleId` is given and the season isn't there. */
+export async function requireSeason(context: DailyViewContext, scheduleId?: number): Promise<Season> {
+  const season = await loadSeason(context);
+  if (!season || season.schedule !== (scheduleId ?? season.schedule))
+    throw new UserError(
+      'That channel isn’t following the season. Change its content under `/setup schedules`.',
+    );
+  return season;
+}
+
+export const listUnstartedUnits = (season: Season, { now }: DailyViewContext) =>
+  listUnitsAhead(season, now())
+    .map(({ unit }) => unit)
+    .filter(({ id }) => id !== season.unitId || season.postCount === 0);
+
+export function buildSeasonChoices(season: Season, context: DailyViewContext): Reply {
+  const options = listUnstartedUnits(season, context).map(({ id, title }) => ({ value: id, label: title }));
+  const action = dailyActions['next-unit'].id({ scheduleId: season.schedule });
+  const menu: MessageBlock[] = [
+    { kind: 'select', action, placeholder: 'Choose the next unit', options },
+    footnote('Only your latest choice counts. The units that you pass over come later.'),
+  ];
+  return privateReply(
+    ...buildSeasonStatus(season, context),
+    ...(options.length > 0 ? menu : []),
+    buttons(createRestartButton(season.schedule)),
+  );
+}
+
+export const describeRestart = (season: Season, { channel }: ChannelRef, now: number): string =>
+  `The season ${describePosition(season, now)}. Restart it for everyone with the next post in ${formatChannelTag(channel)}? It asks the other question of each pair, and its leaderboard starts from zero. Members keep their progress and their all-time points.`;
