@@ -37,7 +37,7 @@ export async function pickQuestion(
   const { store, learning } = services;
   const { id, isDifficultyRising, generatedPercent, owner } = schedule;
   const isSeason = schedule.content === 'season';
-  // A filter from before the season may match nothing, and the season would wait for that post forever.
+  // A channel keeps its filter for when it leaves the season. It may match nothing, and the season would wait forever.
   const { topic, minLevel, maxLevel } = isSeason ? { topic: undefined, minLevel: 1, maxLevel: 5 } : schedule;
   const suspendedIds = owner === undefined ? undefined : await store.questionReports.listSetAside(owner);
   const exposure = await loadExposure(

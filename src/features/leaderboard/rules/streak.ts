@@ -11,8 +11,8 @@ export interface GroupDaysOff {
 
 export interface PracticeDay {
   readonly day: string;
-  readonly firstAnswerAt?: number;
-  readonly lastAnswerAt?: number;
+  readonly firstAnswerAt: number;
+  readonly lastAnswerAt: number;
 }
 
 /** A streak earns one freeze day for every this many days. */
@@ -83,13 +83,9 @@ export function computeStreak(
   isDayOff: DayOffTest = () => false,
 ): StudyStreak {
   const byDay = new Map<string, ActiveDay>();
-  for (const {
-    day,
-    firstAnswerAt = UNKNOWN_TIMES.firstAnswerAt,
-    lastAnswerAt = UNKNOWN_TIMES.lastAnswerAt,
-  } of days) {
+  for (const { day, firstAnswerAt, lastAnswerAt } of days) {
     // A date after today comes either from before a westward flight or from a wrong clock.
-    if (day > today && (lastAnswerAt > now || lastAnswerAt === UNKNOWN_TIMES.lastAnswerAt)) continue;
+    if (day > today && lastAnswerAt > now) continue;
     const existing = byDay.get(day) ?? UNKNOWN_TIMES;
     byDay.set(day, {
       dayNumber: Date.parse(day) / DAY_MS,

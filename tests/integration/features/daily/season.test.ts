@@ -111,6 +111,8 @@ describe('a unit’s week', () => {
       { puzzle: 'station-elevator', season: { slot: 5 } },
       { question: 'mixed', season: { slot: 6 } },
     ]);
+    await group.restart({ bank: sampleBank });
+    expect(await mia.run('/daily post content=questions')).toContain('clocks, all levels');
   });
 
   it('counts a post that was sent but not recorded before a day’s outage', async () => {

@@ -13,6 +13,11 @@ async function joinGroup() {
 const loadStreakDays = async (member: Member) =>
   (await loadCurrentStreak(member.group.store, await member.loadLearner(), member.group.now)).lengthDays;
 
+function practiceAtNoon(day: string) {
+  const noon = Date.parse(`${day}T12:00Z`);
+  return { day, firstAnswerAt: noon, lastAnswerAt: noon };
+}
+
 describe('a streak', () => {
   /**
    * In the pattern, `x` is a day with an answer and `.` is a day without one. The last character is today.
@@ -20,7 +25,7 @@ describe('a streak', () => {
   const computeStreakFor = (pattern: string) => {
     const today = '2026-11-22';
     const days = [...pattern].flatMap((symbol, i) =>
-      symbol === 'x' ? [{ day: addDays(today, i + 1 - pattern.length) }] : [],
+      symbol === 'x' ? practiceAtNoon(addDays(today, i + 1 - pattern.length)) : [],
     );
     const { lengthDays, remainingFreezes } = computeStreak(days.reverse(), today);
     return [lengthDays, remainingFreezes];

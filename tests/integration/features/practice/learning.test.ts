@@ -450,7 +450,7 @@ describe('learner days', () => {
   ])('form a streak from %j', (days, length) => {
     expect(
       computeStreak(
-        days.map((day) => ({ day })),
+        days.map((day) => ({ day, firstAnswerAt: Date.parse(day), lastAnswerAt: Date.parse(day) })),
         '2026-03-01',
       ).lengthDays,
     ).toBe(length);
