@@ -45,11 +45,9 @@ type Effect =
   | 'cancelOtherRequests'
   | 'clearRejectedForms'
   | 'cluster'
-  | 'grading'
   | 'guestSessions'
   | 'interviewerModel'
-  | 'model'
-  | 'translatorModel';
+  | 'model';
 
 /**
  * Narrows a feature's services or context for its `views/`. A caller passes the full services, and the compiler refuses
@@ -58,7 +56,7 @@ type Effect =
 export type ReadOnly<Services> = {
   readonly [Name in keyof Services as Exclude<Name, Effect>]: Name extends 'store'
     ? ReadOnlyStore<Services[Name]>
-    : Name extends 'issuer' | 'learning' | 'planAdvisor'
+    : Name extends 'grading' | 'issuer' | 'learning' | 'planAdvisor' | 'translatorModel'
       ? Reads<Services[Name]>
       : Name extends 'messenger'
         ? (platform: Platform) => Reads<Messenger> | undefined
