@@ -32,8 +32,7 @@ export async function listProblems(context: InterviewContext): Promise<{ problem
 
 function summarizeProblem(problem: Problem, history: readonly InterviewRecord[]): ProblemSummary {
   const { id, title, aliases, prompt, level, peakRate } = problem;
-  // An old interview may refer to its problem by a former id.
-  const interviews = history.filter(({ state }) => [id, ...aliases].includes(state.problem));
+  const interviews = history.filter(({ state }) => state.problem === id);
   return {
     id,
     title,
