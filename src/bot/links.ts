@@ -17,6 +17,7 @@ import {
 } from './action-id.ts';
 import type { RequestContext } from './command.ts';
 import { createCommandButton, createSubcommandButton } from './command-buttons.ts';
+import type { ReadOnly } from './read-only.ts';
 import { MAX_BUTTON_LABEL_LENGTH } from './stepper.ts';
 
 /** `part` comes from `formatFollowUpSlug`. */
@@ -188,7 +189,7 @@ export const createBookInterviewButton = (
   label: isDirect ? 'Book a time' : 'Book a time in this channel',
 });
 
-type BrowserContext = Pick<RequestContext, 'guestSessions' | 'user'>;
+type BrowserContext = Pick<ReadOnly<RequestContext>, 'guestSessions' | 'user'>;
 
 /** An assistant that is connected through MCP gets no link, because it would be handing out a credential. */
 export const canOpenInBrowser = ({ guestSessions, user }: BrowserContext): boolean =>

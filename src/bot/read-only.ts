@@ -39,24 +39,30 @@ export type Reads<Service> = {
 /** A store without `transaction`, whose repositories only read. */
 export type ReadOnlyStore<Store> = { readonly [Name in keyof Reads<Store>]: Reads<Reads<Store>[Name]> };
 
-/** The services, and the parts of a request, whose purpose is to change something or to spend a budget. */
-type Effect =
+/** The services besides the store that can change something, or spend a budget. */
+type WritingService =
   | 'assistantTokens'
-  | 'cancelOtherRequests'
-  | 'clearRejectedForms'
   | 'cluster'
+  | 'grading'
   | 'guestSessions'
   | 'interviewerModel'
-  | 'model';
+  | 'issuer'
+  | 'learning'
+  | 'model'
+  | 'planAdvisor'
+  | 'translatorModel';
 
 /**
  * Narrows a feature's services or context for its `views/`. A caller passes the full services, and the compiler refuses
  * any write in the view, or in whatever the view passes them to.
  */
 export type ReadOnly<Services> = {
-  readonly [Name in keyof Services as Exclude<Name, Effect>]: Name extends 'store'
+  readonly [Name in keyof Services as Exclude<
+    Name,
+    'cancelOtherRequests' | 'clearRejectedForms'
+  >]: Name extends 'store'
     ? ReadOnlyStore<Services[Name]>
-    : Name extends 'grading' | 'issuer' | 'learning' | 'planAdvisor' | 'translatorModel'
+    : Name extends WritingService
       ? Reads<Services[Name]>
       : Name extends 'messenger'
         ? (platform: Platform) => Reads<Messenger> | undefined

@@ -1,6 +1,6 @@
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
-import type { ReadOnly, ReadOnlyStore, Reads } from '../../bot/read-only.ts';
+import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
 import type { Allowlist, Messenger } from '../../chat/adapter.ts';
 import type { AssistantTokens } from '../../chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../../chat/cluster.ts';
@@ -73,6 +73,4 @@ export interface AccountServices {
 export type AccountContext = RequestContext & AccountServices;
 
 export type AccountViewStore = ReadOnlyStore<AccountStore>;
-export type AccountViewContext = ReadOnly<AccountContext> & {
-  readonly assistantTokens?: Reads<AssistantTokens>;
-};
+export type AccountViewContext = ReadOnly<AccountContext>;

@@ -20,7 +20,8 @@ const WRITES = [
   'context.store.outbox.enqueue',
   'context.learning.submitAnswer',
   "context.messenger('slack')?.post",
-  'context.cluster',
+  'context.cluster?.publish',
+  'context.guestSessions?.createLink',
   'context satisfies DailyContext',
 ];
 

@@ -116,8 +116,10 @@ export async function editStory(edited: SavedStory, context: InterviewContext): 
 export async function deleteStory(id: number, context: InterviewContext): Promise<void> {
   const { store, learner } = context;
   const identities = await store.learners.listIdentities(learner.id);
+  const kept = (await store.savedStories.listByLearner(learner.id)).filter((story) => story.id !== id);
+  // This includes the rounds of a story that was deleted on 5.0. A migration may not delete what a member wrote.
   const rounds = (await store.behavioralRounds.listByLearner(learner.id)).filter(
-    ({ state }) => state.savedStoryId === id,
+    ({ state }) => state.savedStoryId !== undefined && !kept.some((story) => story.id === state.savedStoryId),
   );
   // The messages go first, so that the member can try again if the process stops in between.
   for (const { platform, userId } of identities)

@@ -14,10 +14,8 @@ import type { ActionArgs } from '../../../bot/action-id.ts';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
-import type { Reads } from '../../../bot/read-only.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import type { GuestSessions } from '../../../chat/guest-sessions.ts';
 import { type Button, buttons, type MessageBlock, type Reply, reply, text } from '../../../chat/index.ts';
 import { type Part, puzzleActions, type Wording } from '../actions.ts';
 import type { PuzzleState } from '../api.ts';
@@ -32,7 +30,7 @@ import {
 import { layOutTurn, placeLines, type Section } from './layout.ts';
 import { createListButton } from './list.ts';
 
-type MessageViewContext = Pick<PuzzleViewContext, 'channelRef' | 'user'> & {
+type MessageViewContext = Pick<PuzzleViewContext, 'channelRef' | 'user' | 'guestSessions'> & {
   readonly learner: { readonly id: number };
 };
 
@@ -210,7 +208,7 @@ function presentFix(turn: Turn): Stage {
 const formatSharedResult = (
   { id, title, level }: Pick<Puzzle, 'id' | 'title' | 'level'>,
   score: PuzzleScore,
-  { guestSessions }: MessageViewContext & { readonly guestSessions?: Reads<GuestSessions> },
+  { guestSessions }: MessageViewContext,
 ): string[] => [
   `Design review: ${title} (${level})`,
   formatPuzzleScore(score),
