@@ -47,10 +47,12 @@ function parseDecimal(text: string): { digits: bigint; power: number } {
  */
 export function canonicalize(parsed: unknown): OperationValue {
   if (typeof parsed !== 'object' || parsed === null) return parsed as OperationValue;
-  if (parsed instanceof ExactNumber)
-    return (/^-?\d+$/.test(parsed.digits)
-      ? BigInt(parsed.digits)
-      : Number(parsed.digits)) as unknown as OperationValue;
+  if (parsed instanceof ExactNumber) {
+    // Some programs write an integer with a fraction of zero.
+    const digits = parsed.digits.replace(/\.0+$/, '');
+    const isLargeInteger = /^-?\d+$/.test(digits) && String(Number(digits)) !== digits;
+    return (isLargeInteger ? BigInt(digits) : Number(digits)) as unknown as OperationValue;
+  }
   if (Array.isArray(parsed)) return parsed.map(canonicalize);
   const sorted = Object.entries(parsed).sort(([a], [b]) => (a < b ? -1 : 1));
   return Object.fromEntries(sorted.map(([name, value]) => [name, canonicalize(value)]));

@@ -126,7 +126,9 @@ describe('timestamps and values in a history', () => {
       getStatusForRead('9007199254740993'),
       getStatusForRead('9007199254740992'),
       getStatusForRead('"9007199254740993"'),
-    ]).toEqual([0, 1, 1]);
+      getStatusForRead('9007199254740993.0'),
+      getStatusForRead('9007199254740992.0'),
+    ]).toEqual([0, 1, 1, 0, 1]);
   });
 
   it.each([
