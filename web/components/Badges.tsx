@@ -1,7 +1,10 @@
 import { Circle, CircleCheck, CircleDotDashed, TriangleAlert } from 'lucide-react';
 import type { OwnProblemState, ProblemStatus } from '../../src/features/design/api.ts';
-import { OWN_PROBLEM_STATE_LABELS } from '../../src/features/design/browser.ts';
-import { NO_LONGER_PASSES_LABEL, PROBLEM_STATUS_LABELS } from '../../src/features/design/rules/wording.ts';
+import {
+  NO_LONGER_PASSES_LABEL,
+  OWN_PROBLEM_STATE_LABELS,
+  PROBLEM_STATUS_LABELS,
+} from '../../src/features/design/browser.ts';
 import type { ProblemSummary } from '../../src/features/interview/api.ts';
 import { type Difficulty, DifficultyBadge } from './DifficultyBadge.tsx';
 

@@ -1,5 +1,5 @@
 import { Undo2, Wrench } from 'lucide-react';
-import { APPLY_SIZES_LABEL } from '../../src/features/design/rules/wording.ts';
+import { APPLY_SIZES_LABEL } from '../../src/features/design/browser.ts';
 import type { VerdictViewProps } from './VerdictView.tsx';
 
 interface ApplySizesButtonProps {

@@ -1,7 +1,7 @@
 import { Flag } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
-import { MAX_DISPUTE_NOTE_LENGTH } from '../../src/features/design/rules/wording.ts';
+import { MAX_DISPUTE_NOTE_LENGTH } from '../../src/features/design/browser.ts';
 import { designApi } from '../api/design.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';

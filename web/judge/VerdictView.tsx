@@ -1,5 +1,5 @@
 import { formatUtilization } from '@quorum/judge/rounding';
-import { ORIGIN_LABELS } from '../../src/features/design/rules/wording.ts';
+import { ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import { BugLink } from './BugLink.tsx';
 import { Opening } from './Opening.tsx';
 import './verdict.css';

@@ -3,8 +3,12 @@ import { formatPuzzleScore } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun } from '@quorum/util';
 import { compact } from 'es-toolkit/array';
 import type { JudgedProblemSummary, OwnProblemState } from '../../src/features/design/api.ts';
-import { getWorkspacePath, isSolved, OWN_PROBLEM_STATE_LABELS } from '../../src/features/design/browser.ts';
-import { NO_LONGER_PASSES_LABEL } from '../../src/features/design/rules/wording.ts';
+import {
+  getWorkspacePath,
+  isSolved,
+  NO_LONGER_PASSES_LABEL,
+  OWN_PROBLEM_STATE_LABELS,
+} from '../../src/features/design/browser.ts';
 import type { ExerciseSummary } from '../../src/features/exercises/api.ts';
 import type { ProblemSummary } from '../../src/features/interview/api.ts';
 import type { ProgressOverview } from '../../src/features/plan/api.ts';

@@ -11,7 +11,7 @@ import {
   MAX_DESCRIPTION_LENGTH,
   READBACK_TITLES,
   TRANSLATION_QUESTIONS_TITLE,
-} from '../../src/features/design/rules/wording.ts';
+} from '../../src/features/design/browser.ts';
 import { designApi } from '../api/design.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';

@@ -3,7 +3,7 @@ import {
   BLANK_PAGE_TASK,
   FLAWED_DESIGN_TASK,
   START_FROM_SCRATCH_LABEL,
-} from '../../src/features/design/rules/wording.ts';
+} from '../../src/features/design/browser.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 

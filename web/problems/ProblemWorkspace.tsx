@@ -18,10 +18,11 @@ import {
   getRecheckState,
   getShownVerdict,
   getTargetPath,
+  isColleaguesDesign,
   isNoLongerPassing,
+  NO_LONGER_PASSES_EXPLANATION,
+  ORIGIN_LABELS,
 } from '../../src/features/design/browser.ts';
-import { isColleaguesDesign } from '../../src/features/design/rules/submissions.ts';
-import { NO_LONGER_PASSES_EXPLANATION, ORIGIN_LABELS } from '../../src/features/design/rules/wording.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { getProblemDraftName } from '../../src/lib/drafts.ts';
 import type { Drawing } from '../../src/lib/drawing.ts';

@@ -1,6 +1,6 @@
 import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
-import { explainDescribing, SKETCH_INSTEAD_LABEL } from '../../src/features/design/rules/wording.ts';
+import { explainDescribing, SKETCH_INSTEAD_LABEL } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 
 /** The ways to practice a problem in words. */

@@ -1,9 +1,6 @@
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
-import {
-  OPEN_RESERVED_ANSWER_LABEL,
-  RESERVED_ANSWER_QUESTION,
-} from '../../src/features/design/rules/wording.ts';
+import { OPEN_RESERVED_ANSWER_LABEL, RESERVED_ANSWER_QUESTION } from '../../src/features/design/browser.ts';
 import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, Page } from '../components/Page.tsx';

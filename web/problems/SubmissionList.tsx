@@ -1,8 +1,7 @@
 import { formatVerdictTitle } from '@quorum/judge/report';
 import { formatBill } from '@quorum/judge/rounding';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
-import { getShownVerdict, isNoLongerPassing } from '../../src/features/design/browser.ts';
-import { ORIGIN_LABELS } from '../../src/features/design/rules/wording.ts';
+import { getShownVerdict, isNoLongerPassing, ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import { NoLongerPassesBadge } from '../components/Badges.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { TranslationReview } from '../../src/features/design/api.ts';
-import { READBACK_EXPLANATION } from '../../src/features/design/rules/wording.ts';
+import { READBACK_EXPLANATION } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { ReadbackSections } from '../judge/ReadbackView.tsx';
 

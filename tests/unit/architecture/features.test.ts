@@ -12,6 +12,7 @@ import { findFilesInImportCycles } from './import-graph.ts';
 import type { Project } from './project.ts';
 import { append, rule } from './rule.ts';
 
+const isCommandModule = (file: string) => /^src\/features\/[^/]+\/commands\/([^/]+\/)?index\.ts$/.test(file);
 const listFeatures = ({ source }: Project) => [
   ...new Set(source.flatMap(({ file }) => getFeature(file) ?? [])),
 ];
@@ -128,7 +129,7 @@ describe('between features', () => {
       xor(
         /type FeatureServices =([^;]*);/.exec(project.read('src/app/services.ts'))![1]!.match(/\w+/g)!,
         project.source
-          .filter(({ file }) => /^src\/features\/[^/]+\/commands\/([^/]+\/)?index\.ts$/.test(file))
+          .filter(({ file }) => isCommandModule(file))
           .flatMap(({ code }) => /: Command<(\w+)> =/.exec(code)?.[1] ?? []),
       ),
     { 'src/features/daily/commands/new/index.ts': 'export const command: Command<NewServices> = define();' },
@@ -161,11 +162,9 @@ describe('between features', () => {
 // Commands and content are discovered at startup, so adding one touches one folder and no registry.
 describe('discovery', () => {
   rule(
-    'only commands import from a commands folder',
+    'only commands import a module that defines a command',
     (project) =>
-      project.findImports(
-        (importer, target) => getRole(target) === 'commands' && getRole(importer) !== 'commands',
-      ),
+      project.findImports((importer, target) => isCommandModule(target) && getRole(importer) !== 'commands'),
     { 'src/features/daily/index.ts': append("export * from './commands/index.ts';") },
   );
 

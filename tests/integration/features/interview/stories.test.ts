@@ -142,6 +142,19 @@ it('deletes a story’s practice rounds with it, including one of an earlier tex
   await group.advance({ days: 2 });
 });
 
+it('also deletes the practice rounds that outlived their story on 5.0', async () => {
+  const learner = await ana.getLearnerId();
+  await write(ana);
+  await play(ana, 'Practice this story', 'Tell it as written');
+  const [story] = await group.store.savedStories.listByLearner(learner);
+  await group.store.savedStories.delete(story!.id);
+  await write(ana, { ...STORY, text: 'Our logs cost too much.' });
+
+  await play(ana, 'Delete', 'Delete story');
+
+  expect(await group.store.behavioralRounds.listByLearner(learner)).toEqual([]);
+});
+
 it('merges, exports and erases stories, and keeps them from an assistant', async () => {
   const elsewhere = group.join('Ana', {}, { platform: 'discord' });
   const assistant = group.join('Ana', {}, { platform: 'mcp', channel: 'assistant', isDirect: true });
