@@ -10,7 +10,10 @@ export type DailyPostArgs = z.output<typeof dailyPostArgs>;
 /** `kind` keeps its place, because the IDs of posted buttons have it. One with another kind has expired. */
 const discussionArgs = z.object({ kind: z.literal('post'), postId: integerArg });
 
-const sharingArgs = z.object({ scheduleId: integerArg, learner: integerArg.optional() });
+const scheduleArgs = z.object({ scheduleId: integerArg });
+export type ScheduleArgs = z.output<typeof scheduleArgs>;
+
+const sharingArgs = scheduleArgs.extend({ learner: integerArg.optional() });
 
 /** An empty id means the current channel, which may not have a schedule yet. */
 const optionalScheduleId = z.union([z.literal(''), integerArg]).default('');
@@ -45,27 +48,27 @@ export const dailyActions = {
     /** A select supplies the answer's author. */
     unshare: discussionArgs,
     /** Lists a channel's discussions, and a page of its members. A select supplies the discussion to open. */
-    moderate: z.object({ scheduleId: integerArg, page: integerArg.optional() }),
+    moderate: scheduleArgs.extend({ page: integerArg.optional() }),
     /** A select supplies the member, unless the button names them. */
     'stop-sharing': sharingArgs,
     'allow-sharing': sharingArgs,
     /** Shows the menu that supplies the value of `next-unit`. */
-    season: z.object({ scheduleId: integerArg }),
-    'next-unit': z.object({ scheduleId: integerArg }),
+    season: scheduleArgs,
+    'next-unit': scheduleArgs,
     /** Withdraws a pending restart or choice of the next unit. */
-    cancel: z.object({ scheduleId: integerArg }),
+    cancel: scheduleArgs,
     /** These three name the schedule that is to have the season. `restarted` confirms `restart`. */
-    move: z.object({ scheduleId: integerArg }),
-    restart: z.object({ scheduleId: integerArg }),
-    restarted: z.object({ scheduleId: integerArg }),
+    move: scheduleArgs,
+    restart: scheduleArgs,
+    restarted: scheduleArgs,
     /** Shows a schedule with its controls. A select supplies the schedule as its value instead. */
     manage: z.object({ scheduleId: optionalScheduleId }),
-    resume: z.object({ scheduleId: integerArg }),
-    early: z.object({ scheduleId: integerArg }),
+    resume: scheduleArgs,
+    early: scheduleArgs,
     /** Replaces the open post, which someone has deleted. */
-    repost: z.object({ scheduleId: integerArg }),
-    stop: z.object({ scheduleId: integerArg }),
-    stopped: z.object({ scheduleId: integerArg }),
+    repost: scheduleArgs,
+    stop: scheduleArgs,
+    stopped: scheduleArgs,
     later: noArgs,
     quiet: z.object({ kind: z.enum(['personal', 'reminder']) }),
   }),
@@ -90,12 +93,7 @@ export const dailyActions = {
   content: defineAction(
     'daily',
     'content',
-    z.object({
-      scheduleId: integerArg,
-      content: z.string().optional(),
-      roleId: z.string().optional(),
-      shown,
-    }),
+    scheduleArgs.extend({ content: z.string().optional(), roleId: z.string().optional(), shown }),
   ),
   more: {
     // The unused field keeps `shown` in its place in the ID.

@@ -20,6 +20,7 @@ export interface PlanTask {
     | 'behavioral';
   /** Identifies the task for `plan/skip`. */
   readonly key: string;
+  /** The unit whose card offers the task. */
   readonly unitId?: string;
   readonly title: string;
   /** The time that is left, or the whole time once the task is completed. */
@@ -28,7 +29,7 @@ export interface PlanTask {
   readonly path: string;
   /** A sentence that says why the task is there or how to approach it. */
   readonly note?: string;
-  /** Replaces the word Continue on the link that leads to the task. */
+  /** Replaces the word Continue on the link or button that leads to the task. */
   readonly label?: string;
   /** When a mock interview is booked for, in epoch milliseconds. */
   readonly bookedAt?: number;

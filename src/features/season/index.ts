@@ -23,7 +23,7 @@ export {
   type SeasonChoice,
   type SeasonPost,
 } from './rules/position.ts';
-export { DEFAULT_SEASON_WEEKDAYS, getWeekSpan, isScheduledOn } from './rules/week.ts';
+export { DEFAULT_SEASON_WEEKDAYS, getWeekSpan, isScheduledOn, type PostingDays } from './rules/week.ts';
 export type { ExposureServices, ExposureStore, ExposureViewServices } from './services.ts';
 export {
   DAILY_CONTENTS,

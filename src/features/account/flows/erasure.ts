@@ -1,5 +1,6 @@
 /** Erases a learner who asks for it, and a workspace that has removed the bot. */
 
+import { DAY_MS } from '@quorum/util';
 import { assertFullAccountAccess } from '../../../bot/access.ts';
 import { clearFormDrafts } from '../../../bot/form-drafts.ts';
 import { refreshThreadAnswers } from '../../daily/index.ts';
@@ -29,7 +30,7 @@ export async function eraseAccount(context: AccountContext & InterviewServices):
 }
 
 /** Thirty days leave time to notice an accidental removal, even over a vacation. */
-const REMOVED_WORKSPACE_RETENTION_MS = 30 * 86_400_000;
+const REMOVED_WORKSPACE_RETENTION_MS = 30 * DAY_MS;
 
 /** It waits until the platform is connected, because the bot may have been added again while it was offline. */
 export async function deleteExpiredWorkspaces({ store, messenger, now }: AccountServices): Promise<void> {

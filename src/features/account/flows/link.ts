@@ -13,6 +13,7 @@ import {
   LINK_CODE_ALPHABET,
   LINK_CODE_LENGTH,
   LINK_CODE_TTL_MS,
+  type LinkCodeRejection,
   parseLinkCode,
   REJECTION_MESSAGES,
 } from '../rules/credentials.ts';
@@ -39,8 +40,7 @@ export async function tryLinkCode(input: string, context: AccountContext): Promi
   assertFullAccountAccess(context);
   const { store, learner, now } = context;
   const code = parseLinkCode(input);
-  const ownerId = await store.accountLinks.tryCode(learner.id, code, now());
-  if (typeof ownerId === 'string') throw new UserError(REJECTION_MESSAGES[ownerId]);
+  const ownerId = requireAccepted(await store.accountLinks.tryCode(learner.id, code, now()));
   const owner = await store.learners.get(ownerId);
   if (!owner) throw new UserError(REJECTION_MESSAGES.unknown);
   const identities = await store.learners.listIdentities(ownerId);
@@ -61,17 +61,18 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
 export async function mergeAccounts(code: string, context: AccountContext) {
   assertFullAccountAccess(context);
   const { store, learner, learning, now } = context;
-  const ownerId = await store.accountLinks.tryCode(learner.id, code, now());
-  if (typeof ownerId === 'string') throw new UserError(REJECTION_MESSAGES[ownerId]);
+  const ownerId = requireAccepted(await store.accountLinks.tryCode(learner.id, code, now()));
   // Linking withdraws an answer if the other account is hidden, or wrote one for the same post.
   const answerMessageIds = await store.discussions.listThreadMessageIds([learner.id, ownerId]);
-  const result = await store.accountLinks.redeemCode(
-    learner.id,
-    code,
-    now(),
-    learning.getReplayer(learner),
-    getLocalDate,
-  );
+  const replay = learning.getReplayer(learner);
+  const result = await store.accountLinks.redeemCode(learner.id, code, now(), replay, getLocalDate);
+  return {
+    mergedId: requireAccepted(result),
+    warning: await refreshThreadAnswers(answerMessageIds, context),
+  };
+}
+
+function requireAccepted(result: number | LinkCodeRejection): number {
   if (typeof result === 'string') throw new UserError(REJECTION_MESSAGES[result]);
-  return { mergedId: result, warning: await refreshThreadAnswers(answerMessageIds, context) };
+  return result;
 }

@@ -40,25 +40,24 @@ export async function applySettingsChanges(
   const remind = changes.remind === undefined ? undefined : parseScheduleTime(changes.remind);
   const daily = changes.daily === undefined ? undefined : parseScheduleTime(changes.daily);
   const easyDays = changes.easy === undefined ? undefined : parseWeekdaySubset(changes.easy, 'an easy day');
-  const timezone = zone ?? learner.timezone;
+  const zonedLearner = { ...learner, timezone: zone ?? learner.timezone };
   const interview = changes.interview?.trim();
   const interviewDate =
     !interview || OFF_KEYWORD_PATTERN.test(interview)
       ? null
-      : parseInterviewDate(interview, { ...learner, timezone }, now());
-  const routineChanges = parseStudyRoutineChange(changes, { ...learner, timezone }, now());
+      : parseInterviewDate(interview, zonedLearner, now());
+  const routineChanges = parseStudyRoutineChange(changes, zonedLearner, now());
   if (Object.values(changes).every((requested) => requested === undefined))
     return buildSettingsReply(context);
 
-  const zonedContext = { ...context, learner: { ...learner, timezone } };
+  const zonedContext = { ...context, learner: zonedLearner };
   const saveReminder = await beginScheduleChange('reminder', remind, zone, zonedContext);
   const saveDaily = await beginScheduleChange('personal', daily, zone, zonedContext);
   const answerMessageIds =
     changes.public === false ? await store.discussions.listThreadMessageIds([learner.id]) : [];
   const notes = await store.transaction(async () => {
     if (zone !== undefined) await setLearnerTimezone(learner, zone, store);
-    if (interview !== undefined)
-      await saveStudyGoal({ ...learner, timezone }, { interviewDate }, store, now());
+    if (interview !== undefined) await saveStudyGoal(zonedLearner, { interviewDate }, store, now());
     if (easyDays !== undefined) await store.learners.setStudyPlan(learner.id, { easyDays });
     if (routineChanges.length > 0) await store.learners.updatePreferences(learner.id, ...routineChanges);
     if (changes.public !== undefined) await store.learners.setHidden(learner.id, !changes.public);
@@ -76,14 +75,8 @@ async function beginScheduleChange(
   zone: string | undefined,
   context: AccountContext,
 ): Promise<() => Promise<unknown>> {
-  const { learner, user, channelRef } = context;
-  if (requested === 'off') return () => stopPersonalSchedule(kind, learner, context);
+  if (requested === 'off') return () => stopPersonalSchedule(kind, context.learner, context);
   if (requested === undefined)
     return async () => (zone === undefined ? undefined : movePersonalScheduleToZone(kind, zone, context));
-  return beginSavingPersonalSchedule(
-    kind,
-    { ...requested, timezone: zone },
-    { learner, user, channelRef },
-    context,
-  );
+  return beginSavingPersonalSchedule(kind, { ...requested, timezone: zone }, context, context);
 }

@@ -1,5 +1,6 @@
 /** Parses the settings that a user types. */
 
+import { compact } from 'es-toolkit';
 import { UserError, unwrapOrThrow } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import type { Learner } from '../../../infra/db/index.ts';
@@ -17,16 +18,16 @@ import { DAILY_REVIEW_LIMITS, practicePreferences } from '../../practice/index.t
 export const OFF_KEYWORD_PATTERN = /^(off|none|no|never|stop|-)$/i;
 
 export interface LearnerSettingsInput {
-  readonly timezone?: string | undefined;
-  readonly remind?: string | undefined;
-  readonly public?: boolean | undefined;
-  readonly interview?: string | undefined;
-  readonly easy?: string | undefined;
-  readonly daily?: string | undefined;
-  readonly ends?: string | undefined;
-  readonly rest?: string | undefined;
-  readonly holidays?: string | undefined;
-  readonly limit?: string | undefined;
+  readonly timezone?: string;
+  readonly remind?: string;
+  readonly public?: boolean;
+  readonly interview?: string;
+  readonly easy?: string;
+  readonly daily?: string;
+  readonly ends?: string;
+  readonly rest?: string;
+  readonly holidays?: string;
+  readonly limit?: string;
 }
 
 export type ScheduleTimeSetting =
@@ -70,14 +71,10 @@ export function parseStudyRoutineChange(
   learner: Learner,
   now: number,
 ): PreferenceChange[] {
-  const changes = [
-    ...(ends === undefined
-      ? []
-      : [datePreferences.change({ dayEndMinute: parseDayEndMinute(ends, learner) })]),
-    ...(limit === undefined
-      ? []
-      : [practicePreferences.change({ maxDailyReviews: parseReviewLimit(limit) })]),
-  ];
+  const changes = compact([
+    ends !== undefined && datePreferences.change({ dayEndMinute: parseDayEndMinute(ends, learner) }),
+    limit !== undefined && practicePreferences.change({ maxDailyReviews: parseReviewLimit(limit) }),
+  ]);
   if (rest === undefined && holidays === undefined) return changes;
   const effectiveFrom = getLearnerStudyDate(learner, now);
   const history = streakPreferences.of(learner).daysOffSchedules ?? [];

@@ -9,9 +9,8 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
-import type { ReplayedCardHistory, Review } from '../../practice/rules/answer-log.ts';
 import type { LinkCodeRejection } from '../rules/credentials.ts';
-import { type MergeRules, mergeLearners } from './merge-learners.ts';
+import { type MergeRules, mergeLearners, type Replay } from './merge-learners.ts';
 
 export const accountLinkTables = defineTables((schema) => {
   const { table, integer, text, index } = schema;
@@ -120,7 +119,7 @@ export function createAccountLinkRepository(
       learner: number,
       code: string,
       now: number,
-      replay: (log: readonly Review[]) => ReplayedCardHistory,
+      replay: Replay,
       toLocalDate: (timezone: string, at: number) => string,
     ): Promise<number | LinkCodeRejection> {
       await flushAnswers();

@@ -30,8 +30,8 @@ import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { assistantTokenTables } from './assistant-tokens.ts';
 import { guestSessionTables } from './guest-sessions.ts';
 import { mergeWebMembers } from './merge-web-members.ts';
+import { deleteRepliesThatMayName } from './privacy.ts';
 import { recomputeAnswerDates } from './recount.ts';
-import { deleteRepliesThatMayName } from './saved-replies.ts';
 
 /** The source learner is merged into the target and then deleted. */
 interface LearnerMergePair {
@@ -46,7 +46,7 @@ export interface MergeRules {
 }
 
 /** Recomputes a question's card and points from its reviews. */
-type Replay = (reviews: readonly Review[]) => ReplayedCardHistory;
+export type Replay = (reviews: readonly Review[]) => ReplayedCardHistory;
 
 /**
  * Merges two learners, with all of their data, into one. Every table with a `learner` column goes through
@@ -112,7 +112,11 @@ export async function mergeLearners(
 
   await updateLearner(tx, targetId, {
     timezone,
-    ...mergeSettings(target, source),
+    // A learner who asked to be hidden on one platform is hidden on all of them.
+    hidden: target.hidden || source.hidden,
+    interviewDate: target.interviewDate ?? source.interviewDate,
+    easyDays: target.easyDays.length > 0 ? target.easyDays : source.easyDays,
+    createdAt: Math.min(target.createdAt, source.createdAt),
     preferences: mergePreferences(target, source),
   });
   if (target.hidden !== source.hidden) {
@@ -160,14 +164,6 @@ async function saveDisplacedTexts(tx: Transaction, target: LearnerRow, source: L
     ) displaced where text <> ''
     on conflict do nothing`);
 }
-
-const mergeSettings = (target: LearnerRow, source: LearnerRow): Partial<LearnerRow> => ({
-  // A learner who asked to be hidden on one platform is hidden on all of them.
-  hidden: target.hidden || source.hidden,
-  interviewDate: target.interviewDate ?? source.interviewDate,
-  easyDays: target.easyDays.length > 0 ? target.easyDays : source.easyDays,
-  createdAt: Math.min(target.createdAt, source.createdAt),
-});
 
 async function mergeReviewLogs(tx: Transaction, pair: LearnerMergePair, replay: Replay): Promise<void> {
   const { reviews } = reviewTables(tx);

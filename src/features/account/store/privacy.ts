@@ -1,6 +1,7 @@
-import { eq } from 'drizzle-orm';
+import { and, eq, inArray } from 'drizzle-orm';
+import { chunk } from 'es-toolkit';
 import type { WebChatStore } from '../../../chat/web-store.ts';
-import type { LearnerRepository } from '../../../infra/db/index.ts';
+import { getWorkspaceScope, type LearnerRepository, type SavedReply } from '../../../infra/db/index.ts';
 import { deliveryTables } from '../../../infra/db/repositories/deliveries.ts';
 import {
   learnerTables,
@@ -9,19 +10,21 @@ import {
   updateLearner,
 } from '../../../infra/db/repositories/learners.ts';
 import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
+import { savedReplyTables } from '../../../infra/db/repositories/saved-replies.ts';
 import {
   type Database,
   fetchFirstRow,
   lockRowsForDelete,
   type TableGroup,
+  type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/holds.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
+import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { recordErasure } from './erasures.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
-import { deleteRepliesThatMayName } from './saved-replies.ts';
 
 /** Operations on a learner that reach into the tables of every feature. */
 export type PrivacyRepository = ReturnType<typeof createPrivacyRepository>;
@@ -102,4 +105,34 @@ export async function listWebUserIds(
 ): Promise<readonly string[]> {
   const identities = await store.learners.listIdentities(learnerId);
   return identities.filter(({ platform }) => platform === 'page').map(({ userId }) => userId);
+}
+
+/** A statement can have only so many parameters. */
+const DELETE_BATCH_SIZE = 1000;
+
+/**
+ * Deletes everyone's saved replies in the workspaces where a learner has acted or earned points, except impersonal ones.
+ * Searching for the name would miss a former one, a shortened one and one in a picture.
+ */
+export async function deleteRepliesThatMayName(
+  tx: Transaction,
+  learner: number,
+  kinds: SavedReply['kind'][],
+): Promise<void> {
+  const { nicknames } = learnerTables(tx);
+  const { reviews } = reviewTables(tx);
+  const { savedReplies } = savedReplyTables(tx);
+  const { id, kind, channelRef, isImpersonal } = savedReplies;
+  const workspaces = await tx
+    .select({ scope: nicknames.scope })
+    .from(nicknames)
+    .where(eq(nicknames.learner, learner))
+    .union(tx.select({ scope: reviews.scope }).from(reviews).where(eq(reviews.learner, learner)));
+  const scopes = new Set(workspaces.map(({ scope }) => scope));
+  const replies = await tx
+    .select({ id, channelRef })
+    .from(savedReplies)
+    .where(and(inArray(kind, kinds), eq(isImpersonal, false)));
+  const ids = replies.flatMap((reply) => (scopes.has(getWorkspaceScope(reply.channelRef)) ? reply.id : []));
+  for (const batch of chunk(ids, DELETE_BATCH_SIZE)) await tx.delete(savedReplies).where(inArray(id, batch));
 }

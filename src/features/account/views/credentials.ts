@@ -19,6 +19,8 @@ import type { AccountViewContext } from '../services.ts';
 const REVOKE_BUTTON: Button = { action: settingsActions.revoke.id(), label: 'Revoke token' };
 const WEB_APP_HINT =
   'To create a token, select your name at the top of the web app, and then **Connect an assistant**.';
+const LOOPBACK_HINT =
+  'This address works only on the machine that runs Quorum. Its operator can share it by setting `PUBLIC_URL` and `WEB_TOKEN`.';
 
 /** The web app stores its chat messages, and an assistant must not be handed a credential. */
 export const canShowTokenInChat = ({ user }: AccountViewContext): boolean =>
@@ -45,13 +47,7 @@ export function buildNewTokenReply({ token, url }: { readonly token: string; rea
       'Copy the setup for your assistant now, because I can’t show this token again. Anyone who has it can read and add to your work, so don’t share it.',
     ),
     ...listClientSetups(url, token).flatMap((setup) => [text(`**${setup.label}**`), code(setup.text)]),
-    ...(matchesLoopbackHost(new URL(url).hostname)
-      ? [
-          text(
-            'This address works only on the machine that runs Quorum. Its operator can share it by setting `PUBLIC_URL` and `WEB_TOKEN`.',
-          ),
-        ]
-      : []),
+    ...(matchesLoopbackHost(new URL(url).hostname) ? [text(LOOPBACK_HINT)] : []),
     footnote(
       'Other clients need the same address and header. Those that require OAuth, such as ChatGPT, can’t connect.',
     ),

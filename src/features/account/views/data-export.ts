@@ -58,14 +58,9 @@ export async function createDataExportFileBlock(name: string, data: object): Pro
   for await (const chunk of streamJsonChunks(data)) parts.push(encodeUtf8(chunk));
   const json = Buffer.concat(parts);
   const title = 'Your data (JSON)';
-  return json.length <= MAX_FILE_BYTES
-    ? { kind: 'file', name, bytes: json, title }
-    : {
-        kind: 'file',
-        name: `${name}.gz`,
-        bytes: await gzipAsync(json),
-        title: `${title}, compressed with gzip`,
-      };
+  if (json.length <= MAX_FILE_BYTES) return { kind: 'file', name, bytes: json, title };
+  const bytes = await gzipAsync(json);
+  return { kind: 'file', name: `${name}.gz`, bytes, title: `${title}, compressed with gzip` };
 }
 
 export async function buildDataExport(

@@ -12,18 +12,11 @@ export async function buildExportReply(context: AccountViewContext): Promise<Rep
   assertFullAccountAccess(context);
   const { store, learner, learning, now } = context;
   const { summary, dataFile, ankiFile } = await buildDataExport(learner, store, learning.bank, now());
-  return privateReply(
-    text(summary),
-    dataFile,
-    ...(ankiFile
-      ? [
-          ankiFile,
-          footnote(
-            'In Anki, select File > Import and choose the `.txt` file. Text files can’t include a review schedule, so each card’s due date is stored as a tag (`quorum::due::…`). Importing again updates the existing notes.',
-          ),
-        ]
-      : []),
+  if (!ankiFile) return privateReply(text(summary), dataFile);
+  const ankiNote = footnote(
+    'In Anki, select File > Import and choose the `.txt` file. Text files can’t include a review schedule, so each card’s due date is stored as a tag (`quorum::due::…`). Importing again updates the existing notes.',
   );
+  return privateReply(text(summary), dataFile, ankiFile, ankiNote);
 }
 
 export const ERASE_BUTTON: Button = { action: privacyActions.erased.id(), label: 'Erase everything' };

@@ -1,5 +1,6 @@
 /** The forms for the settings and for the study schedule. Only the fields that the user edits count as changes. */
 
+import { mapValues, pickBy } from 'es-toolkit/object';
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { getLearnerTimezone } from '../../../bot/learner-days.ts';
 import type { Form } from '../../../chat/index.ts';
@@ -95,19 +96,11 @@ export function parseSettingsForm(interaction: ActionInteraction<SettingsFormArg
     easy: easy.join(' ') || 'off',
   };
   const before = getInitialFormValues(interaction.args);
-  const changed = Object.entries(submitted).filter(
-    ([name, value]) => value !== before[name as keyof typeof before],
-  );
-  return Object.fromEntries(changed.filter(([, value]) => value !== ''));
+  return pickBy(submitted, (value, name) => value !== '' && value !== before[name]);
 }
 
-function getInitialFormValues({
-  timezone,
-  reminderTime,
-  dailyTime,
-  interviewDate,
-  easyDays,
-}: SettingsFormArgs) {
+function getInitialFormValues(current: SettingsFormArgs) {
+  const { timezone, reminderTime, dailyTime, interviewDate, easyDays } = current;
   const formatDigitsAsTime = (digits: string) =>
     digits === '' ? 'off' : `${digits.slice(0, 2)}:${digits.slice(2)}`;
   return {
@@ -142,9 +135,4 @@ export const STUDY_ROUTINE_FORM: Form = {
 };
 
 export const parseStudyRoutineForm = (interaction: ActionInteraction): LearnerSettingsInput =>
-  Object.fromEntries(
-    Object.keys(ROUTINE_FIELDS).map((name) => [
-      name,
-      getFormFieldValue(interaction, name).trim() || undefined,
-    ]),
-  );
+  mapValues(ROUTINE_FIELDS, (_field, name) => getFormFieldValue(interaction, name).trim() || undefined);

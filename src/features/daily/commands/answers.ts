@@ -70,12 +70,8 @@ export const dailyAnswerHandlers = {
     policy: canSeePostPolicy,
     ackMode: 'form',
     form({ args: { postId, questionId } }, { learning }) {
-      return buildAnswerFormById(
-        questionId,
-        learning.bank,
-        getPostShuffleSeed(postId),
-        dailyActions.written.id({ postId }),
-      );
+      const action = dailyActions.written.id({ postId });
+      return buildAnswerFormById(questionId, learning.bank, getPostShuffleSeed(postId), action);
     },
     // An ordering question is answered in a private message, because the post is shared by everyone.
     run: createPostHandler(async (post, question, _interaction, context) => {
@@ -90,16 +86,11 @@ export const dailyAnswerHandlers = {
   },
   order: {
     ...createPostHandler<ActionArgs<typeof dailyActions.order>>(async (post, question, { args }, context) => {
-      const order = parseOrderingProgress(
-        { question, displayOrder: getPostOptionOrder(question, post.id) },
-        args,
-      );
-      if (order?.answer) return reply(...(await saveAnswer(post, question, order.answer, context)).blocks);
-      return reply(
-        ...(order
-          ? buildOrderingPrompt(post, question, order.placed)
-          : buildOptionsChangedNotice(post, question)),
-      );
+      const displayOrder = getPostOptionOrder(question, post.id);
+      const order = parseOrderingProgress({ question, displayOrder }, args);
+      if (!order) return reply(...buildOptionsChangedNotice(post, question));
+      if (order.answer) return reply(...(await saveAnswer(post, question, order.answer, context)).blocks);
+      return reply(...buildOrderingPrompt(post, question, order.placed));
     }),
     ackMode: 'update',
   },

@@ -11,9 +11,7 @@ import type { DailyContext, DailyServices } from '../services.ts';
 import { assertIsMember, requireDiscussion } from '../views/discussion/access.ts';
 import { buildAnswerForm } from '../views/discussion/answers.ts';
 
-type DiscussionPolicy = AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>>;
-
-const memberPolicy: DiscussionPolicy = {
+const memberPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
   audienceDescription: 'current members of the channel',
   check: async ({ args }, context) =>
     assertIsMember((await requireDiscussion(args, context)).channelRef, context),

@@ -133,21 +133,21 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
         until: z.string().max(20).describe('The date to resume, such as 2027-01-07'),
         channel: channelOption,
       }),
-      run: ({ until, channel: channelArg }, context) => setPause(until, channelArg, context),
+      run: ({ until, channel }, context) => setPause(until, channel, context),
     }),
     resume: defineSubcommand({
       summary: 'Resume paused daily questions',
       private: true,
       policy: resumeCommandPolicy,
       input: z.object({ channel: channelOption }),
-      run: ({ channel: channelArg }, context) => setPause(undefined, channelArg, context),
+      run: ({ channel }, context) => setPause(undefined, channel, context),
     }),
     stop: defineSubcommand({
       summary: 'Stop posting daily questions',
       private: true,
       policy: channelManagerPolicy,
       input: z.object({ channel: channelOption }),
-      run: ({ channel: channelArg }, context) => handleStopCommand(channelArg, context),
+      run: ({ channel }, context) => handleStopCommand(channel, context),
     }),
   },
   examples: [
@@ -183,8 +183,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
     quiet: {
       policy: allowAll,
       ackMode: 'update',
-      async run({ args }, context) {
-        const { kind } = args;
+      async run({ args: { kind } }, context) {
         await stopPersonalSchedule(kind, context.learner, context);
         return reply(...buildScheduleStoppedBlocks(kind));
       },

@@ -4,7 +4,7 @@ import { canModerateChannel } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionInteraction, type AuthorizationPolicy, PermissionError } from '../../../bot/command.ts';
 import { type ChannelRef, privateReply } from '../../../chat/index.ts';
-import { type DailyPostArgs, dailyActions } from '../actions.ts';
+import { type DailyPostArgs, dailyActions, type ScheduleArgs } from '../actions.ts';
 import { gradeAndShowDiscussion } from '../flows/discussion/answers.ts';
 import { allowSharing, removeAnswer, stopSharing } from '../flows/discussion/moderation.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
@@ -29,10 +29,7 @@ const postModeratorPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<
     assertIsModerator((await requireDiscussion(args, context)).channelRef, context),
 };
 
-const scheduleModeratorPolicy: AuthorizationPolicy<
-  DailyServices,
-  ActionInteraction<{ readonly scheduleId: number }>
-> = {
+const scheduleModeratorPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<ScheduleArgs>> = {
   audienceDescription,
   check: async ({ args }, context) =>
     assertIsModerator((await requireScheduleById(args.scheduleId, context)).channelRef, context),

@@ -3,10 +3,10 @@
 import { isWorkspaceAdmin } from '../../../bot/access.ts';
 import { type ActionHandler, PermissionError, UserError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
-import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { dailyActions } from '../actions.ts';
+import { buttons, privateReply, text } from '../../../chat/index.ts';
+import { dailyActions, type ScheduleArgs } from '../actions.ts';
 import { moveSeasonAndPost, restartSeason, saveSeasonChoice } from '../flows/season.ts';
-import type { DailyContext, DailyServices } from '../services.ts';
+import type { DailyServices } from '../services.ts';
 import { requireScheduleById } from '../views/setup/find-schedule.ts';
 import {
   buildSeasonChoices,
@@ -16,7 +16,7 @@ import {
 } from '../views/setup/season.ts';
 import { scheduleManagerPolicy } from './setup.ts';
 
-type ScheduleHandler = ActionHandler<DailyServices, { scheduleId: number }>;
+type ScheduleHandler = ActionHandler<DailyServices, ScheduleArgs>;
 
 /** Managing one channel isn't enough to take the season from another. */
 const seasonOrganizerPolicy: ScheduleHandler['policy'] = {
@@ -32,46 +32,43 @@ const seasonOrganizerPolicy: ScheduleHandler['policy'] = {
   },
 };
 
-const createManagerHandler = (run: ScheduleHandler['run']): ScheduleHandler => ({
-  policy: scheduleManagerPolicy,
-  ackMode: 'private',
-  run,
-});
-
-const chooseNextUnit = createManagerHandler(
-  async ({ args: { scheduleId }, selectedValues: [unitId] }, context) => {
-    const season = await requireSeason(context, scheduleId);
-    if (!listUnstartedUnits(season, context).some(({ id }) => id === unitId))
-      throw new UserError('Choose a unit that the season hasn’t started yet.');
-    return privateReply(...(await saveSeasonChoice(scheduleId, { unitId }, context)));
-  },
-);
-
-const cancelChoice = createManagerHandler(async ({ args: { scheduleId } }, context) => {
-  if (!(await requireSeason(context, scheduleId)).choice)
-    throw new UserError('That change has already taken effect or been canceled.');
-  return privateReply(text('Canceled.'), ...(await saveSeasonChoice(scheduleId, undefined, context)));
-});
-
-async function askToConfirmRestart(scheduleId: number, context: DailyContext): Promise<Reply> {
-  const { channelRef } = await requireScheduleById(scheduleId, context);
-  const confirm = { action: dailyActions.restarted.id({ scheduleId }), label: 'Restart from unit 1' };
-  return privateReply(
-    text(describeRestart(await requireSeason(context), channelRef, context.now())),
-    buttons(await offerConfirmation(confirm, context)),
-  );
-}
-
 export const seasonHandlers = {
-  season: createManagerHandler(async ({ args }, context) =>
-    buildSeasonChoices(await requireSeason(context, args.scheduleId), context),
-  ),
-  'next-unit': chooseNextUnit,
-  cancel: cancelChoice,
+  season: {
+    policy: scheduleManagerPolicy,
+    ackMode: 'private',
+    run: async ({ args }, context) =>
+      buildSeasonChoices(await requireSeason(context, args.scheduleId), context),
+  },
+  'next-unit': {
+    policy: scheduleManagerPolicy,
+    ackMode: 'private',
+    async run({ args: { scheduleId }, selectedValues: [unitId] }, context) {
+      const season = await requireSeason(context, scheduleId);
+      if (!listUnstartedUnits(season, context).some(({ id }) => id === unitId))
+        throw new UserError('Choose a unit that the season hasn’t started yet.');
+      return privateReply(...(await saveSeasonChoice(scheduleId, { unitId }, context)));
+    },
+  },
+  cancel: {
+    policy: scheduleManagerPolicy,
+    ackMode: 'private',
+    async run({ args: { scheduleId } }, context) {
+      if (!(await requireSeason(context, scheduleId)).choice)
+        throw new UserError('That change has already taken effect or been canceled.');
+      return privateReply(text('Canceled.'), ...(await saveSeasonChoice(scheduleId, undefined, context)));
+    },
+  },
   restart: {
     policy: seasonOrganizerPolicy,
     ackMode: 'private',
-    run: ({ args }, context) => askToConfirmRestart(args.scheduleId, context),
+    async run({ args: { scheduleId } }, context) {
+      const { channelRef } = await requireScheduleById(scheduleId, context);
+      const confirm = { action: dailyActions.restarted.id({ scheduleId }), label: 'Restart from unit 1' };
+      return privateReply(
+        text(describeRestart(await requireSeason(context), channelRef, context.now())),
+        buttons(await offerConfirmation(confirm, context)),
+      );
+    },
   },
   restarted: {
     policy: seasonOrganizerPolicy,

@@ -22,7 +22,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { dailyActions, type ScheduleActionArgs } from '../actions.ts';
+import { dailyActions, type ScheduleActionArgs, type ScheduleArgs } from '../actions.ts';
 import { postEarly } from '../flows/post-now.ts';
 import { endAutomaticPause, saveChannelSchedule, startSchedule } from '../flows/setup.ts';
 import { repostOpenPost } from '../flows/update.ts';
@@ -51,29 +51,24 @@ export const channelManagerPolicy: AuthorizationPolicy<DailyServices, { readonly
     assertManagesChannel(resolveNamedOrCurrentChannel(channel, context), context),
 };
 
+type ScheduleInteraction = ActionInteraction<ScheduleActionArgs>;
+
 /** Authorizes a button or form for the schedule that it names, or for the current channel. */
-export const scheduleManagerPolicy: AuthorizationPolicy<
-  DailyServices,
-  ActionInteraction<ScheduleActionArgs>
-> = {
+export const scheduleManagerPolicy: AuthorizationPolicy<DailyServices, ScheduleInteraction> = {
   audienceDescription: 'channel managers',
-  check: async (interaction, context) =>
-    assertManagesChannel(await resolveScheduleChannel(interaction, context), context),
+  async check(interaction, context) {
+    const scheduleId = getScheduleId(interaction);
+    const channelRef =
+      scheduleId === ''
+        ? resolveNamedOrCurrentChannel(undefined, context)
+        : (await requireScheduleById(scheduleId, context)).channelRef;
+    assertManagesChannel(channelRef, context);
+  },
 };
 
 /** Returns the id of the schedule that a select, button or form names, or an empty string if it names none. */
-const getScheduleId = ({ args, selectedValues: [selected] }: ActionInteraction<ScheduleActionArgs>) =>
+const getScheduleId = ({ args, selectedValues: [selected] }: ScheduleInteraction) =>
   args.scheduleId === '' && selected !== undefined ? integerArg.catch(0).parse(selected) : args.scheduleId;
-
-async function resolveScheduleChannel(
-  interaction: ActionInteraction<ScheduleActionArgs>,
-  context: DailyContext,
-): Promise<ChannelRef> {
-  const scheduleId = getScheduleId(interaction);
-  return scheduleId === ''
-    ? resolveNamedOrCurrentChannel(undefined, context)
-    : (await requireScheduleById(scheduleId, context)).channelRef;
-}
 
 function assertManagesChannel(channelRef: ChannelRef, context: DailyContext): void {
   if (canManageChannel(channelRef, context)) return;
@@ -94,7 +89,7 @@ export const resumeCommandPolicy: AuthorizationPolicy<DailyServices, { readonly 
   },
 };
 
-const resumeHandler: ActionHandler<DailyServices, { readonly scheduleId: number }> = {
+const resumeHandler: ActionHandler<DailyServices, ScheduleArgs> = {
   policy: {
     audienceDescription: 'the channel’s members and managers',
     async check({ args }, context) {
@@ -128,79 +123,45 @@ const startScheduleHandler: ActionHandler<DailyServices, unknown> = {
   run: (interaction, context) => startSchedule(interaction, getChosenChannel(interaction, context), context),
 };
 
+/** Handles a manager's button or select, which names a schedule. */
+const createScheduleHandler = (
+  run: (schedule: DailySchedule, context: DailyContext) => Promise<Reply>,
+): ActionHandler<DailyServices, ScheduleActionArgs> => ({
+  policy: scheduleManagerPolicy,
+  ackMode: 'private',
+  run: async (interaction, context) =>
+    run(await requireScheduleById(Number(getScheduleId(interaction)), context), context),
+});
+
+const formHandler = { policy: scheduleManagerPolicy, ackMode: 'form', run: handleScheduleForm } as const;
+
 export const scheduleHandlers = {
   start: startScheduleHandler,
   resume: resumeHandler,
-  manage: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'private',
-    run: async (interaction, context) =>
-      buildScheduleReply(await requireScheduleById(Number(getScheduleId(interaction)), context), context),
-  },
-  content: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'form',
-    form: buildContentForm,
-    run: handleScheduleForm,
-  },
+  manage: createScheduleHandler(buildScheduleReply),
+  content: { ...formHandler, form: buildContentForm },
   /** The form for the time, days, topic and levels. */
-  setup: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'form',
-    form: buildScheduleForm,
-    run: handleScheduleForm,
-  },
+  setup: { ...formHandler, form: buildScheduleForm },
   /** The form for the settings that do not fit in the first one. */
-  more: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'form',
-    form: buildAdvancedScheduleForm,
-    run: handleScheduleForm,
-  },
-  stop: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'private',
-    run: async ({ args }, context) =>
-      askToConfirmStop(await requireScheduleById(args.scheduleId, context), context),
-  },
-  stopped: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'update',
-    requiresConfirmation: true,
-    async run({ args }, context) {
-      return stopSchedule(await requireScheduleById(args.scheduleId, context), context);
-    },
-  },
-  early: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'private',
-    run: async ({ args }, context) => postEarly(await requireScheduleById(args.scheduleId, context), context),
-  },
-  repost: {
-    policy: scheduleManagerPolicy,
-    ackMode: 'private',
-    run: async ({ args }, context) =>
-      privateReply(text(await repostOpenPost(await requireScheduleById(args.scheduleId, context), context))),
-  },
+  more: { ...formHandler, form: buildAdvancedScheduleForm },
+  stop: createScheduleHandler(askToConfirmStop),
+  stopped: { ...createScheduleHandler(stopSchedule), ackMode: 'update', requiresConfirmation: true },
+  early: createScheduleHandler(postEarly),
+  repost: createScheduleHandler(async (schedule, context) =>
+    privateReply(text(await repostOpenPost(schedule, context))),
+  ),
 } satisfies Partial<ActionHandlers<typeof dailyActions, DailyServices>>;
 
-async function handleScheduleForm(
-  interaction: ActionInteraction<ScheduleActionArgs>,
-  context: DailyContext,
-): Promise<Reply> {
+async function handleScheduleForm(interaction: ScheduleInteraction, context: DailyContext): Promise<Reply> {
   assertBotIsMember(context);
   const { scheduleId, shown } = interaction.args;
   if (scheduleId === '' || shown === undefined)
     throw new UserError(
       'That form is out of date, so I changed nothing. Use `/setup schedules` to get a new one.',
     );
-  const schedule = await requireScheduleById(scheduleId, context);
-  return saveChannelSchedule(
-    parseScheduleForm(keepEditedFields(interaction, shown)),
-    schedule.channelRef,
-    context,
-    true,
-  );
+  const { channelRef } = await requireScheduleById(scheduleId, context);
+  const input = parseScheduleForm(keepEditedFields(interaction, shown));
+  return saveChannelSchedule(input, channelRef, context, true);
 }
 
 export function assertBotIsMember({ channelRef }: DailyContext): void {
@@ -220,16 +181,12 @@ export async function handleStopCommand(
 }
 
 async function askToConfirmStop({ id, channelRef }: DailySchedule, context: DailyContext): Promise<Reply> {
+  const confirm = { action: dailyActions.stopped.id({ scheduleId: id }), label: 'Stop daily questions' };
   return privateReply(
     text(
       `Stop the daily question in ${formatChannelTag(channelRef.channel)} for everyone? Its settings will be kept.`,
     ),
-    buttons(
-      await offerConfirmation(
-        { action: dailyActions.stopped.id({ scheduleId: id }), label: 'Stop daily questions' },
-        context,
-      ),
-    ),
+    buttons(await offerConfirmation(confirm, context)),
   );
 }
 

@@ -21,13 +21,9 @@ export const reportBlockedChannel = (
   { store }: DailyPostingServices,
 ): Promise<void> =>
   store.transaction(async () => {
+    const details = { reason };
     if ((await store.schedules.setLastError(id, reason)) && kind === 'channel' && nextDueAt !== undefined)
-      await store.outbox.enqueue({
-        kind: blockedNotice.name,
-        subject: id,
-        place: channelRef,
-        details: { reason },
-      });
+      await store.outbox.enqueue({ kind: blockedNotice.name, subject: id, place: channelRef, details });
   });
 
 /** Stops a schedule that has just lost its third post in a row, if the platform still refuses its channel. */

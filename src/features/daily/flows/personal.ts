@@ -3,30 +3,20 @@
 import { hash } from 'node:crypto';
 import { pick } from 'es-toolkit';
 import { getLearnerTimezone, getLocalDate } from '../../../bot/learner-days.ts';
-import type { Messenger } from '../../../chat/adapter.ts';
 import { isGuest } from '../../../chat/guest-sessions.ts';
-import {
-  type ChannelRef,
-  type ChatEvent,
-  type ChatUser,
-  getChatEventKey,
-  type Platform,
-} from '../../../chat/index.ts';
+import { getChatEventKey } from '../../../chat/index.ts';
 import { getWorkspaceScope, type Learner, parseWorkspaceScope } from '../../../infra/db/index.ts';
 import { datePreferences } from '../../../infra/db/preferences.ts';
 import { addDays } from '../../../lib/time/index.ts';
 import { ALL_DAYS_OF_WEEK } from '../../../lib/time/parse-and-format.ts';
 import type { DailySchedule, PersonalScheduleKind, ScheduleSettings } from '../rules/schedule.ts';
-import type { DailyStore } from '../services.ts';
+import type { DailyContext, DailyServices, DailyStore } from '../services.ts';
 import { computeNextDueTime } from '../views/due-time.ts';
 import { findOwnGroup, type GroupMember, hasPosts } from '../views/find-post.ts';
 import { buildGreetingBlock } from '../views/reminder.ts';
 
-interface PersonalScheduleServices {
+interface PersonalScheduleServices extends Pick<DailyServices, 'now' | 'messenger'> {
   readonly store: Pick<DailyStore, 'schedules' | 'seasons' | 'dailyPosts'>;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  messenger(platform: Platform): Messenger | undefined;
 }
 
 const KEPT_OPTIONS = [
@@ -65,8 +55,8 @@ export async function startPersonalSchedule(
 export async function beginSavingPersonalSchedule(
   kind: PersonalScheduleKind,
   { minuteOfDay, ...options }: PersonalScheduleOptions,
-  requester: { readonly learner: Learner; readonly user: ChatUser; readonly channelRef: ChannelRef },
-  { store, now, messenger, chatEvent }: PersonalScheduleServices & { readonly chatEvent: ChatEvent },
+  requester: GroupMember,
+  { store, now, messenger, chatEvent }: PersonalScheduleServices & Pick<DailyContext, 'chatEvent'>,
 ): Promise<() => Promise<DailySchedule | string>> {
   const { learner } = requester;
   const existing = await store.schedules.findByOwner(learner.id, kind);
@@ -126,22 +116,14 @@ export async function beginSavingPersonalSchedule(
 export async function movePersonalScheduleToZone(
   kind: PersonalScheduleKind,
   timezone: string,
-  context: PersonalScheduleServices & {
-    readonly learner: Learner;
-    readonly user: ChatUser;
-    readonly chatEvent: ChatEvent;
-  },
+  context: PersonalScheduleServices & Pick<DailyContext, 'learner' | 'user' | 'chatEvent'>,
 ): Promise<string | undefined> {
   const { store, learner, user } = context;
   const existing = await store.schedules.findByOwner(learner.id, kind);
   if (existing?.nextDueAt === undefined) return undefined;
   const recipient = { learner, user: existing.user ?? user, channelRef: existing.channelRef };
-  const result = await startPersonalSchedule(
-    kind,
-    { minuteOfDay: existing.minuteOfDay, timezone },
-    recipient,
-    context,
-  );
+  const options = { minuteOfDay: existing.minuteOfDay, timezone };
+  const result = await startPersonalSchedule(kind, options, recipient, context);
   return typeof result === 'string' ? result : undefined;
 }
 
@@ -163,14 +145,10 @@ export async function snoozeUntilTomorrow(
     const existing = await store.schedules.findByOwner(learner.id, kind);
     if (existing?.nextDueAt === undefined) continue;
     const tomorrow = addDays(getLocalDate(existing.timezone, now()));
-    const until =
+    const pausedUntil =
       existing.pausedUntil !== undefined && existing.pausedUntil > tomorrow ? existing.pausedUntil : tomorrow;
-    const updatedAt = now();
-    const nextDueAt = await computeNextDueTime(
-      { ...existing, pausedUntil: until, updatedAt },
-      { store, now },
-    );
-    await store.schedules.pause(existing.id, { until, updatedAt, nextDueAt });
+    const paused = { ...existing, pausedUntil, updatedAt: now() };
+    await store.schedules.pause(paused, await computeNextDueTime(paused, { store, now }));
   }
 }
 

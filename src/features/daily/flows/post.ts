@@ -19,6 +19,7 @@ import {
   getPostedPuzzle,
   isPostOpen,
   type NewDailyPost,
+  type PostClaim,
 } from '../rules/post.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
 import {
@@ -46,22 +47,16 @@ const BLOCKED_RETRY_DELAY_MS = 60 * MINUTE_MS;
 /** After this long, we stop checking whether an unconfirmed message was posted. */
 const MAX_POST_AGE_MS = 3 * 24 * 60 * MINUTE_MS;
 
-interface DailyPostDraft {
-  /** This is absent if nothing is due yet. */
-  readonly post?: NewDailyPost;
-  readonly nextDueAt: number | undefined;
-}
-
 /**
  * Returns the post to claim for a due schedule, and the following due time. It opens a personal question's practice
- * session. The post has no question if none matches the schedule's topic and levels.
+ * session. The post is absent if nothing is due yet, and has no question if none matches the schedule's topic and levels.
  * @param isEarly Starts today's post ahead of its time.
  */
 export async function startDailyPost(
   stored: DailySchedule,
   services: DailyPostingServices,
   isEarly = false,
-): Promise<DailyPostDraft> {
+): Promise<Partial<PostClaim>> {
   const schedule = await moveReminderToOwnerZone(stored, services);
   const now = services.now();
   const claimedDays = await getClaimedDays(schedule, services);
@@ -104,11 +99,8 @@ export async function startDailyPost(
     ...(schedule.kind === 'channel' && { closesAt }),
   };
   if (schedule.kind === 'channel' || schedule.owner === undefined) return { post, nextDueAt };
-  const item =
-    owner &&
-    (await services.learning.startDrill(owner, [instanceId], now, {
-      post: { at: now, isSeason: false },
-    }));
+  const filter = { post: { at: now, isSeason: false } };
+  const item = owner && (await services.learning.startDrill(owner, [instanceId], now, filter));
   return { post: item ? { ...post, session: item.sessionItem.session.id } : common, nextDueAt };
 }
 

@@ -2,7 +2,7 @@
 
 import { UserError } from '../../../bot/command.ts';
 import { getLearnerTimezone } from '../../../bot/learner-days.ts';
-import { footnote, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
+import { appendBlocks, footnote, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import type { Learner, LearnerRepository } from '../../../infra/db/index.ts';
 import { getLocalMinuteOfDay } from '../../../lib/time/index.ts';
 import type { DailyPost } from '../rules/post.ts';
@@ -23,7 +23,7 @@ export const createReminderTracker = (learners: LearnerRepository) => ({
   async takeUndeliveredNotice(reply: Reply, learner: Learner): Promise<Reply> {
     if (!dailyPreferences.of(learner).hasUndeliveredReminder) return reply;
     await learners.updatePreferences(learner.id, dailyPreferences.change({ hasUndeliveredReminder: null }));
-    return { ...reply, blocks: [...reply.blocks, UNDELIVERED_NOTICE] };
+    return appendBlocks(reply, [UNDELIVERED_NOTICE]);
   },
 });
 

@@ -1,6 +1,7 @@
 /** Creates a schedule, changes its settings, and pauses or resumes it on request. */
 
 import { getElementOrThrow } from '@quorum/util';
+import { omit } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
@@ -88,13 +89,8 @@ async function savePersonalSchedule(
 ): Promise<Reply> {
   const { learner, user } = context;
   const existing = await context.store.schedules.findByOwner(learner.id, 'personal');
-  const {
-    kind: _kind,
-    creator: _creator,
-    channelRef: _channelRef,
-    updatedAt: _updatedAt,
-    ...options
-  } = parseScheduleSettings(input, channelRef, existing, context, context.now());
+  const settings = parseScheduleSettings(input, channelRef, existing, context, context.now());
+  const options = omit(settings, ['kind', 'creator', 'channelRef', 'updatedAt']);
   const result = await startPersonalSchedule('personal', options, { learner, user, channelRef }, context);
   if (typeof result === 'string') throw new UserError(result);
   const isUsingDefaultZone =
@@ -124,13 +120,8 @@ export async function startSchedule(
 ): Promise<Reply> {
   const existing = await context.store.schedules.findByChannel(channelRef);
   if (existing && !isStopped(existing)) return editExistingSchedule(existing, interaction, context);
-  const settings = parseScheduleSettings(
-    { ...parseScheduleForm(interaction), until: '' },
-    channelRef,
-    existing,
-    context,
-    context.now(),
-  );
+  const input = { ...parseScheduleForm(interaction), until: '' };
+  const settings = parseScheduleSettings(input, channelRef, existing, context, context.now());
   await assertCanPost(channelRef, context);
   const schedule = await saveSchedule(settings, existing, context);
   // Discord doesn't report the organizer's time zone, so this saves asking for it again.
@@ -165,16 +156,14 @@ export async function setPause(
   const { store, now } = context;
   const schedule = await requireScheduleForChannel(channelArg, context);
   if (until === undefined && schedule.autoPausedAt !== undefined) return endAutomaticPause(schedule, context);
-  const date =
+  const pausedUntil =
     until === undefined ? undefined : parsePauseEndDate(until, getLocalDate(schedule.timezone, now()));
-  const { pausedUntil: _, ...rest } = schedule;
-  const updatedAt = now();
-  const changed: DailySchedule = { ...rest, ...(date !== undefined && { pausedUntil: date }), updatedAt };
+  const changed: DailySchedule = { ...schedule, pausedUntil, updatedAt: now() };
   const nextDueAt = await computeNextDueTime(changed, context);
   await store.transaction(async () => {
     // A pause with a date replaces an automatic one.
-    await store.schedules.endAutomaticPause(schedule.id, updatedAt, nextDueAt);
-    await store.schedules.pause(schedule.id, { until: date, updatedAt, nextDueAt });
+    await store.schedules.endAutomaticPause(schedule.id, changed.updatedAt, nextDueAt);
+    await store.schedules.pause(changed, nextDueAt);
   });
   return buildPauseReply(changed, nextDueAt);
 }

@@ -30,6 +30,12 @@ export interface NewDailyPost {
   readonly leaseExpiresAt: number;
 }
 
+/** A post to claim, and when its schedule is due after it. */
+export interface PostClaim {
+  readonly post: NewDailyPost;
+  readonly nextDueAt?: number;
+}
+
 /**
  * One scheduled post. It is claimed and then either posted or dropped. A channel's post is
  * revealed when it closes.

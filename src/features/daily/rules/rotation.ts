@@ -1,6 +1,7 @@
 /** Decides whose turn it is among questions or puzzles. */
 
 import { createRandomStream } from '@quorum/sim';
+import { sortBy } from 'es-toolkit';
 import type { QuestionUsage } from './schedule.ts';
 
 export interface QuestionCandidate {
@@ -23,24 +24,11 @@ export function rankQuestionsLeastUsedFirst<C extends QuestionCandidate>(
 ): readonly C[] {
   const usageById = new Map(uses.map((usage) => [usage.question, usage]));
   const random = createRandomStream(0, seed);
-  return candidates
-    .map((candidate) => {
-      const usage = usageById.get(candidate.id);
-      const levelDistance = targetLevel === undefined ? 0 : Math.abs(candidate.level - targetLevel);
-      const weight = getWeight?.(candidate);
-      return {
-        candidate,
-        count: usage?.count ?? 0,
-        levelDistance,
-        lastUsedOn: usage?.lastUsedOn ?? '',
-        tieBreaker: weight ? -weight * random() : random(),
-      };
-    })
-    .sort(
-      (a, b) =>
-        a.count - b.count ||
-        a.levelDistance - b.levelDistance ||
-        (a.lastUsedOn < b.lastUsedOn ? -1 : a.lastUsedOn > b.lastUsedOn ? 1 : a.tieBreaker - b.tieBreaker),
-    )
-    .map(({ candidate }) => candidate);
+  const entries = candidates.map((candidate) => {
+    const { count = 0, lastUsedOn = '' } = usageById.get(candidate.id) ?? {};
+    const levelDistance = targetLevel === undefined ? 0 : Math.abs(candidate.level - targetLevel);
+    const weight = getWeight?.(candidate);
+    return { candidate, count, levelDistance, lastUsedOn, draw: weight ? -weight * random() : random() };
+  });
+  return sortBy(entries, ['count', 'levelDistance', 'lastUsedOn', 'draw']).map(({ candidate }) => candidate);
 }

@@ -1,9 +1,9 @@
 /** A schedule's record. A `day` is a local date such as `2026-11-22`, and times are epoch milliseconds. */
 
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
-import type { DailyContent, DailyQuestionOrReminderKind } from '../../season/index.ts';
+import type { DailyContent, DailyQuestionOrReminderKind, PostingDays } from '../../season/index.ts';
 
-export interface ScheduleSettings {
+export interface ScheduleSettings extends PostingDays {
   readonly kind: DailyQuestionOrReminderKind;
   readonly channelRef: ChannelRef;
   /**
@@ -18,12 +18,6 @@ export interface ScheduleSettings {
   readonly minuteOfDay: number;
   /** An IANA time zone name. */
   readonly timezone: string;
-  /** ISO weekdays, from 1 (Monday) to 7 (Sunday). */
-  readonly weekdays: readonly number[];
-  /** Dates to skip, such as `2026-12-25`, or `12-25` for every year. */
-  readonly holidays: readonly string[];
-  /** The first date after a pause on which posting resumes. */
-  readonly pausedUntil?: string;
   /** What a channel gets. The default is questions. */
   readonly content?: DailyContent;
   readonly topic?: string;
@@ -53,6 +47,8 @@ export interface DailySchedule extends ScheduleSettings {
   readonly autoPausedAt?: number;
   readonly restartedAt?: number;
 }
+
+export type DueTime = Pick<DailySchedule, 'id' | 'nextDueAt'>;
 
 export interface QuestionUsage {
   readonly question: string;

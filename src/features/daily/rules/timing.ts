@@ -1,15 +1,12 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
-import { getUnitSeconds, MINUTE_MS } from '@quorum/util';
+import { getUnitSeconds, MINUTE_MS, WEEK_MS } from '@quorum/util';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { addDays, getIsoWeekday, localTimeToEpochMs } from '../../../lib/time/index.ts';
-import { isScheduledOn } from '../../season/index.ts';
+import { isScheduledOn, type PostingDays } from '../../season/index.ts';
 import type { ScheduleSettings } from './schedule.ts';
 
-export type ScheduleTiming = Pick<
-  ScheduleSettings,
-  'minuteOfDay' | 'timezone' | 'weekdays' | 'holidays' | 'pausedUntil' | 'updatedAt'
->;
+export type ScheduleTiming = PostingDays & Pick<ScheduleSettings, 'minuteOfDay' | 'timezone' | 'updatedAt'>;
 
 export interface ScheduleOccurrence {
   /** The local date. */
@@ -56,19 +53,13 @@ export function isTooLateToPostOccurrence(
   return getLocalDate(timing.timezone, now) > day && now > at + MIDNIGHT_GRACE_MS;
 }
 
-const MAX_OPEN_MS = 7 * 24 * 60 * MINUTE_MS;
-
 /** A question closes at the next post or after the configured time, and after a week at the latest. */
 export function computePostClosingTime(
   postedAt: number,
-  closeAfterMinutes: number | undefined,
-  next: number | undefined,
+  closeAfterMinutes = Infinity,
+  next = Infinity,
 ): number {
-  return Math.min(
-    postedAt + MAX_OPEN_MS,
-    next ?? Number.POSITIVE_INFINITY,
-    closeAfterMinutes === undefined ? Number.POSITIVE_INFINITY : postedAt + closeAfterMinutes * MINUTE_MS,
-  );
+  return Math.min(postedAt + WEEK_MS, next, postedAt + closeAfterMinutes * MINUTE_MS);
 }
 
 /**

@@ -32,6 +32,7 @@ import {
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import type { DailyAnswer } from '../rules/post.ts';
 import type { AnswerSplit } from '../rules/split.ts';
+import { matchWorkspace } from './schedules.ts';
 import { markPostsStale } from './stale-messages.ts';
 import { dailyAnswerTables, dailyPostTables } from './tables.ts';
 
@@ -166,7 +167,7 @@ export function createDailyAnswerRepository(database: Database) {
         async (db) => (await fetchFirstRowOrThrow(selectPlayerCount(db, { schedule, day, limit }))).total,
       ),
     /** Returns the posts of a puzzle that the learner entered or that are in the workspace, oldest first. */
-    async listPuzzlePosts(puzzle: string, learner: number, { platform, workspaceId }: WorkspaceIdentity) {
+    async listPuzzlePosts(puzzle: string, learner: number, workspace: WorkspaceIdentity) {
       const rows = await database.read((db) =>
         db
           .select({
@@ -187,10 +188,7 @@ export function createDailyAnswerRepository(database: Database) {
             and(
               eq(dailyPosts.puzzle, puzzle),
               isNotNull(dailyPosts.messageId),
-              or(
-                isNotNull(dailyAnswers.learner),
-                and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId)),
-              ),
+              or(isNotNull(dailyAnswers.learner), matchWorkspace(database, workspace)),
             ),
           )
           .orderBy(dailyPosts.id),

@@ -36,10 +36,10 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { recordSeasonPost } from '../../season/store/seasons.ts';
-import type { DailyPost, NewDailyPost } from '../rules/post.ts';
+import type { DailyPost, PostClaim } from '../rules/post.ts';
 import type { QuestionUsage } from '../rules/schedule.ts';
 import { chooseThreadAnswers } from './discussions.ts';
-import { setScheduleDueTimes } from './schedules.ts';
+import { matchWorkspace, setScheduleDueTimes } from './schedules.ts';
 import { markPostsStale } from './stale-messages.ts';
 import { dailyPostTables } from './tables.ts';
 
@@ -206,11 +206,8 @@ export function createDailyPostRepository(database: Database) {
           .set({ revealedAt: now })
           .where(and(inArray(dailyPosts.id, ids), isNull(dailyPosts.revealedAt)))
           .returning({ id: dailyPosts.id });
-        if (closed.length > 0)
-          await chooseThreadAnswers(
-            tx,
-            closed.map(({ id }) => id),
-          );
+        const closedIds = closed.map(({ id }) => id);
+        if (closedIds.length > 0) await chooseThreadAnswers(tx, closedIds);
         return markPostsStale(tx, inArray(dailyPosts.id, ids));
       });
     },
@@ -220,9 +217,7 @@ export function createDailyPostRepository(database: Database) {
      * Claims posts and updates their schedules' due times in one transaction. Each schedule and local date can
      * be claimed only once, so the result contains only the new claims.
      */
-    async claim(
-      claims: readonly { readonly post: NewDailyPost; readonly nextDueAt: number | undefined }[],
-    ): Promise<readonly DailyPost[]> {
+    async claim(claims: readonly PostClaim[]): Promise<readonly DailyPost[]> {
       if (claims.length === 0) return [];
       return database.transaction(async (tx) => {
         await setScheduleDueTimes(
@@ -280,7 +275,7 @@ export function createDailyPostRepository(database: Database) {
       return row?.total ?? 0;
     },
     /** Returns how often the channels of a workspace have had each puzzle. */
-    listPuzzleUsage: ({ platform, workspaceId }: WorkspaceIdentity): Promise<readonly QuestionUsage[]> =>
+    listPuzzleUsage: (workspace: WorkspaceIdentity): Promise<readonly QuestionUsage[]> =>
       database.read((db) =>
         db
           .select({
@@ -292,8 +287,7 @@ export function createDailyPostRepository(database: Database) {
           .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
           .where(
             and(
-              eq(schedules.platform, platform),
-              eq(schedules.workspaceId, workspaceId),
+              matchWorkspace(database, workspace),
               isNotNull(dailyPosts.puzzle),
               isNull(dailyPosts.dropReason),
             ),
@@ -319,7 +313,7 @@ export function createDailyPostRepository(database: Database) {
       );
     },
     /** Returns a workspace's open posts with their channels, newest first. */
-    async listOpen({ platform, workspaceId }: WorkspaceIdentity, now: number, limit: number) {
+    async listOpen(workspace: WorkspaceIdentity, now: number, limit: number) {
       const rows = await database.read((db) =>
         db
           .select({ post: dailyPosts, channelRef: schedules.channelRef })
@@ -327,8 +321,7 @@ export function createDailyPostRepository(database: Database) {
           .innerJoin(dailyPosts, eq(dailyPosts.schedule, schedules.id))
           .where(
             and(
-              eq(schedules.platform, platform),
-              eq(schedules.workspaceId, workspaceId),
+              matchWorkspace(database, workspace),
               eq(schedules.kind, 'channel'),
               isPosted,
               gt(dailyPosts.closesAt, now),

@@ -5,13 +5,7 @@ import type { PublishRefusal } from '../../../bot/publishing.ts';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import { outboxTables } from '../../../infra/db/repositories/outbox.ts';
 import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
-import {
-  type Database,
-  fetchFirstRow,
-  fetchFirstRowOrThrow,
-  hasRows,
-  type Transaction,
-} from '../../../infra/db/sql/index.ts';
+import { type Database, fetchFirstRow, hasRows, type Transaction } from '../../../infra/db/sql/index.ts';
 import { markDiscussionsStale, THREAD_ANSWER } from './stale-messages.ts';
 import { dailyPostTables, discussionTables } from './tables.ts';
 
@@ -192,19 +186,16 @@ export function createDiscussionRepository(database: Database) {
       return rows.map(({ id }) => id);
     },
 
-    countShared: (postId: number): Promise<number> =>
-      database.read(
-        async (db) =>
-          (
-            await fetchFirstRowOrThrow(
-              db
-                .select({ total: count() })
-                .from(answers)
-                .innerJoin(learners, IS_SHARED_BY)
-                .where(eq(answers.postId, postId)),
-            )
-          ).total,
-      ),
+    async countShared(postId: number): Promise<number> {
+      const [row] = await database.read((db) =>
+        db
+          .select({ total: count() })
+          .from(answers)
+          .innerJoin(learners, IS_SHARED_BY)
+          .where(eq(answers.postId, postId)),
+      );
+      return row?.total ?? 0;
+    },
 
     /** Lists the members whose answers to a schedule's posts are shared or were removed, starting with the latest post's. */
     listAuthors: (schedule: number, scope: string) =>

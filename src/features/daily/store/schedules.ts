@@ -5,6 +5,7 @@
 
 import { HOUR_MS } from '@quorum/util';
 import { and, eq, isNotNull, lte, or, type SQL, sql } from 'drizzle-orm';
+import { omit } from 'es-toolkit';
 import type { ChannelRef, ChatUser, Platform } from '../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
@@ -27,7 +28,13 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import type { SeasonChoice } from '../../season/index.ts';
 import { type DailyContent, scheduleTables } from '../../season/store/schedule-tables.ts';
-import type { DailySchedule, QuestionUsage, ScheduleSettings } from '../rules/schedule.ts';
+import type {
+  DailySchedule,
+  DueTime,
+  PersonalScheduleKind,
+  QuestionUsage,
+  ScheduleSettings,
+} from '../rules/schedule.ts';
 import { dailyPostTables } from './tables.ts';
 
 type ScheduleRow = RowOf<typeof scheduleTables, 'schedules'>;
@@ -46,13 +53,16 @@ const updateNextTimes = prepareBatchQuery((db) => {
 });
 
 /** Sets when each schedule is due next. If one is listed twice, its last entry wins. */
-export async function setScheduleDueTimes(
-  tx: Transaction,
-  changes: Parameters<ScheduleRepository['updateDueTimes']>[0],
-): Promise<void> {
+export async function setScheduleDueTimes(tx: Transaction, changes: readonly DueTime[]): Promise<void> {
   const changesById = new Map(changes.map((change) => [change.id, change]));
   await lockRows(tx, scheduleTables(tx).schedules.id, [...changesById.keys()]);
   await updateNextTimes(tx, [...changesById.values()]);
+}
+
+/** Matches the schedules of a workspace, including the personal ones. */
+export function matchWorkspace(database: Database, { platform, workspaceId }: WorkspaceIdentity) {
+  const { schedules } = scheduleTables(database);
+  return and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId));
 }
 
 const matchLatestPost = (id: number) =>
@@ -67,8 +77,6 @@ export function createScheduleRepository(database: Database) {
   const isRunning = isNotNull(schedules.nextDueAt);
   const isRunningOrAutoPaused = or(isRunning, isNotNull(schedules.autoPausedAt));
   const isForChannel = eq(schedules.kind, 'channel');
-  const isInWorkspace = ({ platform, workspaceId }: WorkspaceIdentity) =>
-    and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId));
 
   const selectById = prepareQuery((db) => db.select().from(schedules).where(equalsPlaceholder(schedules.id)));
   const selectByTarget = prepareQuery((db) =>
@@ -114,6 +122,10 @@ export function createScheduleRepository(database: Database) {
     (await database.read(query)).map(toSchedule);
   const findByTarget = (targetKey: string) =>
     fetchFirstRow(readSchedules((db) => selectByTarget(db, { targetKey })));
+
+  async function update(id: number, changes: Partial<ScheduleRow>): Promise<void> {
+    await database.write((db) => db.update(schedules).set(changes).where(eq(schedules.id, id)));
+  }
 
   /** Stops the matching schedules, and returns how many there were. */
   const stopWhere = (condition: SQL | undefined, daysOffEndAt: number, changes: Partial<ScheduleRow>) =>
@@ -192,7 +204,7 @@ export function createScheduleRepository(database: Database) {
       fetchFirstRow(readSchedules((db) => selectById(db, { id }))),
     findByChannel: (channelRef: ChannelRef): Promise<DailySchedule | undefined> =>
       findByTarget(toTarget({ kind: 'channel', channelRef })),
-    findByOwner: (owner: number, kind: 'personal' | 'reminder'): Promise<DailySchedule | undefined> =>
+    findByOwner: (owner: number, kind: PersonalScheduleKind): Promise<DailySchedule | undefined> =>
       findByTarget(`${kind} ${owner}`),
     /** Returns a workspace's channel schedules, except for stopped ones. */
     listByWorkspace: (platform: Platform, workspaceId: string): Promise<readonly DailySchedule[]> =>
@@ -206,9 +218,7 @@ export function createScheduleRepository(database: Database) {
     /**
      * Sets due times in one transaction. `undefined` stops a schedule, and a stopped schedule stays stopped.
      */
-    async updateDueTimes(
-      changes: readonly { readonly id: number; readonly nextDueAt: number | undefined }[],
-    ): Promise<void> {
+    async updateDueTimes(changes: readonly DueTime[]): Promise<void> {
       if (changes.length > 0) await database.transaction((tx) => setScheduleDueTimes(tx, changes));
     },
     /** Returns the channel schedules that are active or suspended. */
@@ -234,7 +244,7 @@ export function createScheduleRepository(database: Database) {
      * Suspends all active schedules in a workspace, including personal ones, and returns how many there were.
      */
     suspend: (workspace: WorkspaceIdentity, now: number): Promise<number> =>
-      stopWhere(and(isInWorkspace(workspace), isRunning), now, { suspendedAt: now }),
+      stopWhere(and(matchWorkspace(database, workspace), isRunning), now, { suspendedAt: now }),
     /** Stops a schedule until it is saved with a due time again. From `daysOffEndAt`, its days off protect no streak. */
     async stop(id: number, daysOffEndAt: number): Promise<void> {
       await stopWhere(eq(schedules.id, id), daysOffEndAt, { autoPausedAt: null, suspendedAt: null });
@@ -267,45 +277,19 @@ export function createScheduleRepository(database: Database) {
         db
           .update(schedules)
           .set({ nextDueAt: now, updatedAt: now, suspendedAt: null, lastError: null })
-          .where(and(isInWorkspace(workspace), isNotNull(schedules.suspendedAt)))
+          .where(and(matchWorkspace(database, workspace), isNotNull(schedules.suspendedAt)))
           .returning(),
       );
       return rows.map(toSchedule);
     },
-    /**
-     * Pauses a schedule until the date `until`, or ends the pause if it is `undefined`. Posts due before
-     * `updatedAt` are not made up.
-     */
-    async pause(
-      id: number,
-      {
-        until,
-        updatedAt,
-        nextDueAt,
-      }: {
-        readonly until: string | undefined;
-        readonly updatedAt: number;
-        readonly nextDueAt: number | undefined;
-      },
-    ): Promise<void> {
-      await database.write((db) =>
-        db
-          .update(schedules)
-          .set({ pausedUntil: until ?? null, updatedAt, nextDueAt: nextDueAt ?? null })
-          .where(eq(schedules.id, id)),
-      );
-    },
-    async setContent(id: number, content: DailyContent): Promise<void> {
-      await database.write((db) => db.update(schedules).set({ content }).where(eq(schedules.id, id)));
-    },
-    async setSeasonChoice(id: number, choice: SeasonChoice | undefined): Promise<void> {
-      const seasonChoice = choice ?? null;
-      await database.write((db) => db.update(schedules).set({ seasonChoice }).where(eq(schedules.id, id)));
-    },
+    /** Saves a schedule's `pausedUntil`, which ends its pause if absent. Posts due before `updatedAt` are not made up. */
+    pause: ({ id, pausedUntil, updatedAt }: DailySchedule, nextDueAt: number | undefined): Promise<void> =>
+      update(id, { pausedUntil: pausedUntil ?? null, updatedAt, nextDueAt: nextDueAt ?? null }),
+    setContent: (id: number, content: DailyContent): Promise<void> => update(id, { content }),
+    setSeasonChoice: (id: number, choice: SeasonChoice | undefined): Promise<void> =>
+      update(id, { seasonChoice: choice ?? null }),
     /** Changes the time zone but not the due time, which the caller has to update. */
-    async setTimezone(id: number, timezone: string): Promise<void> {
-      await database.write((db) => db.update(schedules).set({ timezone }).where(eq(schedules.id, id)));
-    },
+    setTimezone: (id: number, timezone: string): Promise<void> => update(id, { timezone }),
     /** Sets or clears the reason why posting failed. Returns false if it is unchanged. */
     setLastError(id: number, reason: string | undefined): Promise<boolean> {
       const lastError = reason ?? null;
@@ -345,9 +329,5 @@ function toTarget({
   return [platform, workspaceId, channel, ...(thread === undefined ? [] : [thread])].join(' ');
 }
 
-const toSchedule = ({
-  targetKey: _targetKey,
-  platform: _platform,
-  workspaceId: _workspaceId,
-  ...row
-}: ScheduleRow): DailySchedule => omitNulls(row);
+const toSchedule = (row: ScheduleRow): DailySchedule =>
+  omitNulls(omit(row, ['targetKey', 'platform', 'workspaceId']));

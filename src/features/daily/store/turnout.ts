@@ -7,6 +7,7 @@ import { parseWorkspaceScope } from '../../../infra/db/scope.ts';
 import { type Database, fetchFirstRowOrThrow } from '../../../infra/db/sql/index.ts';
 import type { Board, PostTurnout } from '../../leaderboard/store/leaderboards.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
+import { matchWorkspace } from './schedules.ts';
 import { dailyAnswerTables, dailyPostTables, discussionTables } from './tables.ts';
 
 export function createPostTurnout(database: Database): PostTurnout {
@@ -24,10 +25,8 @@ export function createPostTurnout(database: Database): PostTurnout {
   const isPostsSchedule = eq(schedules.id, dailyPosts.schedule);
 
   function isPostOnBoard({ scope, from = 0, to = Number.MAX_SAFE_INTEGER }: Omit<Board, 'channel'>) {
-    const { platform, workspaceId } = parseWorkspaceScope(scope);
     return and(
-      eq(schedules.platform, platform),
-      eq(schedules.workspaceId, workspaceId),
+      matchWorkspace(database, parseWorkspaceScope(scope)),
       eq(schedules.kind, 'channel'),
       isNotNull(dailyPosts.messageId),
       gte(dailyPosts.at, from),

@@ -42,9 +42,7 @@ export async function findUnplayedPost(
 ): Promise<DailyPost | undefined> {
   const { store, learner, now } = context;
   const open = await store.dailyPosts.listOpen(workspace, now(), MAX_CHECKED_CHANNELS);
-  for (const { post, channelRef } of open.toSorted(
-    (a, b) => Number(!a.post.season) - Number(!b.post.season),
-  )) {
+  for (const { post, channelRef } of sortBy(open, [({ post }) => !post.season])) {
     if (await store.dailyPosts.findAnswer(post.id, learner.id)) return undefined;
     if (await canReadChannel(channelRef, context).catch(() => false)) return post;
   }
@@ -61,12 +59,8 @@ export async function assertNotOpenAgain(
   const { store, learner, now } = context;
   const workspace = (await store.schedules.get(schedule))?.channelRef ?? context.channelRef;
   for (const { post, channelRef } of await store.dailyPosts.listOpen(workspace, now(), MAX_OPEN_POSTS)) {
-    if (
-      post.id === id ||
-      post.question !== question ||
-      (await store.dailyPosts.findAnswer(post.id, learner.id))
-    )
-      continue;
+    if (post.id === id || post.question !== question) continue;
+    if (await store.dailyPosts.findAnswer(post.id, learner.id)) continue;
     if (isRequestFromChannel(channelRef, context) || (await canReadChannel(channelRef, context)))
       throw new UserError(
         `This is today’s question in ${formatChannelTag(channelRef.channel)}. Play it there first.`,

@@ -15,10 +15,6 @@ import type { DailySchedule } from '../rules/schedule.ts';
 import { getQuestionLevelForDay } from '../rules/timing.ts';
 import type { DailyViewServices, DailyViewStore } from '../services.ts';
 
-/** Decides whether the day's question is generated from a new simulation run. */
-const shouldUseGeneratedQuestion = (generatedPercent: number, seed: string): boolean =>
-  createRandomStream(1, seed)() * 100 < generatedPercent;
-
 /** A written answer gets no verdict from code, so a channel is asked for one only if it has fewer other questions than this. */
 const MIN_GRADABLE_QUESTIONS = 14;
 
@@ -69,18 +65,12 @@ export async function pickQuestion(
     const next = minBy(open, (one) => uses.get(one.id)?.count ?? 0);
     if (next) return { instanceId: next.id, question: next };
   }
+  const usage = [...uses.values()];
   const rankCandidates = <C extends QuestionCandidate>(
     candidates: readonly C[],
     orderSeed: string,
     getWeight: (candidate: C) => number | undefined,
-  ) =>
-    rankQuestionsLeastUsedFirst(
-      candidates.filter(isEligible),
-      [...uses.values()],
-      targetLevel,
-      orderSeed,
-      getWeight,
-    );
+  ) => rankQuestionsLeastUsedFirst(candidates.filter(isEligible), usage, targetLevel, orderSeed, getWeight);
   const weights = await loadInterviewWeights();
   const questions = rankCandidates(learning.bank.filter({ topic }), seed, (question) =>
     weights.questions.get(question.id),
@@ -102,7 +92,8 @@ export async function pickQuestion(
     }
     return undefined;
   };
-  const generated = shouldUseGeneratedQuestion(generatedPercent, seed) ? await generateQuestion() : undefined;
+  const isGeneratedDay = createRandomStream(1, seed)() * 100 < generatedPercent;
+  const generated = isGeneratedDay ? await generateQuestion() : undefined;
   if (generated) return generated;
   const gradable = questions.filter((one) => !getQuestionKindHandler(one).manualGrading);
   const ranked = owner === undefined && gradable.length >= MIN_GRADABLE_QUESTIONS ? gradable : questions;
@@ -113,11 +104,8 @@ export async function pickQuestion(
     ranked.find(
       (one) => !uses.has(one.id) && one.level === (targetLevel ?? one.level) && isPair(one.id) !== wasPair,
     ) ?? ranked[0];
-  return question
-    ? { instanceId: question.id, question }
-    : generatedPercent > 0
-      ? generateQuestion()
-      : undefined;
+  if (question) return { instanceId: question.id, question };
+  return generatedPercent > 0 ? generateQuestion() : undefined;
 }
 
 /**

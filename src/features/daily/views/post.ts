@@ -10,13 +10,14 @@ import { type DailyPost, getPostedPuzzle } from '../rules/post.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
 import type { DailyViewServices } from '../services.ts';
 import { findReadablePost, getPostedQuestion, type MemberViewContext } from './find-post.ts';
-import { buildClosedPuzzleBlocks, buildOpenPuzzleBlocks } from './puzzle.ts';
+import { buildPuzzleBlocks } from './puzzle.ts';
 import {
   buildClosedQuestionBlocks,
   buildOpenQuestionBlocks,
   buildOwnAnswerButton,
   buildSolutionButton,
   buildWithdrawnPostBlocks,
+  type PostFrame,
 } from './question.ts';
 
 type PostViewServices = Pick<DailyViewServices, 'store' | 'learning' | 'workers' | 'scenarios'>;
@@ -44,6 +45,7 @@ export async function buildOpenPost(post: DailyPost, services: PostViewServices)
   // Members expect a question to stay open until the next one.
   const isClosingEarly = closesAt < (schedule?.nextDueAt ?? Number.POSITIVE_INFINITY);
   const frame = {
+    isOpen: true,
     status: compact([
       'Play privately',
       ...turnout,
@@ -54,16 +56,14 @@ export async function buildOpenPost(post: DailyPost, services: PostViewServices)
       buildUnitButton(post),
     ]),
   };
-  const puzzle = getPostedPuzzle(post);
-  if (puzzle) return buildOpenPuzzleBlocks(post, puzzle, frame);
-  const question = await getPostedQuestion(post, services.learning);
-  return question ? buildOpenQuestionBlocks(post, question, frame, services) : buildWithdrawnPostBlocks(post);
+  return buildFramedPost(post, frame, services);
 }
 
 export async function buildClosedPost(post: DailyPost, services: PostViewServices): Promise<MessageBlock[]> {
   // Not every post gets a thread, so this button doesn't depend on one.
   const hasAnswers = (await services.store.discussions.countShared(post.id)) > 0;
   const frame = {
+    isOpen: false,
     status: ['Closed', ...(await describeTurnout(post, services))].join(' · '),
     otherButtons: compact([
       buildSolutionButton(post),
@@ -71,12 +71,20 @@ export async function buildClosedPost(post: DailyPost, services: PostViewService
       buildUnitButton(post),
     ]),
   };
+  return buildFramedPost(post, frame, services);
+}
+
+async function buildFramedPost(
+  post: DailyPost,
+  frame: PostFrame,
+  services: PostViewServices,
+): Promise<MessageBlock[]> {
   const puzzle = getPostedPuzzle(post);
-  if (puzzle) return buildClosedPuzzleBlocks(post, puzzle, frame);
+  if (puzzle) return buildPuzzleBlocks(post, puzzle, frame);
   const question = await getPostedQuestion(post, services.learning);
-  return question
-    ? buildClosedQuestionBlocks(post, question, frame, services)
-    : buildWithdrawnPostBlocks(post);
+  if (!question) return buildWithdrawnPostBlocks(post);
+  const buildBlocks = frame.isOpen ? buildOpenQuestionBlocks : buildClosedQuestionBlocks;
+  return buildBlocks(post, question, frame, services);
 }
 
 /**

@@ -4,39 +4,28 @@
 
 import { describeOutcome, type Puzzle } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun, requireDefined } from '@quorum/util';
-import { type Button, buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
+import { buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import type { JobRunner } from '../../../infra/workers/job.ts';
 import { shortestAttackJob } from '../../puzzles/index.ts';
 import { dailyActions } from '../actions.ts';
 import type { DailyPost } from '../rules/post.ts';
 import type { PostFrame } from './question.ts';
 
-const formatStory = ({ title, level, story }: Puzzle): string => `**${title}** · ${level} puzzle\n${story}`;
-
-const buildPlayButton = ({ id }: DailyPost, label: string): Button => ({
-  action: dailyActions.play.id({ postId: id }),
-  label,
-  style: 'primary',
-});
-
-export const buildOpenPuzzleBlocks = (
-  post: DailyPost,
-  puzzle: Puzzle,
-  { status, otherButtons }: PostFrame,
+export const buildPuzzleBlocks = (
+  { id }: DailyPost,
+  { title, level, story }: Puzzle,
+  { isOpen, status, otherButtons }: PostFrame,
 ): MessageBlock[] => [
-  text(`${formatStory(puzzle)} Can you break this design?`),
+  text(`**${title}** · ${level} puzzle\n${story}${isOpen ? ' Can you break this design?' : ''}`),
   footnote(status),
-  buttons(buildPlayButton(post, 'Play'), ...otherButtons),
-];
-
-export const buildClosedPuzzleBlocks = (
-  post: DailyPost,
-  puzzle: Puzzle,
-  { status, otherButtons }: PostFrame,
-): MessageBlock[] => [
-  text(formatStory(puzzle)),
-  footnote(status),
-  buttons(buildPlayButton(post, 'Play for practice'), ...otherButtons),
+  buttons(
+    {
+      action: dailyActions.play.id({ postId: id }),
+      label: isOpen ? 'Play' : 'Play for practice',
+      style: 'primary',
+    },
+    ...otherButtons,
+  ),
 ];
 
 export async function buildPuzzleSolutionBlocks(

@@ -42,6 +42,7 @@ export const buildSolutionButton = ({ id }: DailyPost): Button => ({
 
 /** What a post shows besides its question or puzzle. */
 export interface PostFrame {
+  readonly isOpen: boolean;
   /** A line such as `Play privately · 4 played`. */
   readonly status: string;
   /** The buttons that aren't answers. There are at most two. */

@@ -5,6 +5,7 @@
  */
 
 import { formatApproximateDuration, formatCountWithNoun, MINUTE_MS } from '@quorum/util';
+import { compact } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import {
@@ -35,7 +36,7 @@ import { buildOpenPost } from './post.ts';
 /** A day of full-time study has to fit in one Discord message. */
 const MAX_LISTED_TASKS = 10;
 
-const buildOptOutButtons = (kind: 'personal' | 'reminder'): Button[] => [
+const buildOptOutButtons = (kind: PersonalScheduleKind): Button[] => [
   { action: dailyActions.later.id(), label: 'Not today' },
   { action: dailyActions.quiet.id({ kind }), label: 'Unsubscribe' },
 ];
@@ -100,21 +101,20 @@ async function describeOpenWork(
   if (plan) {
     const { tasks, daysLeft } = plan;
     const [first] = tasks;
+    if (!first) return undefined;
     const lines = [
       `**Today’s plan: ${formatCountWithNoun(daysLeft, 'day')} until your interview**`,
       ...tasks.slice(0, MAX_LISTED_TASKS).map(({ description }) => `- ${description}`),
       ...(tasks.length > MAX_LISTED_TASKS ? [`- ${tasks.length - MAX_LISTED_TASKS} more in \`/plan\``] : []),
     ];
-    return (
-      first && {
-        summary: lines.join('\n'),
-        start: { action: first.actionId, label: fitButtonLabel(first.title, 'Start the next task') },
-        aside: {
-          sentence: `Today’s plan has ${formatCountWithNoun(tasks.length, 'task')} left.`,
-          button: { action: crossFeatureActions.plan.today.id(), label: 'Today’s plan' },
-        },
-      }
-    );
+    return {
+      summary: lines.join('\n'),
+      start: { action: first.actionId, label: fitButtonLabel(first.title, 'Start the next task') },
+      aside: {
+        sentence: `Today’s plan has ${formatCountWithNoun(tasks.length, 'task')} left.`,
+        button: { action: crossFeatureActions.plan.today.id(), label: 'Today’s plan' },
+      },
+    };
   }
   const { dueToday, dueTodayCount } = await learning.getReviewLoad(learner, now());
   if (dueTodayCount === 0) return undefined;
@@ -178,16 +178,13 @@ export const buildGreetingBlock = (
 ): MessageBlock =>
   text(`I’ll send your ${KIND_LABELS[kind]} here at ${formatTimeOfDay(minuteOfDay)} (${timezone}).`);
 
-export const buildSnoozedBlocks = (dueCount: number) => [
-  text('OK, skipping today.'),
-  ...(dueCount > 0
-    ? [
-        footnote(
-          `${dueCount === 1 ? 'Your review' : `Your ${dueCount} reviews`} will still be there tomorrow.`,
-        ),
-      ]
-    : []),
-];
+export function buildSnoozedBlocks(dueCount: number): MessageBlock[] {
+  const reviews = dueCount === 1 ? 'Your review' : `Your ${dueCount} reviews`;
+  return compact([
+    text('OK, skipping today.'),
+    dueCount > 0 && footnote(`${reviews} will still be there tomorrow.`),
+  ]);
+}
 
 export const buildScheduleStoppedBlocks = (kind: PersonalScheduleKind) => [
   text(kind === 'reminder' ? 'Reminders are turned off.' : 'Your personal daily question is turned off.'),

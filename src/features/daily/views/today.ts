@@ -141,11 +141,6 @@ export async function buildEarlyPostReply(
   if (outcome === 'posted')
     return privateReply(text(`${subject} has been posted. The next one will follow the regular schedule.`));
   const reason = (await store.schedules.get(schedule.id))?.lastError;
-  return privateReply(
-    text(
-      reason
-        ? `I couldn’t post it. ${reason} I’ll keep trying until the end of the day.`
-        : `${subject} is on its way.`,
-    ),
-  );
+  if (!reason) return privateReply(text(`${subject} is on its way.`));
+  return privateReply(text(`I couldn’t post it. ${reason} I’ll keep trying until the end of the day.`));
 }

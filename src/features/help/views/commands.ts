@@ -53,20 +53,16 @@ const getDisplayRank = ({ name }: Command<never>): number =>
 export function buildCommandHelp(name: string, { commands, channelRef }: HelpViewContext): Reply {
   const requested = commands.find((c) => c.name === name.replace(/^\//, '').toLowerCase());
   if (requested === undefined) {
-    const suggestion = findClosestMatch(
-      name,
-      commands.map((c) => c.name),
-    );
+    const names = commands.map((c) => c.name);
+    const suggestion = findClosestMatch(name, names);
     throw new UserError(
-      `Unknown command \`${name.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available commands: ${commands.map((c) => c.name).join(', ')}.`,
+      `Unknown command \`${name.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available commands: ${names.join(', ')}.`,
     );
   }
-  return {
-    blocks: [
-      heading(PLATFORM_TRAITS[channelRef.platform].formatCommand(`/${requested.name}`)),
-      text(formatCommandHelp(requested)),
-    ],
-  };
+  return reply(
+    heading(PLATFORM_TRAITS[channelRef.platform].formatCommand(`/${requested.name}`)),
+    text(formatCommandHelp(requested)),
+  );
 }
 
 /** Writes one paragraph per command or subcommand, with its usage, summary, permissions and options. */
@@ -89,9 +85,7 @@ function formatCommandHelp(definition: Command<never>): string {
       ? [describe(definition.name, definition)]
       : [
           definition.summary,
-          ...subcommands.map(([name, subcommandDefinition]) =>
-            describe(`${definition.name} ${name}`, subcommandDefinition),
-          ),
+          ...subcommands.map(([verb, one]) => describe(`${definition.name} ${verb}`, one)),
         ];
   if (definition.examples)
     parts.push(

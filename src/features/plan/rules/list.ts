@@ -13,7 +13,7 @@ import {
   type Unit,
 } from '../../../content/syllabus.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
-import { getCurriculum, type Lesson } from '../../course/index.ts';
+import { getCurriculum } from '../../course/index.ts';
 import { practicePreferences } from '../../practice/index.ts';
 import { findActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
@@ -29,7 +29,7 @@ import {
   type StudyTask,
 } from './task.ts';
 import { trackBehavioralRounds } from './tasks/behavioral.ts';
-import { trackBugLessons, trackExercises, trackLesson, trackReading } from './tasks/lessons.ts';
+import { type Page, trackBugLessons, trackExercises, trackLesson, trackReading } from './tasks/lessons.ts';
 import {
   createMock,
   createUnitInterview,
@@ -82,7 +82,7 @@ export function buildStudyList(
   const earlierInterviews = units
     .flatMap(({ marks }) => marks.map(({ task }) => task))
     .filter((task) => task.kind === 'mock' && isBeforePlan(task));
-  const assigned = new Set<Lesson['pages'][number]>();
+  const assigned = new Set<Page>();
   const tasks = listPriorities(history.level).flatMap((priority): StudyTask[] => {
     const unit = findUnitOfPriority(priority);
     // A skipped lesson or reading leaves its sections to the other tasks that have them.
@@ -139,7 +139,7 @@ export function buildStudyList(
 function trackPriority(
   { kind, id }: Priority,
   history: StudyHistory,
-  assigned: Set<Lesson['pages'][number]>,
+  assigned: Set<Page>,
 ): StudyTask | undefined {
   const getUnit = () => requireDefined(findUnitOfPriority({ kind, id }), `the unit of ${kind}/${id}`);
   switch (kind) {

@@ -29,13 +29,10 @@ export interface MarkedUnit extends Unit {
 export function markUnits(history: StudyHistory): MarkedUnit[] {
   return listUnits().map((unit, index) => {
     const reading = trackReading(unit, history);
+    const timeLeft = isCompleted(reading) ? '' : `, ${reading.durationMinutes} min to go`;
     const marks = [
       markSimulation(unit, history),
-      createMark(
-        'reading',
-        reading,
-        `${unit.sections.length} sections${isCompleted(reading) ? '' : `, ${reading.durationMinutes} min to go`}`,
-      ),
+      createMark('reading', reading, `${unit.sections.length} sections${timeLeft}`),
       markQuestions(unit, history),
       createMark('problem', trackProblem(unit.problem, history), getProblemTitle(unit.problem)),
       markInterview(unit, history),
@@ -102,15 +99,8 @@ function markInterview(unit: Unit, { exposure, seenProblems, level, interviews }
   const problemId = isForLater || seenProblems.has(secondProblem) ? undefined : secondProblem;
   const interview = createUnitInterview(unit, problemId, level);
   const task = { ...interview, actionId: getLobbyActionId(interview), completedAt: finished?.at };
-  if (finished)
-    return createMark(
-      'interview',
-      task,
-      finished.problem ? getProblemTitle(finished.problem) : 'Behavioral round',
-    );
-  return createMark(
-    'interview',
-    task,
-    `${problemId ? getProblemTitle(problemId) : 'Any problem'}${task.isAmazonRound ? ' in an Amazon round' : ''}, alone or in either role`,
-  );
+  if (finished?.problem) return createMark('interview', task, getProblemTitle(finished.problem));
+  if (finished) return createMark('interview', task, 'Behavioral round');
+  const offer = `${problemId ? getProblemTitle(problemId) : 'Any problem'}${task.isAmazonRound ? ' in an Amazon round' : ''}, alone or in either role`;
+  return createMark('interview', task, offer);
 }

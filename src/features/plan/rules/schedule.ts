@@ -61,11 +61,9 @@ export function buildSchedule(
     ...(mocks[index] ?? createMock(undefined, history.level)),
     ...booking,
   }));
+  const openRounds = rounds.filter(({ isTaken }) => !isTaken);
   const appointments = [
-    ...describeRounds(
-      rounds.filter(({ isTaken }) => !isTaken),
-      history,
-    ),
+    ...describeRounds(openRounds, history),
     ...pull(closing, mocks).map((task) => ({ ...task, day: finalDay })),
     ...booked,
   ];

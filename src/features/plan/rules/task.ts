@@ -5,32 +5,20 @@ import { sumBy } from 'es-toolkit/math';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import type { PlanTask } from '../api.ts';
 
-export interface StudyTask {
-  readonly kind: PlanTask['kind'];
+export interface StudyTask extends Omit<PlanTask, 'key' | 'minutes'> {
   /** The id of the lesson, unit, problem, puzzle or exercise. It is empty if the task has none. */
   readonly id: string;
   /** Replaces the key that `getTaskKey` would derive. */
   readonly key?: string;
-  /** The unit whose card offers the task. */
-  readonly unitId?: string;
-  readonly title: string;
   /** An estimate of the time that is left, or of the whole time once the task is completed. */
   readonly durationMinutes: number;
   /** The whole time of a task that can be done in part. */
   readonly wholeMinutes?: number;
   /** The action id of the button that starts or resumes the task. */
   readonly actionId: string;
-  /** The path of the web app's view in which the task is done. */
-  readonly path: string;
-  /** A sentence that says why the task is there or how to approach it. */
-  readonly note?: string;
-  /** Replaces the word Continue on the button that leads to the task. */
-  readonly label?: string;
   /** The task explains a bug in the learner's own design. */
   readonly isRemedy?: boolean;
   readonly isAmazonRound?: boolean;
-  /** When a mock interview is booked for, in epoch milliseconds. */
-  readonly bookedAt?: number;
   /** In epoch milliseconds. */
   readonly completedAt?: number | undefined;
 }

@@ -39,19 +39,6 @@ const describeLength = ({ isAmazonRound }: MockChoice = {}) =>
 const buildStartActionId = (level: number, { id, isAmazonRound }: MockChoice = {}) =>
   crossFeatureActions.mock[isAmazonRound ? 'amazon' : 'solo'].id({ problemId: id || undefined, level });
 
-/** Without a plan there is no day to book, so the interview can only start now. */
-const buildUnplannedMockIntro = (
-  mock: MockChoice,
-  { learner, channelRef }: PlanViewContext,
-): MessageBlock[] => [
-  heading('Mock interview'),
-  text(describeLength(mock)),
-  buttons(
-    createStartInterviewButton(buildStartActionId(getTargetLevel(learner), mock), 'Start now', channelRef),
-    SET_UP_PLAN_BUTTON,
-  ),
-];
-
 /** Offers the mock interview on this problem, or else the plan's next one. */
 export function buildMockBlocks(
   plan: StudyPlan | undefined,
@@ -60,8 +47,15 @@ export function buildMockBlocks(
 ): MessageBlock[] {
   if (plan && (!problemId || findNextMock(plan, problemId)))
     return buildMockOptions(plan, problemId, context);
+  // Without a plan there is no day to book, so the interview can only start now.
   const round = getUnitRound(listUnits().find(({ secondProblem }) => secondProblem === problemId));
-  return buildUnplannedMockIntro({ id: problemId, isAmazonRound: round === 'amazon' }, context);
+  const mock = { id: problemId, isAmazonRound: round === 'amazon' };
+  const action = buildStartActionId(getTargetLevel(context.learner), mock);
+  return [
+    heading('Mock interview'),
+    text(describeLength(mock)),
+    buttons(createStartInterviewButton(action, 'Start now', context.channelRef), SET_UP_PLAN_BUTTON),
+  ];
 }
 
 function buildMockOptions(

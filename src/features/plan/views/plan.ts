@@ -1,7 +1,7 @@
 /** Presents the plan: today's tasks, and one week at a time. */
 
 import { formatCountWithNoun, joinWithAnd, truncateAtWord } from '@quorum/util';
-import { uniqBy } from 'es-toolkit/array';
+import { compact, uniqBy } from 'es-toolkit/array';
 import {
   buildBrowserBlocks,
   createUnitButton,
@@ -139,55 +139,45 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
     ),
   ];
   const mockActionId = planActions.mock.id({ problemId: mock?.id || undefined });
-  const hasMockButton = mock !== undefined && mockActionId !== task?.actionId;
+  const mockButton = mock !== undefined &&
+    mockActionId !== task?.actionId && {
+      action: mockActionId,
+      label: mock.bookedAt === undefined ? 'Book mock interview' : 'View booking',
+    };
   const tradeOffer = describeTrade(plan);
-  return [
-    ...(plan.absence ? [text(WELCOME_BACK_TEXT)] : []),
+  return compact([
+    plan.absence && text(WELCOME_BACK_TEXT),
     heading(
       `Today: ${formatCountWithNoun(countDaysUntil(learner, goal.interviewDate, now), 'day')} until your interview`,
     ),
-    ...(plan.today <= goal.startedOn ? [text(describeCoverage(plan))] : []),
+    plan.today <= goal.startedOn && text(describeCoverage(plan)),
     ...describeChanges(plan).map(text),
-    ...(days.length === 1 && days[0]?.tasks.every((one) => isInterview(one) || one.kind === 'reread')
-      ? [text('There’s no time for new material, so rehearse what you know and get a good night’s sleep.')]
-      : []),
-    ...(lines.length > 0 ? [text(lines.join('\n'))] : []),
-    ...(next ? [] : [text(describeFreeDay(plan, upcoming))]),
-    ...(task
-      ? [
-          buttons({
-            action: task.actionId,
-            label: next ? 'Start the next task' : fitButtonLabel(`Work ahead: ${task.title}`, 'Work ahead'),
-            ...(next && { style: 'primary' }),
-          }),
-        ]
-      : []),
+    days.length === 1 &&
+      days[0]?.tasks.every((one) => isInterview(one) || one.kind === 'reread') &&
+      text('There’s no time for new material, so rehearse what you know and get a good night’s sleep.'),
+    lines.length > 0 && text(lines.join('\n')),
+    !next && text(describeFreeDay(plan, upcoming)),
+    task &&
+      buttons({
+        action: task.actionId,
+        label: next ? 'Start the next task' : fitButtonLabel(`Work ahead: ${task.title}`, 'Work ahead'),
+        ...(next && { style: 'primary' }),
+      }),
     ...buildSkipMenu(next ? openToday : (upcoming?.tasks ?? [])),
-    ...(tradeOffer
-      ? [text(tradeOffer), buttons({ action: planActions.trade.id(), label: 'Trade them for problems' })]
-      : []),
-    ...(mock && mock.day !== plan.today
-      ? [
-          text(
-            `Your next mock interview is ${mock.bookedAt === undefined ? `planned for ${formatDay(mock.day)}` : `booked for ${formatTimeTag(mock.bookedAt)}`}.`,
-          ),
-        ]
-      : []),
+    tradeOffer && text(tradeOffer),
+    tradeOffer && buttons({ action: planActions.trade.id(), label: 'Trade them for problems' }),
+    mock &&
+      mock.day !== plan.today &&
+      text(
+        `Your next mock interview is ${mock.bookedAt === undefined ? `planned for ${formatDay(mock.day)}` : `booked for ${formatTimeTag(mock.bookedAt)}`}.`,
+      ),
     buttons(
       { action: planActions.week.id(), label: 'Whole plan' },
-      ...(hasMockButton
-        ? [
-            {
-              action: mockActionId,
-              label: mock.bookedAt === undefined ? 'Book mock interview' : 'View booking',
-            },
-          ]
-        : []),
-      ...(task?.kind === 'reread' ? [] : [WEAK_SPOTS_BUTTON]),
+      ...compact([mockButton, task?.kind !== 'reread' && WEAK_SPOTS_BUTTON]),
     ),
     footnote(`${describeGoal(goal)}. Tasks are checked off when you do them, wherever you start them.`),
     ...(learner.timezone === undefined ? buildTimezonePrompt(learner, now, planActions.zone.id()) : []),
-  ];
+  ]);
 }
 
 /** Explains what an absence has dropped, and what the learner's recent designs have added to later days. */
@@ -224,13 +214,11 @@ function describeAbsence({ missedDays, droppedTasks }: NonNullable<StudyPlan['ab
     .filter((task) => isProblemTask(task) && task.id)
     .map((task) => ({ ...task, title: getProblemTitle(task.id) }));
   const dropped = countByKind(droppedTasks);
-  return [
+  return compact([
     `Your plan was rebuilt around the ${formatCountWithNoun(missedDays, 'day')} you were away.`,
     dropped && `To stay within your hours, it drops ${dropped}.`,
     problems.length > 0 && `That leaves out ${formatTitles(problems, MAX_NAMED_PROBLEMS)}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  ]).join(' ');
 }
 
 function describeFreeDay({ completedToday }: StudyPlan, upcoming: ScheduledDay | undefined): string {

@@ -129,6 +129,7 @@ export async function buildOwnProgressReply(state: StudyState, context: PlanView
   const { memory, overview } = await loadProgress(state, context);
   const { percent, caption, units, due } = overview;
   const task = chooseNextTask(state);
+  const hiddenNote = context.learner.hidden ? '\nYou’re hidden from the leaderboards.' : '';
   const otherButtons = [
     createUnitButton(),
     ...(due > 0 && task?.kind !== 'review'
@@ -141,12 +142,7 @@ export async function buildOwnProgressReply(state: StudyState, context: PlanView
     heading(`${percent}% ${caption}`),
     ...buildMarkGrid(units),
     ...buildNextTaskBlocks(task, context),
-    text(
-      [
-        formatPointsAndStreak(memory),
-        ...(context.learner.hidden ? ['You’re hidden from the leaderboards.'] : []),
-      ].join('\n'),
-    ),
+    text(`${formatPointsAndStreak(memory)}${hiddenNote}`),
     buttons(...otherButtons),
   );
 }
@@ -189,26 +185,20 @@ async function findMemberByName(name: string, context: PlanViewContext): Promise
   const matches = rows.filter((row) =>
     number ? row.learner === Number(number) : getLookalikeNameKey(row.name) === nameSkeleton,
   );
-  if (matches.length > 1)
+  if (matches.length > 1) {
+    const names = matches.slice(0, 10).map((row) => escapeDisplayName(formatNameWithLearnerId(row)));
     throw new UserError(
-      `${matches.length} members have that name: ${matches
-        .slice(0, 10)
-        .map((row) => escapeDisplayName(formatNameWithLearnerId(row)))
-        .join(
-          ', ',
-        )}. Use a member number instead, as in \`/progress member=#${getElementOrThrow(matches, 0).learner}\`.`,
+      `${matches.length} members have that name: ${names.join(', ')}. Use a member number instead, as in \`/progress member=#${getElementOrThrow(matches, 0).learner}\`.`,
     );
+  }
   return matches[0] && context.store.learners.get(matches[0].learner);
 }
 
 /** Shows how far another member has come, but not what they get wrong or whether they have an interview ahead. */
 export async function buildMemberProgressReply(other: Learner, context: PlanViewContext): Promise<Reply> {
   const units = markUnits(await loadStudyHistory({ ...context, learner: other }));
-  const memory = await context.learning.getProgress(
-    other,
-    getWorkspaceScope(context.channelRef),
-    context.now(),
-  );
+  const { learning, channelRef, now } = context;
+  const memory = await learning.getProgress(other, getWorkspaceScope(channelRef), now());
   return privateReply(
     heading(`${disambiguateName(other)}’s progress: ${measureMarks(units)}% of the ${units.length} units`),
     ...buildMarkGrid(units),

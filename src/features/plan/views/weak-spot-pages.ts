@@ -157,6 +157,14 @@ export function buildWeakSpotBlocks(
   const page = pages.find(({ id }) => id === pageId) ?? first;
   const number = pages.indexOf(page) + 1;
   const next = pages[number];
+  const nextButton = next && {
+    action: progressActions.page.id({ pageId: next.id }),
+    label: fitButtonLabel(`Next: ${next.title}`, 'Next page'),
+  };
+  const choices = [first, ...middle.slice(0, MAX_MENU_OPTIONS - 2), last].map(({ id, title }) => ({
+    value: id,
+    label: title,
+  }));
   return [
     heading(page === first ? 'Weak spots' : page.title),
     ...page.blocks,
@@ -165,23 +173,9 @@ export function buildWeakSpotBlocks(
       ...page.actions.map(
         (button, index): Button => ({ ...button, style: index === 0 ? 'primary' : undefined }),
       ),
-      ...(next
-        ? [
-            {
-              action: progressActions.page.id({ pageId: next.id }),
-              label: fitButtonLabel(`Next: ${next.title}`, 'Next page'),
-            },
-          ]
-        : []),
+      ...compact([nextButton]),
       ...(page === first ? createBrowserButtons('weak-spots', context) : []),
     ),
-    ...buildMenu(
-      progressActions.page.id(),
-      'Go to a page',
-      [first, ...middle.slice(0, MAX_MENU_OPTIONS - 2), last].map(({ id, title }) => ({
-        value: id,
-        label: title,
-      })),
-    ),
+    ...buildMenu(progressActions.page.id(), 'Go to a page', choices),
   ];
 }

@@ -135,6 +135,7 @@ function choosePriorities(
   });
   const describeList = (kind: WeakSpot['kind'], title: string, names: readonly string[]) =>
     names.length > 0 && { kind, title, text: `${formatNames(names)}.` };
+  const listNames = (subjects: WeakSpots['topics']) => subjects.map(({ name }) => name);
   const advice = focus ?? latestAdvice?.advice[0]?.text;
   return compact<WeakSpot | false | '' | undefined>([
     advice && {
@@ -143,16 +144,8 @@ function choosePriorities(
       text: toExcerpt(advice, MAX_ADVICE_LENGTH),
     },
     ...weak.map(describe),
-    describeList(
-      'topics',
-      'Weak topics',
-      topics.map(({ name }) => name),
-    ),
-    describeList(
-      'bugs',
-      'Bugs to watch for',
-      bugs.map(({ name }) => name),
-    ),
+    describeList('topics', 'Weak topics', listNames(topics)),
+    describeList('bugs', 'Bugs to watch for', listNames(bugs)),
     ...others.map(describe),
     describeList('stories', 'Principles without a story', principles),
   ]).slice(0, PRIORITY_COUNT);

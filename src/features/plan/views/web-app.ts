@@ -8,9 +8,9 @@ import { addDays, countDaysBetween } from '../../../lib/time/index.ts';
 import { describeReminder } from '../../daily/index.ts';
 import { getTargetLevel, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil } from '../../practice/index.ts';
-import type { PlanList, PlanOverview, PlanTask, UnitCard, WholePlan } from '../api.ts';
+import type { PlanOverview, PlanTask, UnitCard, WholePlan } from '../api.ts';
 import { DEFAULT_GOAL, HOURS_PER_WEEK } from '../rules/goal.ts';
-import { findCurrentUnit, listSkippedTasks } from '../rules/next-task.ts';
+import { findCurrentUnit } from '../rules/next-task.ts';
 import type { StudyPlan, StudyState } from '../rules/plan.ts';
 import { getTaskKey, isCompleted, type StudyTask } from '../rules/task.ts';
 import type { PlanViewContext } from '../services.ts';
@@ -76,10 +76,6 @@ export function describeWholePlan(plan: StudyPlan | undefined): WholePlan {
   });
   return { weeks: chunk(days, 7), footnote: stripMarkdown(describeTimeBudget(plan)) };
 }
-
-export const describePlanList = (state: StudyState): PlanList => ({
-  skipped: listSkippedTasks(state).map(describeTask),
-});
 
 export function describeUnitCard(state: StudyState, unitId: string | undefined): UnitCard {
   const { unit, extras, seasonNote, next } = buildCard(state, unitId);

@@ -68,12 +68,8 @@ export const withheldAnswer: MessageKind<AnswerServices, ChannelRef> = {
     }
     const { platform, workspaceId, channel } = channelRef;
     const [id] = await listUserIds(learner, channelRef, services.store);
-    return id
-      ? {
-          to: { platform, workspaceId, id, name: '' },
-          blocks: [buildWithheldNotice(answer.text, answer.refusal, channel)],
-          isFinal: true,
-        }
-      : undefined;
+    if (!id) return undefined;
+    const blocks = [buildWithheldNotice(answer.text, answer.refusal, channel)];
+    return { to: { platform, workspaceId, id, name: '' }, blocks, isFinal: true };
   },
 };

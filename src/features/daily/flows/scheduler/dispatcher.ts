@@ -4,8 +4,8 @@ import { deliverMessage } from '../../../../bot/outbox.ts';
 import type { AppLogger } from '../../../../chat/adapter.ts';
 import type { Platform } from '../../../../chat/index.ts';
 import type { OutboxMessage } from '../../../../infra/db/index.ts';
-import { DAILY_POST_LEASE_MS, type DailyPost } from '../../rules/post.ts';
-import type { DailySchedule } from '../../rules/schedule.ts';
+import { DAILY_POST_LEASE_MS, type DailyPost, type PostClaim } from '../../rules/post.ts';
+import type { DailySchedule, DueTime } from '../../rules/schedule.ts';
 import type { DailyPostingServices } from '../../services.ts';
 import { ANNOUNCEMENTS } from '../../views/announcements.ts';
 import { isScheduleIdle } from '../../views/due-time.ts';
@@ -109,12 +109,11 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
       if (heldReminders.length === MAX_HELD_REMINDERS) await releaseReminders();
     }
     await releaseReminders();
-    for (
-      await postQueues.waitUntilIdle();
-      hasBacklog && !isStopped() && !hasNewTick();
-      await postQueues.waitUntilIdle()
-    )
+    await postQueues.waitUntilIdle();
+    while (hasBacklog && !isStopped() && !hasNewTick()) {
       hasBacklog = await retryExpiredClaims();
+      await postQueues.waitUntilIdle();
+    }
     await deliverBatches(closeDue, messageQueues, services);
     await deliverBatches(listDue, messageQueues, services);
   } finally {
@@ -129,8 +128,8 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
     const due = (await store.schedules.listDue(platform, now(), BATCH_SIZE + failed.size)).filter(
       (s) => !failed.has(s.id),
     );
-    const claims: Parameters<typeof store.dailyPosts.claim>[0][number][] = [];
-    const updates: { id: number; nextDueAt: number | undefined }[] = [];
+    const claims: PostClaim[] = [];
+    const updates: DueTime[] = [];
     for (const schedule of due) {
       try {
         if (await isScheduleIdle(schedule, services)) {
@@ -145,8 +144,8 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
         log.error({ err: error, schedule: schedule.id }, 'failed to prepare a scheduled post');
       }
     }
-    if (updates.length > 0) await store.schedules.updateDueTimes(updates);
-    if (claims.length > 0) yield* await store.dailyPosts.claim(claims);
+    await store.schedules.updateDueTimes(updates);
+    yield* await store.dailyPosts.claim(claims);
     if (due.length < BATCH_SIZE) break;
   }
 }

@@ -9,6 +9,7 @@ import { createSingleProcessCluster } from '../../../../chat/cluster.ts';
 import type { Platform } from '../../../../chat/index.ts';
 import { startMinuteTicker } from '../../../../infra/minute-ticker.ts';
 import { createPendingWork } from '../../../../lib/pending-work.ts';
+import type { DueTime } from '../../rules/schedule.ts';
 import type { DailyPostingServices } from '../../services.ts';
 import { computeNextDueTime } from '../../views/due-time.ts';
 import { dispatchDuePosts } from './dispatcher.ts';
@@ -62,14 +63,14 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
     // is skewed.
     if (!cluster.hasClockSkew())
       await store.repairFutureTimestamps(now() + (cluster.isMultiProcess ? MAX_CLOCK_REGRESSION_MS : 0));
-    const updates: { id: number; nextDueAt: number | undefined }[] = [];
+    const updates: DueTime[] = [];
     for (const schedule of await store.schedules.listActive()) {
       if (cluster.isMultiProcess && !leadership.isLeader(schedule.channelRef.platform)) continue;
       const nextDueAt = await computeNextDueTime(schedule, services);
       if (nextDueAt !== undefined && nextDueAt !== schedule.nextDueAt)
         updates.push({ id: schedule.id, nextDueAt });
     }
-    if (updates.length > 0) await store.schedules.updateDueTimes(updates);
+    await store.schedules.updateDueTimes(updates);
   };
 
   const drain = async (platform: Platform, hasNewTick: () => boolean) => {
@@ -109,10 +110,7 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
         dispatchers.delete(platform);
       }
     };
-    const state: { shouldRerun: boolean; done: Promise<void> } = {
-      shouldRerun: false,
-      done: Promise.resolve(),
-    };
+    const state = { shouldRerun: false, done: Promise.resolve() };
     dispatchers.set(platform, state);
     state.done = work();
     return state.done;

@@ -37,11 +37,9 @@ async function listModeratedMembers({ id, channelRef }: DailySchedule, { store }
 }
 
 async function listDiscussionOptions(scheduleId: number, context: DailyViewContext): Promise<SelectOption[]> {
+  const latest = await context.store.discussions.listLatest(scheduleId, MENU_LIMITS.options);
   const options = [];
-  for (const { postId, answerCount } of await context.store.discussions.listLatest(
-    scheduleId,
-    MENU_LIMITS.options,
-  )) {
+  for (const { postId, answerCount } of latest) {
     const discussion = await loadDiscussion(postId, context);
     if (discussion)
       options.push({
@@ -97,13 +95,8 @@ export async function requireMember(
   const member = [...stopped, ...authors].find((one) => one.learner === learner);
   if (!member) throw new UserError('That member has no shared answer here, and isn’t stopped from sharing.');
   const { id: scheduleId, channelRef } = schedule;
-  return {
-    scheduleId,
-    channelRef,
-    learner,
-    name: escapeMemberText(member.name),
-    tag: formatChannelTag(channelRef.channel),
-  };
+  const tag = formatChannelTag(channelRef.channel);
+  return { scheduleId, channelRef, learner, name: escapeMemberText(member.name), tag };
 }
 
 type ModeratedMember = Awaited<ReturnType<typeof requireMember>>;

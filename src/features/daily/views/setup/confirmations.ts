@@ -76,6 +76,8 @@ export async function buildSavedReply(
   { isEdit, wantsSeason, isUsingDefaultZone, postingProblem }: SaveOutcome,
   context: DailyViewContext,
 ): Promise<Reply> {
+  const postingWarning = `⚠ **I can’t post in that channel yet.** ${postingProblem} The schedule is saved and will start once this is fixed.`;
+  const zoneNote = `Times are in ${schedule.timezone} because you haven’t set a time zone. To change it, press **Time and topics**.`;
   return privateReply(
     ...(wantsSeason ? await buildSeasonConflict(schedule, context) : []),
     text(
@@ -86,22 +88,10 @@ export async function buildSavedReply(
         ? `It is still ${describeNextPostTime(schedule)}.${isStopped(schedule) ? ' Use `/daily post` to start it again.' : ''}`
         : describeNextPost(schedule, schedule.nextDueAt),
     ),
-    ...(postingProblem === undefined
-      ? []
-      : [
-          text(
-            `⚠ **I can’t post in that channel yet.** ${postingProblem} The schedule is saved and will start once this is fixed.`,
-          ),
-        ]),
+    ...(postingProblem === undefined ? [] : [text(postingWarning)]),
     ...(await buildMentionWarning(schedule, context)),
     ...(await buildThreadWarning(schedule.channelRef, context)),
-    ...(isUsingDefaultZone
-      ? [
-          footnote(
-            `Times are in ${schedule.timezone} because you haven’t set a time zone. To change it, press **Time and topics**.`,
-          ),
-        ]
-      : []),
+    ...(isUsingDefaultZone ? [footnote(zoneNote)] : []),
     buildScheduleControls(schedule),
   );
 }

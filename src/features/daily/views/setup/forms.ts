@@ -8,7 +8,7 @@ import type { ActionArgs } from '../../../../bot/action-id.ts';
 import type { ActionInteraction } from '../../../../bot/command.ts';
 import type { ChatEvent, ChatUser, Form, FormField } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { formatDateRanges, formatTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
+import { formatDateRanges, formatTimeOfDay, WEEKDAY_NAMES } from '../../../../lib/time/parse-and-format.ts';
 import { DAILY_CONTENTS, DEFAULT_SEASON_WEEKDAYS } from '../../../season/index.ts';
 import { dailyActions } from '../../actions.ts';
 import { hashShownFields } from '../../rules/edited-fields.ts';
@@ -26,8 +26,6 @@ export const buildScheduleFormActionId = (schedule: DailySchedule): string =>
     topicId: schedule.topic ?? '',
     scheduleId: schedule.id,
   });
-
-const WEEKDAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
 
 /** @param days The ISO weekdays to select, such as `1` for Monday. */
 const buildDaysField = (days: readonly string[]): FormField => ({
@@ -101,24 +99,17 @@ export function buildScheduleForm(
 const MAX_HOLIDAY_TEXT_LENGTH = 48;
 
 /** Returns the id of the button that opens the advanced schedule form. */
-export const buildAdvancedScheduleActionId = ({
-  id,
-  closeAfterMinutes,
-  isDifficultyRising,
-  generatedPercent,
-  pausedUntil,
-  holidays,
-}: DailySchedule): string => {
-  const holidayText = formatDateRanges(holidays).join(' ');
+export function buildAdvancedScheduleActionId(schedule: DailySchedule): string {
+  const holidayText = formatDateRanges(schedule.holidays).join(' ');
   return dailyActions.more.opener.id({
-    scheduleId: id,
-    closeAfterMinutes,
-    difficulty: isDifficultyRising ? 'rising' : 'even',
-    generatedPercent,
-    pausedUntil: pausedUntil ?? '',
+    scheduleId: schedule.id,
+    closeAfterMinutes: schedule.closeAfterMinutes,
+    difficulty: schedule.isDifficultyRising ? 'rising' : 'even',
+    generatedPercent: schedule.generatedPercent,
+    pausedUntil: schedule.pausedUntil ?? '',
     holidayRanges: holidayText.length <= MAX_HOLIDAY_TEXT_LENGTH ? holidayText : '+',
   });
-};
+}
 
 export function buildAdvancedScheduleForm({
   args,

@@ -1,5 +1,6 @@
 /** The list under `/setup schedules` and `/daily list`. */
 
+import { compact } from 'es-toolkit';
 import { isWorkspaceAdmin } from '../../../../bot/access.ts';
 import {
   buttons,
@@ -66,17 +67,10 @@ export async function buildScheduleListReply(
     );
   const season = await loadSeason(context);
   if (season) blocks.push(...buildSeasonStatus(season, context));
-  for (const schedule of personalSchedules)
-    if (schedule)
-      blocks.push(
-        text(
-          formatScheduleLine(
-            schedule.kind === 'personal' ? 'Your personal question' : 'Your reminder',
-            schedule,
-            now(),
-          ),
-        ),
-      );
+  for (const schedule of compact(personalSchedules)) {
+    const name = schedule.kind === 'personal' ? 'Your personal question' : 'Your reminder';
+    blocks.push(text(formatScheduleLine(name, schedule, now())));
+  }
   if (canManage && others.length > 0)
     blocks.push({
       kind: 'select',
@@ -88,10 +82,9 @@ export async function buildScheduleListReply(
   if (canManage)
     blocks.push(
       buttons(
-        ...(currentSchedule ? [] : [SET_UP_BUTTON]),
-        ...(currentSchedule
-          ? [{ action: dailyActions.manage.id({ scheduleId: currentSchedule.id }), label: 'Edit' }]
-          : []),
+        currentSchedule
+          ? { action: dailyActions.manage.id({ scheduleId: currentSchedule.id }), label: 'Edit' }
+          : SET_UP_BUTTON,
         ...(schedules.length > 0 ? [TURNOUT_BUTTON] : []),
       ),
     );

@@ -1,5 +1,6 @@
 /** Describes one schedule, with its controls and warnings. */
 
+import { compact } from 'es-toolkit';
 import { buildThreadWarning } from '../../../../bot/access.ts';
 import { getLocalDate } from '../../../../bot/learner-days.ts';
 import {
@@ -25,59 +26,35 @@ import { buildSeasonStatus } from './season.ts';
  * gives only the timing.
  */
 export function describeSchedule(schedule: DailySchedule, now: number): string {
-  const {
-    kind,
-    weekdays,
-    minuteOfDay,
-    timezone,
-    topic,
-    minLevel,
-    maxLevel,
-    isDifficultyRising,
-    generatedPercent,
-    holidays,
-    closeAfterMinutes,
-    pausedUntil,
-  } = schedule;
+  const { kind, weekdays, minuteOfDay, timezone, holidays, closeAfterMinutes, pausedUntil } = schedule;
   const today = getLocalDate(timezone, now);
-  const levels = minLevel === maxLevel ? `level ${minLevel}` : `levels ${minLevel} to ${maxLevel}`;
   const daysOff = formatDateRanges(holidays.filter((day) => day.length === 5 || day >= today));
-  const difficulty = `${minLevel === 1 && maxLevel === 5 ? 'all levels' : levels}${isDifficultyRising ? ', harder through the week' : ''}`;
-  const generatedShare =
-    generatedPercent === 0
-      ? 'no generated questions'
-      : generatedPercent === 100
-        ? 'all generated from simulations'
-        : `${generatedPercent}% generated from simulations`;
-  const questionDetails = [
-    ...(schedule.content === 'alternate' ? ['alternating puzzles and questions'] : []),
-    ...(schedule.content === 'season'
-      ? ['the season']
-      : schedule.content === 'puzzles'
-        ? [`design review puzzles, ${difficulty}`]
-        : [`${topic ?? 'all topics'}, ${difficulty}`, generatedShare]),
-    ...(kind === 'channel'
-      ? [
-          closeAfterMinutes === undefined
-            ? `open until the next ${getPostNoun(schedule)}`
-            : `open for ${formatAnswerWindow(closeAfterMinutes)}`,
-        ]
-      : []),
-  ];
-  const parts = [
+  return compact([
     `**${formatWeekdays(weekdays)} at ${formatTimeOfDay(minuteOfDay)}** ${timezone}`,
-    ...(kind === 'reminder' ? [] : questionDetails),
-    ...(schedule.mention
-      ? [`mentions a ${PLATFORM_TRAITS[schedule.channelRef.platform].mentionableGroup?.name}`]
-      : []),
-    ...(daysOff.length > 0
-      ? [
-          `skips ${daysOff.slice(0, 5).join(', ')}${daysOff.length > 5 ? ` and ${daysOff.length - 5} more` : ''}`,
-        ]
-      : []),
-    ...(pausedUntil !== undefined && pausedUntil > today ? [`paused until ${pausedUntil}`] : []),
-  ];
-  return parts.join(' · ');
+    kind !== 'reminder' && describeContent(schedule),
+    kind === 'channel' &&
+      (closeAfterMinutes === undefined
+        ? `open until the next ${getPostNoun(schedule)}`
+        : `open for ${formatAnswerWindow(closeAfterMinutes)}`),
+    schedule.mention && `mentions a ${PLATFORM_TRAITS[schedule.channelRef.platform].mentionableGroup?.name}`,
+    daysOff.length > 0 &&
+      `skips ${daysOff.slice(0, 5).join(', ')}${daysOff.length > 5 ? ` and ${daysOff.length - 5} more` : ''}`,
+    pausedUntil !== undefined && pausedUntil > today && `paused until ${pausedUntil}`,
+  ]).join(' · ');
+}
+
+function describeContent(schedule: DailySchedule): string {
+  const { content, topic, minLevel, maxLevel, isDifficultyRising, generatedPercent } = schedule;
+  if (content === 'season') return 'the season';
+  const levels = minLevel === maxLevel ? `level ${minLevel}` : `levels ${minLevel} to ${maxLevel}`;
+  const difficulty = `${minLevel === 1 && maxLevel === 5 ? 'all levels' : levels}${isDifficultyRising ? ', harder through the week' : ''}`;
+  if (content === 'puzzles') return `design review puzzles, ${difficulty}`;
+  const share = generatedPercent === 100 ? 'all' : `${generatedPercent}%`;
+  return compact([
+    content === 'alternate' && 'alternating puzzles and questions',
+    `${topic ?? 'all topics'}, ${difficulty}`,
+    generatedPercent === 0 ? 'no generated questions' : `${share} generated from simulations`,
+  ]).join(' · ');
 }
 
 export const getPostNoun = ({ content = 'questions' }: DailySchedule): string =>
@@ -102,33 +79,18 @@ export const buildResumeButton = ({ id }: Pick<DailySchedule, 'id'>): Button => 
 });
 
 /** Builds the buttons shown under a schedule to those who may change it. */
-export const buildScheduleControls = (schedule: DailySchedule): MessageBlock => {
-  const actionButtons: Button[] = [
-    ...(schedule.autoPausedAt === undefined ? [] : [buildResumeButton(schedule)]),
+export function buildScheduleControls(schedule: DailySchedule): MessageBlock {
+  const { id: scheduleId, content, mention: roleId } = schedule;
+  const controls = compact<Button | false>([
+    schedule.autoPausedAt !== undefined && buildResumeButton(schedule),
     { action: buildScheduleFormActionId(schedule), label: 'Time and topics' },
-    {
-      action: dailyActions.content.id({
-        scheduleId: schedule.id,
-        content: schedule.content,
-        roleId: schedule.mention,
-      }),
-      label: 'Content',
-    },
+    { action: dailyActions.content.id({ scheduleId, content, roleId }), label: 'Content' },
     { action: buildAdvancedScheduleActionId(schedule), label: 'Days off and more' },
-  ];
-  if (schedule.content === 'season')
-    actionButtons.push({
-      action: dailyActions.season.id({ scheduleId: schedule.id }),
-      label: 'Next unit or restart',
-    });
-  if (!isStopped(schedule))
-    actionButtons.push({
-      action: dailyActions.stop.id({ scheduleId: schedule.id }),
-      label: 'Stop',
-      style: 'danger',
-    });
-  return buttons(...actionButtons);
-};
+    content === 'season' && { action: dailyActions.season.id({ scheduleId }), label: 'Next unit or restart' },
+    !isStopped(schedule) && { action: dailyActions.stop.id({ scheduleId }), label: 'Stop', style: 'danger' },
+  ]);
+  return buttons(...controls);
+}
 
 /** Warns if the schedule's mention would notify nobody, which the platform would never report. */
 export async function buildMentionWarning(

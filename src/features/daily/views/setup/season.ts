@@ -35,14 +35,11 @@ export function buildSeasonStatus(season: Season, { now, user }: DailyViewContex
   const pending = isRestartPending(season)
     ? ' **It restarts with the next post.**'
     : chosen && ` The next unit to start is **${chosen.unit.title}**.`;
-  const cancel = { action: dailyActions.cancel.id({ scheduleId: season.schedule }), label: 'Cancel' };
-  return [
-    text(`The season ${describePosition(season, now())}.${pending ?? ''}`),
-    ...(pending && user.isManager ? [buttons(cancel)] : []),
-    ...(!pending && season.isStopped && user.isManager
-      ? [buttons(createRestartButton(season.schedule))]
-      : []),
-  ];
+  const status = text(`The season ${describePosition(season, now())}.${pending ?? ''}`);
+  const control = pending
+    ? { action: dailyActions.cancel.id({ scheduleId: season.schedule }), label: 'Cancel' }
+    : season.isStopped && createRestartButton(season.schedule);
+  return control && user.isManager ? [status, buttons(control)] : [status];
 }
 
 /** Tells someone who asked for the season why their schedule won't post it. Returns no blocks if it will. */

@@ -8,15 +8,9 @@ import { updateStudyPlan, updateStudyState } from '../../flows/plan.ts';
 import { startLessonQuiz, startUnitQuiz } from '../../flows/quizzes.ts';
 import { setTaskSkipped, tradeBasics } from '../../flows/skip.ts';
 import { parseHoursPerWeek, parseInterviewDate, parseTargetLevel } from '../../rules/goal.ts';
-import { chooseNextTask } from '../../rules/next-task.ts';
+import { chooseNextTask, listSkippedTasks } from '../../rules/next-task.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
-import {
-  describePlanList,
-  describeTask,
-  describeUnitCard,
-  describeWholePlan,
-  loadPlanOverview,
-} from '../../views/web-app.ts';
+import { describeTask, describeUnitCard, describeWholePlan, loadPlanOverview } from '../../views/web-app.ts';
 
 const unitInput = z.object({ unitId: z.string().max(100).optional() });
 
@@ -37,7 +31,9 @@ export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
   'plan/list': {
     input: z.object({}),
     policy: allowAll,
-    run: async (_input, context) => describePlanList(await updateStudyState(context)),
+    run: async (_input, context) => ({
+      skipped: listSkippedTasks(await updateStudyState(context)).map(describeTask),
+    }),
   },
   'plan/skip': {
     input: z.object({ key: z.string().max(100), isSkipped: z.boolean().optional() }),

@@ -26,7 +26,7 @@ const ANSWERS_TO_COMPLETE_LESSON = 3;
 /** An evening of rejected designs must not fill the next days with lessons. */
 const MISTAKES = { maxLessons: 2, maxAgeMs: 7 * DAY_MS };
 
-type Page = Lesson['pages'][number];
+export type Page = Lesson['pages'][number];
 
 /** Lists the lessons behind the latest rejection of each problem. Tutorials are left out, because they explain their own. */
 export function trackBugLessons(history: StudyHistory): StudyTask[] {
