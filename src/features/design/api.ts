@@ -160,9 +160,7 @@ export interface JudgingProgress {
   readonly passedTests: readonly string[];
 }
 
-export type SharedDesign = JudgeTarget & {
-  readonly text: string;
-};
+export type SharedDesign = JudgeTarget & { readonly text: string };
 
 export type StressRequest = JudgeTarget & StressSettings & { readonly text: string };
 

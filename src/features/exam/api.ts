@@ -67,19 +67,17 @@ export interface DesignExam {
   readonly notice?: string;
 }
 
-/** Where to go next: a chat command, and the app path of its view. */
-interface ExamNextStep {
-  readonly command: string;
-  readonly path: string;
+export interface CertificateRequirement {
+  readonly title: string;
+  readonly isMet: boolean;
+  /** What the learner has completed toward this requirement so far. */
+  readonly evidence: readonly string[];
+  /** The chat command that starts work on this requirement, and the page of the web app that does the same. */
+  readonly next: { readonly command: string; readonly path: string };
 }
 
 export interface CertificateProgress {
-  readonly requirements: readonly {
-    readonly title: string;
-    readonly isMet: boolean;
-    readonly evidence: readonly string[];
-    readonly next: ExamNextStep;
-  }[];
+  readonly requirements: readonly CertificateRequirement[];
   /** Whether the learner holds a certificate or meets every requirement for one. */
   readonly isEarned: boolean;
   /** A sentence that says who can verify a certificate from this installation. */

@@ -2,7 +2,7 @@
 
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
-import { formatUnknownCommandMessage as formatUnknownCommandReply } from '../../../bot/fallback-reply.ts';
+import { formatUnknownCommandMessage } from '../../../bot/fallback-reply.ts';
 import { privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { isOneEditAway } from '../../../content/questions/index.ts';
 import { getGlossary, getLessonSearch } from '../rules/curriculum.ts';
@@ -52,7 +52,7 @@ export async function answerQuestion(
     !search.hasWord(firstWord) &&
     names.some((name) => isOneEditAway(firstWord, name) && name !== firstWord)
   )
-    return privateReply(text(formatUnknownCommandReply(firstWord, context.commands)));
+    return privateReply(text(formatUnknownCommandMessage(firstWord, context.commands)));
   const { answers, isClear, isOnTopic, unknownWords } = await searchForLearner(question, context);
   const [best, ...others] = answers;
   // Whoever uses `/ask` means to search the lessons, but a message may be about anything.

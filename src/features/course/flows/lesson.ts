@@ -3,6 +3,7 @@
 import { InvalidInputError } from '@quorum/util';
 import type { Reply } from '../../../chat/index.ts';
 import type { Lesson } from '../../../content/lessons/curriculum.ts';
+import type { LessonPageArgs } from '../actions.ts';
 import type { CourseContent } from '../rules/curriculum.ts';
 import { getLessonQuiz } from '../rules/read-pages.ts';
 import type { CourseContext } from '../services.ts';
@@ -13,7 +14,7 @@ import {
   drawLessonSimulation,
   type EmbeddedRun,
 } from '../views/embedded-run.ts';
-import { type LessonPageRef, type PageRun, renderLessonPage } from '../views/lesson.ts';
+import { type LessonPageRef, type PageRun, renderLessonPage, resolveLessonPage } from '../views/lesson.ts';
 
 /** @returns The quiz's first item, or `undefined` if there are no questions. */
 export function startQuizOnLesson(
@@ -60,9 +61,10 @@ export async function bookmarkPage(
 }
 
 export async function bookmarkAndShowPage(
-  ref: LessonPageRef,
+  args: LessonPageArgs,
   context: CourseContext,
   { runIndex, isAnswerShown = false }: { readonly runIndex?: number; readonly isAnswerShown?: boolean } = {},
 ): Promise<Reply> {
+  const ref = await resolveLessonPage(args, context);
   return renderLessonPage(ref, await bookmarkPage(ref, context, runIndex), isAnswerShown, context);
 }

@@ -5,6 +5,7 @@ import { createCommandButton } from '../../../bot/command-buttons.ts';
 import { crossFeatureActions, fitButtonLabel, ROUTINE_BUTTON } from '../../../bot/links.ts';
 import {
   type Button,
+  buildTextIfNotEmpty,
   buttons,
   type Form,
   footnote,
@@ -63,15 +64,13 @@ export async function quoteAnswer(
       : `${source} · ${title}`;
   const opening =
     fullTitle.length <= MAX_HEADING_LENGTH ? [heading(fullTitle)] : [heading(source), text(`**${title}**`)];
-  const [mainButton, ...otherButtons] = createSourceButtons(answer, openAction);
-  const actions = buttons({ ...mainButton, style: 'primary' }, ...picture.openButtons, ...otherButtons);
-  const toBlocks = (part: string) => (part.trim() === '' ? [] : [text(part.trim())]);
+  const actions = buildSourceButtons(answer, openAction, picture.openButtons);
   return {
     blocks: [
       ...opening,
-      ...toBlocks(markdown.slice(0, offset)),
+      ...buildTextIfNotEmpty(markdown.slice(0, offset)),
       ...picture.blocks,
-      ...toBlocks(markdown.slice(offset)),
+      ...buildTextIfNotEmpty(markdown.slice(offset)),
       ...(answer.problem ? [footnote('This is what a strong candidate would say in that interview.')] : []),
       actions,
     ],
@@ -90,21 +89,20 @@ export const getAnswerPicture = ({
   pictureOffset,
 }: Answer): Partial<Pick<LessonPage, 'diagram' | 'figure'>> => (pictureOffset !== undefined && page) || {};
 
-function createSourceButtons(
-  { lesson, page, problem }: Answer,
+function buildSourceButtons(
+  { lesson, page, problem }: Pick<Answer, 'lesson' | 'page' | 'problem'>,
   openAction: PageOpenAction,
-): [Button, ...Button[]] {
-  if (!lesson)
-    return [
-      {
-        action: crossFeatureActions.mock.section.id({ problemId: problem?.id ?? '', index: 0 }),
-        label: 'Open the problem',
-      },
-    ];
-  return [
-    createPageButton({ lesson, page }, openAction, 'Read the lesson'),
+  runButtons: readonly Button[] = [],
+): MessageBlock {
+  if (!lesson) {
+    const action = crossFeatureActions.mock.section.id({ problemId: problem?.id ?? '', index: 0 });
+    return buttons({ action, label: 'Open the problem', style: 'primary' }, ...runButtons);
+  }
+  return buttons(
+    { ...createPageButton({ lesson, page }, openAction, 'Read the lesson'), style: 'primary' },
+    ...runButtons,
     { action: buildLessonQuizActionId(lesson), label: 'Quiz me' },
-  ];
+  );
 }
 
 /** Shortens Markdown to one line of plain text, so that the cut cannot leave markup open. */
@@ -171,14 +169,7 @@ export async function showDefinition(
     heading(term),
     text(definition),
     footnote(notes.join(' ')),
-    ...(location
-      ? [
-          buttons(
-            { ...createPageButton(location, openAction, 'Read the lesson'), style: 'primary' },
-            { action: buildLessonQuizActionId(location.lesson), label: 'Quiz me' },
-          ),
-        ]
-      : []),
+    ...(location ? [buildSourceButtons(location, openAction)] : []),
   ];
   const others = listOtherAnswers(answers.filter(({ page }) => !page || page !== location?.page));
   return others.length === 0 ? reply(...entry) : { blocks: [...entry, ...others], summary: entry };
@@ -240,6 +231,13 @@ export const USAGE_LIMIT_FOOTNOTE: MessageBlock = footnote(
   `${USAGE_LIMIT_TEXT}, so I’m quoting the lessons. The limit resets at midnight UTC.`,
 );
 
+function createCitationButtons({ lesson, page }: Answer, openAction: PageOpenAction): Button[] {
+  if (!lesson) return [];
+  const title = formatLocationTitle({ lesson, page });
+  const label = fitButtonLabel(`Source: ${title}`, `Source: ${(page ?? lesson).title}`);
+  return [createPageButton({ lesson, page }, openAction, label)];
+}
+
 export const buildGeneratedReply = (
   written: GeneratedAnswer,
   modelName: string,
@@ -251,19 +249,6 @@ export const buildGeneratedReply = (
     footnote(
       `A language model (${modelName}) wrote this from your question and the sources below. It can be wrong, so check them.`,
     ),
-    buttons(
-      ...written.citations.flatMap(({ lesson, page }) =>
-        lesson
-          ? createPageButton(
-              { lesson, page },
-              openAction,
-              fitButtonLabel(
-                `Source: ${formatLocationTitle({ lesson, page })}`,
-                `Source: ${(page ?? lesson).title}`,
-              ),
-            )
-          : [],
-      ),
-    ),
+    buttons(...written.citations.flatMap((answer) => createCitationButtons(answer, openAction))),
     ...listOtherAnswers(answers.filter((answer) => !written.citations.includes(answer))),
   );

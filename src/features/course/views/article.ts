@@ -151,12 +151,8 @@ export async function drawFigure(
     page?.diagram?.command ??
     lesson.pages.flatMap((one) => one.runCommands.filter((_, i) => getRunFigureId(one, i) === figureId))[0];
   if (command === undefined) throw new UserError('That diagram no longer exists. Please reload the page.');
-  const { runConfig, otherConfig, picture, summary, otherSummary, moments } = await drawLessonSimulation(
-    command,
-    page?.diagram ?? '',
-    context,
-    theme,
-  );
+  const drawn = await drawLessonSimulation(command, page?.diagram ?? '', context, theme);
+  const { runConfig, otherConfig, picture, summary, otherSummary, moments } = drawn;
   return {
     image: encodeImage(picture),
     alt: buildRunImageBlock(runConfig, picture, summary, otherSummary).alt,

@@ -121,25 +121,18 @@ export async function drawLessonSimulation(
   return { runConfig, otherConfig: comparison?.against, step, picture, summary, otherSummary };
 }
 
-export const buildEmbeddedRun = (
-  {
-    runConfig,
-    step,
-    picture,
-    summary,
-    otherSummary,
-    moments,
-  }: Awaited<ReturnType<typeof drawLessonSimulation>>,
-  runId: string,
-): EmbeddedRun => ({
-  blocks: [
-    buildRunImageBlock(runConfig, picture, summary, otherSummary),
-    text(moments ?? formatCaption(summary, otherSummary)),
-  ],
-  openButtons: [
-    { action: crossFeatureActions.simulate.open.id({ runId, step: step ?? 'end' }), label: 'Step through' },
-  ],
-});
+type DrawnRun = Awaited<ReturnType<typeof drawLessonSimulation>>;
+
+export const buildDrawnRunImage = ({ runConfig, picture, summary, otherSummary }: DrawnRun): MessageBlock =>
+  buildRunImageBlock(runConfig, picture, summary, otherSummary);
+
+export function buildEmbeddedRun(drawn: DrawnRun, runId: string): EmbeddedRun {
+  const { step = 'end', summary, otherSummary, moments } = drawn;
+  return {
+    blocks: [buildDrawnRunImage(drawn), text(moments ?? formatCaption(summary, otherSummary))],
+    openButtons: [{ action: crossFeatureActions.simulate.open.id({ runId, step }), label: 'Step through' }],
+  };
+}
 
 export const buildFailedRun = ({ message }: Error): EmbeddedRun => ({
   blocks: [footnote(truncateAtWord(`The diagram couldn’t be loaded. ${message}`, 300))],

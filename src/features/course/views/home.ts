@@ -8,13 +8,14 @@ import {
   SET_UP_PLAN_BUTTON,
 } from '../../../bot/links.ts';
 import { offerSubjects, type Subject } from '../../../bot/subjects.ts';
-import type { Reply } from '../../../chat/index.ts';
 import {
   type Button,
   buttons,
   footnote,
   heading,
   type MessageBlock,
+  type Reply,
+  reply,
   type SelectOption,
   text,
 } from '../../../chat/index.ts';
@@ -36,7 +37,7 @@ export const buildSelectMenuIfNotEmpty = (
 ): MessageBlock[] =>
   options.length === 0 ? [] : [{ kind: 'select', action, placeholder, options: options.slice(0, 25) }];
 
-export async function buildCourseHome(context: CourseViewContext): Promise<MessageBlock[]> {
+export async function buildCourseHome(context: CourseViewContext): Promise<Reply> {
   const { store, learning, learner, chatEvent, now } = context;
   const [pageViews, dueReviewCount] = await Promise.all([
     store.pageViews.listByLearner(learner.id),
@@ -61,7 +62,7 @@ export async function buildCourseHome(context: CourseViewContext): Promise<Messa
       ? { action: crossFeatureActions.plan.today.id(), label: 'Today’s plan' }
       : SET_UP_PLAN_BUTTON,
   ];
-  return [
+  return reply(
     heading(
       daysToInterview > 0
         ? `Your course: ${formatCountWithNoun(daysToInterview, 'day')} until your interview`
@@ -89,13 +90,10 @@ export async function buildCourseHome(context: CourseViewContext): Promise<Messa
     ...(chatEvent.kind === 'home'
       ? [footnote('Units, quizzes and exercises open in the Messages tab.')]
       : []),
-  ];
+  );
 }
 
-export async function buildTopicProgressBlocks(
-  topic: QuestionTopic,
-  context: CourseViewContext,
-): Promise<MessageBlock[]> {
+export async function buildTopicProgress(topic: QuestionTopic, context: CourseViewContext): Promise<Reply> {
   const readPages = await loadReadPages(context);
   const lessons = getCurriculum(context).lessons.filter((lesson) => lesson.topic === topic);
   const unread = lessons.filter((lesson) => getUnreadPages(lesson, readPages).length > 0);
@@ -117,7 +115,7 @@ export async function buildTopicProgressBlocks(
     label: fitButtonLabel(getTitle(lesson)),
     ...(lesson === unread[0] && { style: 'primary' }),
   });
-  return [
+  return reply(
     heading(topic.title),
     text(
       lessons
@@ -129,7 +127,7 @@ export async function buildTopicProgressBlocks(
     footnote(`${lessons.length - unread.length} of ${formatCountWithNoun(lessons.length, 'lesson')} read`),
     buttons(...lessons.map(createLessonButton)),
     buttons({ action: learnActions.quiz.id({ topicId: topic.id }), label: 'Quiz me' }, ALL_TOPICS_BUTTON),
-  ];
+  );
 }
 
 export const offerLessons = (candidates: readonly Subject[]): Reply =>

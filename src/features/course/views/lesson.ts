@@ -16,13 +16,17 @@ import {
 } from '../../../chat/index.ts';
 import { isExerciseForLesson } from '../../../content/lessons/curriculum.ts';
 import { listExerciseMetadata } from '../../../grader/library.ts';
-import { buildRunImageBlock } from '../../run-view/index.ts';
 import type { LessonPageArgs } from '../actions.ts';
 import { buildLessonQuizActionId, buildReadLessonActionId, learnActions } from '../actions.ts';
 import { getCurriculum, getLessonSearch, type Lesson, type LessonPage } from '../rules/curriculum.ts';
 import { getLastOpenedPage } from '../rules/read-pages.ts';
 import type { CourseViewContext } from '../services.ts';
-import { drawLessonSimulation, type EmbeddedRun, parseSimulateCommandLine } from './embedded-run.ts';
+import {
+  buildDrawnRunImage,
+  drawLessonSimulation,
+  type EmbeddedRun,
+  parseSimulateCommandLine,
+} from './embedded-run.ts';
 import { buildFigureBlock } from './figures.ts';
 import { ALL_TOPICS_BUTTON, buildSelectMenuIfNotEmpty } from './home.ts';
 
@@ -54,14 +58,9 @@ export async function buildPageBody(
 
 /** Renders the picture that a page opens with, if it has one. It records nothing, because the reader may never get there. */
 export async function* renderPageImages(page: LessonPage | undefined, context: CourseViewContext) {
-  if (page?.diagram) {
-    const { runConfig, picture, summary, otherSummary } = await drawLessonSimulation(
-      page.diagram.command,
-      page.diagram,
-      context,
-    );
-    yield buildRunImageBlock(runConfig, picture, summary, otherSummary);
-  } else if (page?.figure) yield await buildFigureBlock(page.figure, context.workers);
+  if (page?.diagram)
+    yield buildDrawnRunImage(await drawLessonSimulation(page.diagram.command, page.diagram, context));
+  else if (page?.figure) yield await buildFigureBlock(page.figure, context.workers);
 }
 
 /** Renders a page with its lesson's controls. */
@@ -193,17 +192,12 @@ export function buildRelatedLessons(
         label: truncateAtWord((isOutgoing ? targetLesson : sourceLesson).title, 70),
         description: truncateAtWord(`Mentioned in “${linkPage.title}”`, 70),
       }));
-    const summaryBlock = text(`**${title}:** ${options.map(({ label }) => label).join(' · ')}`);
-    return options.length === 0
-      ? []
-      : [
-          summaryBlock,
-          ...buildSelectMenuIfNotEmpty(
-            learnActions.read.id({ lessonId: isOutgoing ? 'out' : 'in' }),
-            placeholder,
-            options,
-          ),
-        ];
+    if (options.length === 0) return [];
+    const action = learnActions.read.id({ lessonId: isOutgoing ? 'out' : 'in' });
+    return [
+      text(`**${title}:** ${options.map(({ label }) => label).join(' · ')}`),
+      ...buildSelectMenuIfNotEmpty(action, placeholder, options),
+    ];
   };
   return [
     heading(`Related to ${lesson.title}`),
@@ -221,11 +215,8 @@ export async function resolveLessonPage(
 ): Promise<LessonPageRef> {
   const lesson = getCurriculum(context).get(lessonId);
   if (!lesson) throw new UserError('That lesson no longer exists. Use `/learn` to see the current lessons.');
-  const requestedPage = lesson.pages.find((one) => one.id === pageId);
-  return {
-    lesson,
-    page:
-      requestedPage ??
-      getLastOpenedPage(lesson, await context.store.pageViews.listByLearner(context.learner.id)),
-  };
+  const page =
+    lesson.pages.find(({ id }) => id === pageId) ??
+    getLastOpenedPage(lesson, await context.store.pageViews.listByLearner(context.learner.id));
+  return { lesson, page };
 }

@@ -2,8 +2,7 @@
 
 import type { ReadingProgress } from '../api.ts';
 import { getCurriculum, type Lesson } from '../rules/curriculum.ts';
-import type { LessonPageView } from '../rules/read-pages.ts';
-import { getUnreadPages, listReadPages } from '../rules/read-pages.ts';
+import { getUnreadPages, type LessonPageView, listReadPages } from '../rules/read-pages.ts';
 import type { CourseViewContext } from '../services.ts';
 
 /** Reads the requester's records, and returns what `listReadPages` makes of them. */

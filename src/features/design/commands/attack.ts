@@ -6,7 +6,7 @@ import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionArgs, integerArg } from '../../../bot/action-id.ts';
 import { type ActionInteraction, allowAll, defineEndpoints } from '../../../bot/command.ts';
 import type { Reply } from '../../../chat/index.ts';
-import { attackActions } from '../actions.ts';
+import type { attackActions } from '../actions.ts';
 import type { AttackApi } from '../api.ts';
 import { cacheDraftForm } from '../flows/drafts.ts';
 import { refreshTarget } from '../flows/targets.ts';
@@ -45,9 +45,7 @@ export const attackActionHandlers: ActionHandlers<typeof attackActions, DesignSe
     policy: allowAll,
     ackMode: 'private',
     run: async ({ args }, context) =>
-      offerVerdict(await requireSubmission(args.submissionId, context), context, {
-        showsDetails: true,
-      }),
+      offerVerdict(await requireSubmission(args.submissionId, context), context, { showsDetails: true }),
   },
 };
 

@@ -20,6 +20,7 @@ import { listJudgedProblems } from '../views/problem-list.ts';
 import { describeSubmission, encodeCounterexample } from '../views/verdict.ts';
 
 export const targetSchema = z.object({ problem: z.string().max(200), followUp: z.int().min(0) });
+const designSchema = targetSchema.extend({ text: z.string().max(MAX_DESIGN_LENGTH) });
 const idSchema = z.object({ id: z.int().min(0) });
 
 export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
@@ -38,7 +39,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     },
   },
   'design/submit': {
-    input: targetSchema.extend({ text: z.string().max(MAX_DESIGN_LENGTH) }),
+    input: designSchema,
     policy: allowAll,
     async run(request, context) {
       const target = await refreshUnlockedTarget(request, context);
@@ -57,11 +58,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     },
   },
   'design/stress': {
-    input: targetSchema.extend({
-      text: z.string().max(MAX_DESIGN_LENGTH),
-      traffic: z.number(),
-      killed: z.array(z.string().max(200)).max(100),
-    }),
+    input: designSchema.extend({ traffic: z.number(), killed: z.array(z.string().max(200)).max(100) }),
     policy: allowAll,
     async run(request, context) {
       const target = await refreshStressTarget(request, context);
@@ -85,7 +82,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     input: targetSchema.extend({ index: z.int().min(0), test: z.enum(TEST_NAMES).optional() }),
     policy: allowAll,
     run: async (request, context) => ({
-      hint: requireHint(await refreshUnlockedTarget(request, context), request.index, request.test),
+      hint: requireHint(await refreshUnlockedTarget(request, context), request),
     }),
   },
   'design/reserved': {
@@ -109,9 +106,7 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     },
   },
   'design/shared': {
-    input: targetSchema.extend({
-      text: z.string().max(MAX_DESIGN_LENGTH),
-    }),
+    input: designSchema,
     policy: allowAll,
     async run(request, context) {
       const target = await refreshUnlockedTarget(request, context);

@@ -47,11 +47,7 @@ export async function saveOwnProblem(
   };
   const saved = previous
     ? await store.ownProblems.update(previous, content)
-    : await store.ownProblems.create({
-        ...content,
-        learner: learner.id,
-        idempotencyKey: eventKey,
-      });
+    : await store.ownProblems.create({ ...content, learner: learner.id, idempotencyKey: eventKey });
   if (!saved) throw new UserError(EDIT_CONFLICT_MESSAGE);
   return describeOwnProblem(saved, context);
 }

@@ -60,17 +60,11 @@ export function createOwnProblemRepository(database: Database) {
       database.transaction(async (tx) => {
         const { learner, idempotencyKey } = problem;
         await lockLearners(tx, [learner]);
-        const existing = await fetchFirstRow(
-          tx
-            .select()
-            .from(problems)
-            .where(and(eq(problems.learner, learner), eq(problems.idempotencyKey, idempotencyKey))),
-        );
+        const isOwn = eq(problems.learner, learner);
+        const isRepeat = and(isOwn, eq(problems.idempotencyKey, idempotencyKey));
+        const existing = await fetchFirstRow(tx.select().from(problems).where(isRepeat));
         if (existing) return existing;
-        const others = await tx
-          .select({ id: problems.id })
-          .from(problems)
-          .where(eq(problems.learner, learner));
+        const others = await tx.select({ id: problems.id }).from(problems).where(isOwn);
         if (others.length >= MAX_OWN_PROBLEMS)
           throw new InvalidInputError(
             `You can keep at most ${MAX_OWN_PROBLEMS} problems. Download and delete ${others.length - MAX_OWN_PROBLEMS + 1} to make room.`,
@@ -142,12 +136,8 @@ export function createOwnProblemRepository(database: Database) {
         await lockLearners(tx, [learner]);
         const deletion = tx.delete(problems).where(and(eq(problems.learner, learner), eq(problems.id, id)));
         if (!(await hasRows(deletion.returning({ id: problems.id })))) return;
-        await tx
-          .delete(submissions)
-          .where(and(eq(submissions.learner, learner), eq(submissions.problem, id)));
-        await tx
-          .delete(translations)
-          .where(and(eq(translations.learner, learner), eq(translations.problem, id)));
+        for (const table of [submissions, translations])
+          await tx.delete(table).where(and(eq(table.learner, learner), eq(table.problem, id)));
         const draftName = getProblemDraftName({ problem: id, followUp: 0 });
         await tx.delete(drafts).where(and(eq(drafts.learner, learner), like(drafts.name, `${draftName}%`)));
         purgeMemberData(tx);

@@ -67,7 +67,6 @@ export interface ProblemProgress extends JudgeTarget {
 
 function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissions'>): DesignSubmission {
   const { id, problem, followUp, at, text, verdict, recheck, disputeNote, problemVersion } = row;
-  const isDisputed = disputeNote !== null;
   return {
     id,
     problem,
@@ -78,7 +77,7 @@ function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissio
     ...(recheck && { recheck }),
     ...(problemVersion && { problemVersion }),
     ...(row.origin && { origin: row.origin }),
-    isDisputed,
+    isDisputed: disputeNote !== null,
   };
 }
 
@@ -97,6 +96,11 @@ export function createDesignSubmissionRepository(database: Database) {
     and(eq(submissions.learner, learner), notLike(submissions.problem, `${OWN_PROBLEM_ID_PREFIX}%`));
   const matchOwnId = (learner: number, id: number) =>
     and(eq(submissions.learner, learner), eq(submissions.id, id));
+
+  async function selectOne(condition: SQL | undefined): Promise<DesignSubmission | undefined> {
+    const row = await database.read((db) => fetchFirstRow(db.select().from(submissions).where(condition)));
+    return row && toSubmission(row);
+  }
 
   async function selectLatest(condition: SQL | undefined, limit: number): Promise<DesignSubmission[]> {
     const rows = await database.read((db) =>
@@ -126,19 +130,11 @@ export function createDesignSubmissionRepository(database: Database) {
         return toSubmission(getElementOrThrow(inserted, 0));
       }),
     /** Returns a submission, unless it belongs to another learner. */
-    async get(learner: number, id: number): Promise<DesignSubmission | undefined> {
-      const row = await database.read((db) =>
-        fetchFirstRow(db.select().from(submissions).where(matchOwnId(learner, id))),
-      );
-      return row && toSubmission(row);
-    },
+    get: (learner: number, id: number): Promise<DesignSubmission | undefined> =>
+      selectOne(matchOwnId(learner, id)),
     /** Returns the submission that a request saved, if any. */
-    async findByEvent(event: string): Promise<DesignSubmission | undefined> {
-      const row = await database.read((db) =>
-        fetchFirstRow(db.select().from(submissions).where(eq(submissions.event, event))),
-      );
-      return row && toSubmission(row);
-    },
+    findByEvent: (event: string): Promise<DesignSubmission | undefined> =>
+      selectOne(eq(submissions.event, event)),
     /** Returns a page of the learner's submissions to a problem: the latest, or those before the one with `beforeId`. */
     async listPage(
       learner: number,

@@ -18,7 +18,7 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { omitMenuDirections } from '../../../content/problems/judged.ts';
 import { judgeActions, toActionArgs } from '../actions.ts';
-import type { JudgedProblemDetails, JudgeTarget } from '../api.ts';
+import type { JudgedProblemDetails } from '../api.ts';
 import { OWN_PROBLEM_EXPLANATION, OWN_PROBLEM_STATE_LABELS } from '../rules/own-problems.ts';
 import { getRecheckState, isNoLongerPassing, isSolved } from '../rules/submissions.ts';
 import { formatTargetTitle, getTargetPath, type ResolvedTarget } from '../rules/targets.ts';
@@ -90,19 +90,6 @@ const buildWholeBriefBlocks = ({ summary: { brief, deepDives } }: ResolvedTarget
   ...(deepDives ? [buildSectionBlock(deepDives)] : []),
 ];
 
-/** A person gets the summary first. An assistant gets everything, because it has to know all that is judged. */
-const buildProblemBlocks = (target: ResolvedTarget, { channelRef }: DesignViewContext): MessageBlock[] => [
-  ...splitCodeBlocks(omitMenuDirections(target.statement)),
-  ...(PLATFORM_TRAITS[channelRef.platform].isReadByModel
-    ? buildWholeBriefBlocks(target)
-    : buildBriefSummaryBlocks(target.summary.brief, target.statement)),
-];
-
-const createDetailsButtons = (target: JudgeTarget, { channelRef }: DesignViewContext): Button[] =>
-  PLATFORM_TRAITS[channelRef.platform].isReadByModel
-    ? []
-    : [{ action: judgeActions.requirements.id(toActionArgs(target)), label: 'Details' }];
-
 export const buildDetailsReply = (target: ResolvedTarget): Reply =>
   privateReply(heading(`${formatTargetTitle(target)}: details`), ...buildWholeBriefBlocks(target));
 
@@ -131,9 +118,14 @@ export async function buildBriefReply(
 ): Promise<Reply> {
   const { status, followUps, submissions, solution, own } = await describeJudgedProblem(target, context);
   const args = toActionArgs(target);
+  const { isReadByModel } = PLATFORM_TRAITS[context.channelRef.platform];
   return privateReply(
     heading(formatTargetTitle(target)),
-    ...buildProblemBlocks(target, context),
+    ...splitCodeBlocks(omitMenuDirections(target.statement)),
+    // A person gets the summary first. An assistant gets everything, because it has to know all that is judged.
+    ...(isReadByModel
+      ? buildWholeBriefBlocks(target)
+      : buildBriefSummaryBlocks(target.summary.brief, target.statement)),
     ...buildSizingOnlyBlocks(target),
     ...(solution && isNoLongerPassing(solution)
       ? [
@@ -149,7 +141,7 @@ export async function buildBriefReply(
     buttons(
       writeButton,
       ...(await createFirstTutorialButtons(target, context)),
-      ...createDetailsButtons(target, context),
+      ...(isReadByModel ? [] : [{ action: judgeActions.requirements.id(args), label: 'Details' }]),
       ...createDescribeButtons(target, context),
       ...(writeButton.label === EDIT_LABEL ? [createScratchButton(target)] : []),
       ...createBrowserButtons(getTargetPath(target), context),
@@ -159,15 +151,12 @@ export async function buildBriefReply(
       ...(target.followUp === 0 && (own || isSolved(status))
         ? followUps.map((one) => createFollowUpButton(target, one.followUp))
         : []),
-      ...(own
-        ? []
-        : [
-            {
-              action: judgeActions.answer.id(args),
-              label: isSolved(status) ? 'Accepted designs' : 'Show answer',
-            },
-          ]),
-      ...(own ? [createManageButton(target.problem)] : []),
+      own
+        ? createManageButton(target.problem)
+        : {
+            action: judgeActions.answer.id(args),
+            label: isSolved(status) ? 'Accepted designs' : 'Show answer',
+          },
       PROBLEMS_BUTTON,
     ),
   );

@@ -7,13 +7,6 @@ import { judgeActions, toActionArgs } from '../actions.ts';
 import type { ResolvedTarget } from '../rules/targets.ts';
 import { buildJudgeText } from './judging.ts';
 
-/** @throws UserError if the problem has fewer hints. */
-export function requireHint({ summary }: ResolvedTarget, index: number, test?: TestName): string {
-  const hint = listProblemHints(summary.hints, test)[index];
-  if (hint === undefined) throw new UserError('This problem has no more hints.');
-  return hint;
-}
-
 /** A hint's place among those for a rejection, or among all of the problem's if there is no `topic` or `test`. */
 interface HintRequest {
   readonly index: number;
@@ -26,23 +19,24 @@ const listHints = ({ summary }: ResolvedTarget, { topic, test }: HintRequest): s
   ...listProblemHints(summary.hints, test),
 ];
 
+/** @throws UserError if there are fewer hints. */
+export function requireHint(target: ResolvedTarget, request: HintRequest): string {
+  const hint = listHints(target, request)[request.index];
+  if (hint === undefined) throw new UserError('This problem has no more hints.');
+  return hint;
+}
+
 export function createHintButtons(target: ResolvedTarget, request: HintRequest = { index: 0 }): Button[] {
   if (request.index >= listHints(target, request).length) return [];
   const label = request.index === 0 ? 'Hint' : 'Next hint';
   return [{ action: judgeActions.hint.id({ ...toActionArgs(target), ...request }), label }];
 }
 
-export function buildHintReply(
-  target: ResolvedTarget,
-  { index, topic, test }: HintRequest,
-  editButton: Button,
-): Reply {
-  const hints = listHints(target, { index, topic, test });
-  if (hints[index] === undefined) throw new UserError('This problem has no more hints.');
+export function buildHintReply(target: ResolvedTarget, request: HintRequest, editButton: Button): Reply {
+  const { index, topic, test } = request;
+  const place = `${index + 1} of ${listHints(target, request).length}${topic ? ' for this rejection' : ''}`;
   return privateReply(
-    buildJudgeText(
-      `**Hint ${index + 1} of ${hints.length}${topic ? ' for this rejection' : ''}:** ${hints[index]}`,
-    ),
+    buildJudgeText(`**Hint ${place}:** ${requireHint(target, request)}`),
     buttons(editButton, ...createHintButtons(target, { index: index + 1, topic, test })),
   );
 }

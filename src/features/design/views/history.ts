@@ -30,6 +30,10 @@ export async function buildHistoryReply(
     );
   const formatEntry = (one: DesignSubmission, index: number) =>
     `${index + 1}. ${formatVerdictTitle(one.verdict)}${isNoLongerPassing(one) ? formatRecheckState('failing') : ''}${one.isDisputed ? ' (disputed)' : ''}`;
+  const earlierButton = {
+    action: judgeActions.history.id({ ...toActionArgs(target), beforeId: oldest.id }),
+    label: 'Earlier submissions',
+  };
   return privateReply(
     heading(`${formatTargetTitle(target)}: your ${beforeId === undefined ? '' : 'earlier '}submissions`),
     text(
@@ -46,16 +50,6 @@ export async function buildHistoryReply(
       placeholder: 'Open a submission',
       options: submissions.map((one, index) => ({ value: String(one.id), label: formatEntry(one, index) })),
     },
-    buttons(
-      createBriefButton(target),
-      ...(hasEarlierSubmissions
-        ? [
-            {
-              action: judgeActions.history.id({ ...toActionArgs(target), beforeId: oldest.id }),
-              label: 'Earlier submissions',
-            },
-          ]
-        : []),
-    ),
+    buttons(createBriefButton(target), ...(hasEarlierSubmissions ? [earlierButton] : [])),
   );
 }

@@ -68,6 +68,17 @@ export const buildJudgeText = (markdown: string): MessageBlock => text(breakLink
 /** This many characters fit in one message on Slack, and take about four on Discord. */
 export const MAX_INLINE_LENGTH = 7000;
 
+export const createFileBlock = (name: string, content: string): MessageBlock => ({
+  kind: 'file',
+  name,
+  bytes: new TextEncoder().encode(content),
+});
+
+export const buildOverflowBlocks = (fileName: string, content: string): MessageBlock[] => [
+  text('It is too long for a message, so here it is as a file.'),
+  createFileBlock(fileName, content),
+];
+
 /** A title has to fit in a menu's option. */
 const MAX_TITLE_LENGTH = 80;
 

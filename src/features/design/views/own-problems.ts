@@ -50,7 +50,7 @@ import {
   MAX_OPTION_LENGTH,
   OWN_PROBLEMS_BUTTON,
 } from './buttons.ts';
-import { buildJudgeText, MAX_INLINE_LENGTH } from './judging.ts';
+import { buildJudgeText, buildOverflowBlocks, createFileBlock, MAX_INLINE_LENGTH } from './judging.ts';
 import { createDesignFileBlock } from './verdict.ts';
 
 const MAX_LISTED_MESSAGES = 8;
@@ -58,12 +58,6 @@ const MAX_MESSAGE_LENGTH = 400;
 
 const NEW_BUTTON: Button = { action: ownProblemActions.compose.id(), label: 'New problem', style: 'primary' };
 const FORMAT_BUTTON: Button = { action: ownProblemActions.format.id(), label: 'Problem format' };
-
-const createFileBlock = (name: string, content: string): MessageBlock => ({
-  kind: 'file',
-  name,
-  bytes: new TextEncoder().encode(content),
-});
 
 export const createProblemFileBlock = (problem: Pick<OwnProblem, 'title' | 'text'>): MessageBlock =>
   // Platforms refuse an empty file.
@@ -222,10 +216,7 @@ export async function buildAuditReply(stored: StoredProblem, context: DesignView
     heading('Audit of your problem'),
     ...(report.length <= MAX_INLINE_LENGTH
       ? report.split('\n\n').map(buildJudgeText)
-      : [
-          text('It is too long for a message, so here it is as a file.'),
-          createFileBlock('audit.md', report),
-        ]),
+      : buildOverflowBlocks('audit.md', report)),
     footnote('The line numbers refer to your latest accepted design, which is attached.'),
     createDesignFileBlock(designText),
     buttons(createManageButton(stored.id)),

@@ -11,12 +11,11 @@ import { PROBLEMS_BUTTON } from './buttons.ts';
 
 const MAX_SUBMIT_BUTTONS = 3;
 
+const buildProblemsReply = (message: string): Reply => reply(text(message), buttons(PROBLEMS_BUTTON));
+
 export const buildPastedDrawingReply = (): Reply =>
-  reply(
-    text(
-      'That looks like a drawing. To import it, choose a problem, and paste or upload it in place of a design.',
-    ),
-    buttons(PROBLEMS_BUTTON),
+  buildProblemsReply(
+    'That looks like a drawing. To import it, choose a problem, and paste or upload it in place of a design.',
   );
 
 export async function findPastedDesign(
@@ -32,11 +31,8 @@ export async function findPastedDesign(
 }
 
 export const buildUnmatchedDesignReply = (): Reply =>
-  reply(
-    text(
-      'That looks like a design for the judge, but its flows match no problem’s operations. Choose a problem, and submit the design there.',
-    ),
-    buttons(PROBLEMS_BUTTON),
+  buildProblemsReply(
+    'That looks like a design for the judge, but its flows match no problem’s operations. Choose a problem, and submit the design there.',
   );
 
 export const buildPastedDesignReply = (

@@ -54,11 +54,9 @@ export async function buildProblemListReply(context: DesignViewContext): Promise
   const [tutorials, problems] = partition(entries, ({ isTutorial }) => isTutorial);
   const [sizingOnly, solvable] = partition(problems, ({ id }) => isSizingOnly(id));
   const tutorial = tutorials.find(({ status }) => !isSolved(status));
-  const formatList = (title: string, group: readonly JudgedProblemSummary[]) => {
-    const solvedCount = group.filter(({ status }) => isSolved(status)).length;
-    return text(
-      [`**${title}** (${solvedCount} of ${group.length} solved)`, ...group.map(formatProblemLine)].join('\n'),
-    );
+  const formatList = (title: string, group: readonly JudgedProblemSummary[], note?: string) => {
+    const tally = `${group.filter(({ status }) => isSolved(status)).length} of ${group.length} solved`;
+    return text([`**${title}** (${note ?? tally})`, ...group.map(formatProblemLine)].join('\n'));
   };
   return privateReply(
     heading('Problems for the judge'),
@@ -74,12 +72,7 @@ export async function buildProblemListReply(context: DesignViewContext): Promise
       : []),
     formatList('Tutorials', tutorials),
     formatList('Problems', solvable),
-    text(
-      [
-        '**Sizing practice** (only sizes are tested, so no design is accepted)',
-        ...sizingOnly.map(formatProblemLine),
-      ].join('\n'),
-    ),
+    formatList('Sizing practice', sizingOnly, 'only sizes are tested, so no design is accepted'),
     {
       kind: 'select',
       action: judgeActions.brief.id(),

@@ -33,7 +33,7 @@ import {
 } from '../rules/wording.ts';
 import type { DesignViewContext } from '../services.ts';
 import { createBriefButton } from './buttons.ts';
-import { buildJudgeText, MAX_INLINE_LENGTH } from './judging.ts';
+import { buildJudgeText, buildOverflowBlocks, MAX_INLINE_LENGTH } from './judging.ts';
 
 export const formatTranslationQuestions = (questions: readonly string[]): string =>
   breakLinks([`**${TRANSLATION_QUESTIONS_TITLE}**`, ...questions.map((one) => `- ${one}`)].join('\n'));
@@ -108,11 +108,7 @@ function buildReadbackBlocks(sections: readonly ReadbackSection[], platform: Pla
   const hasLengthLimit = platform === 'discord' || platform === 'slack';
   if (!hasLengthLimit || paragraphs.join('').length <= MAX_INLINE_LENGTH)
     return paragraphs.map(buildJudgeText);
-  const bytes = new TextEncoder().encode(formatReadback(sections));
-  return [
-    text('It is too long for a message, so here it is as a file.'),
-    { kind: 'file', name: 'design-in-english.txt', bytes },
-  ];
+  return buildOverflowBlocks('design-in-english.txt', formatReadback(sections));
 }
 
 /** @param notice Says where the learner's words are sent. */

@@ -200,29 +200,27 @@ export async function buildSubmissionReply(
     nextQuestion && createQuestionButton(target, id, nextQuestion),
     followUp <= target.followUpNames.length && createFollowUpButton(target, followUp),
   ]);
-  const nextSteps = isAccepted
+  const plainEditButton = { action: editButton.action, label: editButton.label };
+  const nextSteps: (Button | false | undefined)[] = isAccepted
     ? [
         ...onward.map((button, index): Button => (index === 0 ? { ...button, style: 'primary' } : button)),
-        ...(isProof ? [createAuditButton(target.problem)] : []),
-        ...(own ? [] : [{ action: judgeActions.answer.id(toActionArgs(target)), label: 'Accepted designs' }]),
-        { action: editButton.action, label: editButton.label },
+        isProof && createAuditButton(target.problem),
+        !own && { action: judgeActions.answer.id(toActionArgs(target)), label: 'Accepted designs' },
+        plainEditButton,
         own ? createBriefButton(target) : PROBLEMS_BUTTON,
       ]
     : [
-        ...(isTimeoutVerdict(verdict)
-          ? [{ action: judgeActions.retry.id({ submissionId: id }), label: 'Try again' }]
-          : []),
+        isTimeoutVerdict(verdict) && {
+          action: judgeActions.retry.id({ submissionId: id }),
+          label: 'Try again',
+        },
         ...(isTranslated ? createDescribeButtons(target, context, 'change') : []),
-        ...(verdict.resizedDesign
-          ? [
-              {
-                action: judgeActions.resize.id({ submissionId: id }),
-                label: APPLY_SIZES_LABEL,
-                style: 'primary' as const,
-              },
-              { action: editButton.action, label: editButton.label },
-            ]
-          : [editButton]),
+        Boolean(verdict.resizedDesign) && {
+          action: judgeActions.resize.id({ submissionId: id }),
+          label: APPLY_SIZES_LABEL,
+          style: 'primary',
+        },
+        verdict.resizedDesign ? plainEditButton : editButton,
         ...(hasMistakes
           ? await createFirstTutorialButtons(target, context)
           : createHintButtons(target, {
@@ -230,9 +228,10 @@ export async function buildSubmissionReply(
               topic: findHintTopic(verdict),
               test: findFailedTest(verdict),
             })),
-        ...(offersAttack
-          ? [{ action: attackActions.attack.id({ submissionId: id }), label: 'Try to break it yourself' }]
-          : []),
+        offersAttack && {
+          action: attackActions.attack.id({ submissionId: id }),
+          label: 'Try to break it yourself',
+        },
         bug && {
           action: crossFeatureActions.learn.open.id({ lessonId: bug.lesson, pageId: bug.section }),
           label: 'Lesson',
@@ -281,7 +280,7 @@ export async function buildSubmissionReply(
 async function renderCounterexample(
   verdict: Verdict,
   { workers }: WorkerViewServices,
-  { isAbridged = false } = {},
+  isAbridged = false,
 ): Promise<ImageWithAltText | undefined> {
   const view = buildSequenceView(verdict, { isAbridged });
   return view && { picture: await workers.run(sequenceRenderJob, view), alt: view.alt };
@@ -290,9 +289,9 @@ async function renderCounterexample(
 export async function buildCounterexampleBlocks(
   verdict: Verdict,
   services: WorkerViewServices,
-  { isAbridged = false } = {},
+  isAbridged = false,
 ): Promise<MessageBlock[]> {
-  const diagram = await renderCounterexample(verdict, services, { isAbridged });
+  const diagram = await renderCounterexample(verdict, services, isAbridged);
   if (!diagram) return [];
   const { bytes, mime } = diagram.picture;
   return [{ kind: 'image', name: 'counterexample.png', bytes, mime, alt: diagram.alt }];
@@ -311,14 +310,13 @@ export async function buildVerdictBlocks(
   options: VerdictTextOptions = {},
 ): Promise<MessageBlock[]> {
   const { title, paragraphs, note } = describeVerdict(verdict, { decisiveSteps: 'first', ...options });
-  const blocks = [
+  const isAbridged = options.decisiveSteps === 'only' && canAbridge(verdict);
+  return [
     heading(title),
     ...paragraphs.map(buildJudgeText),
-    ...(await buildCounterexampleBlocks(verdict, services, {
-      isAbridged: options.decisiveSteps === 'only' && canAbridge(verdict),
-    })),
+    ...(await buildCounterexampleBlocks(verdict, services, isAbridged)),
+    ...(note === undefined ? [] : [footnote(note)]),
   ];
-  return note === undefined ? blocks : [...blocks, footnote(note)];
 }
 
 export const createDesignFileBlock = (designText: string): MessageBlock => ({

@@ -39,14 +39,10 @@ export const revokeCertificatePolicy: AuthorizationPolicy<ExamServices, { readon
 export async function askToConfirmRevocation(input: string, context: ExamContext): Promise<Reply> {
   const certificate = await loadCertificateByCode(input, context);
   if (certificate.revokedAt !== null) return buildRevokedReply(certificate);
+  const button = { action: examActions.revoke.id({ code: certificate.code }), label: 'Revoke' };
   return reply(
     buildRevocationWarning(certificate, context.learner.id),
-    buttons(
-      await offerConfirmation(
-        { action: examActions.revoke.id({ code: certificate.code }), label: 'Revoke' },
-        context,
-      ),
-    ),
+    buttons(await offerConfirmation(button, context)),
   );
 }
 

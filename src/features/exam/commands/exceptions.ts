@@ -1,8 +1,7 @@
 /** Lets administrators reset an attempt or grant extra time. */
 
 import { MINUTE_MS } from '@quorum/util';
-import type { ActionHandler } from '../../../bot/command.ts';
-import { PermissionError } from '../../../bot/command.ts';
+import { type ActionHandler, PermissionError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { buttons, type Reply, reply, text } from '../../../chat/index.ts';
 import { type ExamAttemptArgs, examActions } from '../actions.ts';

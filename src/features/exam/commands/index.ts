@@ -1,12 +1,13 @@
 import * as z from 'zod';
 import { adminsOnlyPolicy } from '../../../bot/access.ts';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
-import type { Command, Subcommand } from '../../../bot/command.ts';
 import {
   type AuthorizationPolicy,
   allowAll,
+  type Command,
   defineCommandGroup,
   defineSubcommand,
+  type Subcommand,
 } from '../../../bot/command.ts';
 import type { Reply } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';

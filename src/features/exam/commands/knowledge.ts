@@ -8,8 +8,7 @@ import type { ActionHandler } from '../../../bot/command.ts';
 import { type ActionInteraction, type AuthorizationPolicy, allowAll } from '../../../bot/command.ts';
 import { createAnswerFromOptionHashes, type Question } from '../../../content/questions/index.ts';
 import { buildAnswerFormById, parseAnswerForm } from '../../practice/index.ts';
-import type { ExamAttemptArgs, ExamItemArgs } from '../actions.ts';
-import { examActions } from '../actions.ts';
+import { type ExamAttemptArgs, type ExamItemArgs, examActions } from '../actions.ts';
 import {
   answerExamQuestion,
   beginExam,

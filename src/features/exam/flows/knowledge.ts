@@ -7,8 +7,7 @@ import { getElementOrThrow } from '@quorum/util';
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
-import type { Reply } from '../../../chat/index.ts';
-import { reply, text } from '../../../chat/index.ts';
+import { type Reply, reply, text } from '../../../chat/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   type LearnerResponse,

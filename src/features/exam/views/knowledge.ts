@@ -202,18 +202,8 @@ export async function describeExam(
   const retakeAt = await findRetakeTime(learner.id, store);
   const canStart = retakeAt <= now();
   const unstudied = canStart ? await describeUnstudied(context) : undefined;
-  if (!attempt)
-    return {
-      ...terms,
-      canStart,
-      unstudied,
-      notice: canStart ? undefined : describeWaitAfterErasure(retakeAt),
-    };
+  const exam = { ...terms, canStart, unstudied };
+  if (!attempt) return { ...exam, notice: canStart ? undefined : describeWaitAfterErasure(retakeAt) };
   const report = await buildExamReport(attempt, context);
-  return {
-    ...terms,
-    canStart,
-    unstudied,
-    report: { ...report, attemptId: attempt.id, canRate: !attempt.voided },
-  };
+  return { ...exam, report: { ...report, attemptId: attempt.id, canRate: !attempt.voided } };
 }

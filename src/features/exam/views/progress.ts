@@ -67,10 +67,7 @@ export async function loadCertificateProgress({
     store.certificates.listByLearner(learner.id),
   ]);
   return {
-    requirements: requirements.map(({ command, path, ...status }) => ({
-      ...status,
-      next: { command, path },
-    })),
+    requirements,
     isEarned:
       requirements.every(({ isMet }) => isMet) || certificates.some(({ revokedAt }) => revokedAt === null),
     verifiers: describeVerifiers(issuer),

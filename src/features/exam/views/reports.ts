@@ -30,11 +30,8 @@ function summarizeSatisfaction(ratings: readonly FeedbackRating[]) {
 }
 
 /** Groups ratings by key, largest group first. */
-function groupRatings(ratings: readonly FeedbackRating[], getKey: (rating: FeedbackRating) => string) {
-  return [...new Set(ratings.map(getKey))]
-    .map((name) => ({ name, members: ratings.filter((one) => getKey(one) === name) }))
-    .sort((a, b) => b.members.length - a.members.length);
-}
+const groupRatings = (ratings: readonly FeedbackRating[], getKey: (rating: FeedbackRating) => string) =>
+  [...Map.groupBy(ratings, getKey)].sort(([, a], [, b]) => b.length - a.length);
 
 export async function showSatisfactionReport(context: ExamViewContext): Promise<Reply> {
   const ratings = await context.store.ratings.listByScope(getWorkspaceScope(context.channelRef), MAX_RATINGS);
@@ -51,10 +48,12 @@ export async function showSatisfactionReport(context: ExamViewContext): Promise<
       : high < TARGET_SATISFACTION_RATE
         ? 'has not been met'
         : 'can’t be confirmed or ruled out yet';
-  const dissatisfiedGroups = groupRatings(
+  const lowRated = groupRatings(
     ratings.filter((one) => !isSatisfiedRating(one)),
     ({ kind, description }) => `${kind}: ${description}`,
-  ).slice(0, MAX_LINES);
+  )
+    .slice(0, MAX_LINES)
+    .map(([name, members]) => `${name} (${members.length})`);
   const people = formatCountWithNoun(new Set(ratings.map(({ learner }) => learner)).size, 'person', 'people');
   return reply(
     heading('Learner satisfaction'),
@@ -63,18 +62,11 @@ export async function showSatisfactionReport(context: ExamViewContext): Promise<
     ),
     text(
       groupRatings(ratings, ({ kind }) => kind)
-        .map(({ name, members }) => `- ${name}: ${summarizeSatisfaction(members).summary}`)
+        .map(([name, members]) => `- ${name}: ${summarizeSatisfaction(members).summary}`)
         .join('\n'),
     ),
-    ...(dissatisfiedGroups.length > 0
-      ? [
-          text(
-            [
-              'Activities that received low ratings:',
-              ...dissatisfiedGroups.map(({ name, members }) => `${name} (${members.length})`),
-            ].join('\n- '),
-          ),
-        ]
+    ...(lowRated.length > 0
+      ? [text(['Activities that received low ratings:', ...lowRated].join('\n- '))]
       : []),
     footnote(
       `A rating of 4 or 5 counts as satisfied. This report covers up to ${MAX_RATINGS} recent ratings. Ranges are 95% confidence intervals. They understate the uncertainty if a few people gave most of the ratings, and they don’t account for people who gave none.`,

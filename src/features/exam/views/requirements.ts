@@ -2,24 +2,14 @@
 
 import { findPuzzle } from '../../../content/puzzles.ts';
 import { listExerciseIds, loadExercise } from '../../../grader/index.ts';
+import type { CertificateRequirement } from '../api.ts';
 import { findPassedDesignAttempt, findQualifyingAttempt } from '../rules/eligibility.ts';
 import type { ExamViewStore } from '../services.ts';
-
-export interface CertificateRequirementStatus {
-  readonly title: string;
-  readonly isMet: boolean;
-  /** What the learner has completed toward this requirement so far. */
-  readonly evidence: readonly string[];
-  /** The command that starts work on this requirement. */
-  readonly command: string;
-  /** The page of the web app that does the same. */
-  readonly path: string;
-}
 
 export async function evaluateCertificateRequirements(
   learner: number,
   store: ExamViewStore,
-): Promise<CertificateRequirementStatus[]> {
+): Promise<CertificateRequirement[]> {
   const { exams, certificates, exerciseAttempts } = store;
   const passed = (await exerciseAttempts.listPassed(learner)).map((one) => one.exercise);
   const ids = listExerciseIds();
@@ -32,8 +22,9 @@ export async function evaluateCertificateRequirements(
     title,
     isMet: solvedExercise !== undefined,
     evidence: solvedExercise ? [solvedExercise.title] : [],
-    command: suggestedId ? `/exercise show ${suggestedId}` : '/exercise show',
-    path: suggestedId ? `/exercises/${suggestedId}` : '/practice?kind=exercise',
+    next: suggestedId
+      ? { command: `/exercise show ${suggestedId}`, path: `/exercises/${suggestedId}` }
+      : { command: '/exercise show', path: '/practice?kind=exercise' },
   });
   const puzzles = (await listQualifyingPuzzles(learner, store)).slice(0, 2);
   const hasPassedKnowledge =
@@ -45,8 +36,7 @@ export async function evaluateCertificateRequirements(
       title: 'Pass the knowledge exam',
       isMet: hasPassedKnowledge,
       evidence: [],
-      command: '/assess start',
-      path: '/exam',
+      next: { command: '/assess start', path: '/exam' },
     },
     toExerciseRequirement('Solve a consensus exercise', consensus, 'leader-election'),
     toExerciseRequirement('Solve a pattern exercise', pattern, 'circuit-breaker'),
@@ -55,15 +45,13 @@ export async function evaluateCertificateRequirements(
       title: 'Find the bug in two puzzles',
       isMet: puzzles.length === 2,
       evidence: puzzles,
-      command: '/puzzle',
-      path: '/practice?kind=puzzle',
+      next: { command: '/puzzle', path: '/practice?kind=puzzle' },
     },
     {
       title: 'Pass the design exam',
       isMet: hasPassedDesign,
       evidence: [],
-      command: '/assess design',
-      path: '/exam/design',
+      next: { command: '/assess design', path: '/exam/design' },
     },
   ];
 }
@@ -90,6 +78,6 @@ export const formatCertificateRequirement = ({
   title,
   isMet,
   evidence,
-  command,
-}: CertificateRequirementStatus): string =>
+  next: { command },
+}: CertificateRequirement): string =>
   `${isMet ? '✓' : '○'} ${title}${evidence.length > 0 ? ` (${evidence.join(', ')})` : ''}${isMet || command.startsWith('/assess') ? '' : `: \`${command}\``}`;

@@ -114,26 +114,18 @@ export async function buildResultBlocks(
     ...(lessons.length > 0 ? [text(formatLessonsToStudy(lessons))] : []),
     text(markdown),
   ];
-  const [firstLesson] = lessons;
   if (attempt.voided)
     return [
       ...report,
       buttons({ action: examActions.start.id(), label: 'Knowledge exam', style: 'primary' }),
     ];
+  const studyButtons = lessons.slice(0, 1).map(({ id }) => ({
+    action: crossFeatureActions.learn.open.id({ lessonId: id }),
+    label: 'Study the first lesson',
+  }));
   return [
     ...report,
-    buttons(
-      createContinueButton(),
-      ...(firstLesson
-        ? [
-            {
-              action: crossFeatureActions.learn.open.id({ lessonId: firstLesson.id }),
-              label: 'Study the first lesson',
-            },
-          ]
-        : []),
-      examStatusButton,
-    ),
+    buttons(createContinueButton(), ...studyButtons, examStatusButton),
     ...buildRatingPrompt('Was the exam worth your time?', (stars) =>
       examActions.rate.id({ attemptId: attempt.id, stars }),
     ),

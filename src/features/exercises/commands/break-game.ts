@@ -2,9 +2,9 @@
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, defineSubcommand, type Subcommand } from '../../../bot/command.ts';
-import { type MessageBlock, privateReply, reply, text } from '../../../chat/index.ts';
+import { privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { getBreakItTask } from '../../../grader/break-tasks.ts';
-import { exerciseActions } from '../actions.ts';
+import type { exerciseActions } from '../actions.ts';
 import { playBreakItMove } from '../flows/break-game.ts';
 import { restoreBreakItGame } from '../rules/break-game.ts';
 import type { ExerciseContext, ExerciseServices } from '../services.ts';
@@ -28,27 +28,22 @@ export const breakItSubcommand: Subcommand<ExerciseServices> = defineSubcommand(
       .describe('The puzzle to open. Leave this blank to list all puzzles.')
       .meta({ hasAutocomplete: true, takesFollowingWords: true }),
   }),
-  run: async ({ id }, context) => privateReply(...(await openTask(id, context))),
+  run: ({ id }, context) => openTask(id, context),
 });
 
 export const breakItActionHandlers = {
   break: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ selectedValues, args }, context) =>
-      privateReply(...(await openTask(selectedValues[0] ?? args.taskId, context))),
+    run: ({ selectedValues, args }, context) => openTask(selectedValues[0] ?? args.taskId, context),
   },
   moment: {
     policy: allowAll,
     ackMode: 'update',
-    run: async ({ selectedValues, args }, context) =>
-      reply(
-        ...(await renderBreakItGame(
-          restoreBreakItGame(getOwnVariant(args.taskId, context), args.encodedMoves),
-          Number(selectedValues[0] ?? args.atUs),
-          context,
-        )),
-      ),
+    async run({ selectedValues, args }, context) {
+      const game = restoreBreakItGame(getOwnVariant(args.taskId, context), args.encodedMoves);
+      return reply(...(await renderBreakItGame(game, Number(selectedValues[0] ?? args.atUs), context)));
+    },
   },
   move: {
     policy: allowAll,
@@ -68,5 +63,7 @@ export const breakItActionHandlers = {
   },
 } satisfies Partial<ActionHandlers<typeof exerciseActions, ExerciseServices>>;
 
-const openTask = (id: string | undefined, context: ExerciseContext): Promise<MessageBlock[]> =>
-  id === undefined ? renderBreakItTaskList(context) : renderProtocolPuzzle(id, context);
+const openTask = async (id: string | undefined, context: ExerciseContext): Promise<Reply> =>
+  privateReply(
+    ...(await (id === undefined ? renderBreakItTaskList(context) : renderProtocolPuzzle(id, context))),
+  );

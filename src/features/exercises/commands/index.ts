@@ -1,4 +1,3 @@
-import { requireDefined } from '@quorum/util';
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
@@ -27,7 +26,7 @@ import {
 } from '../views/exercise.ts';
 import { ACCEPTED_SUBMISSION_FILES, createExampleForm, createSubmissionForm } from '../views/forms.ts';
 import { renderJavaStarter } from '../views/local-grading.ts';
-import { loadAllProgress, loadExerciseProgress, renderExerciseProgressOverview } from '../views/progress.ts';
+import { loadAllProgress, loadProgressOn, renderExerciseProgressOverview } from '../views/progress.ts';
 import { completeExercise, withRequestedExercise } from '../views/subject.ts';
 import { breakItActionHandlers, breakItSubcommand } from './break-game.ts';
 import { exerciseEndpoints } from './endpoints.ts';
@@ -181,12 +180,9 @@ const exerciseCommand: Command<ExerciseServices> = defineCommandGroup({
 export default exerciseCommand;
 
 async function offerExercise(id: string, context: ExerciseContext): Promise<Reply> {
-  const [progress] = await loadExerciseProgress([await loadExercise(id)], context);
+  const progress = await loadProgressOn(id, context);
   await cacheSolutionForms(id, context);
-  return privateReply(
-    ...renderExercise(requireDefined(progress, 'the exercise progress')),
-    ...buildBrowserBlocks(`exercises/${id}`, context),
-  );
+  return privateReply(...renderExercise(progress), ...buildBrowserBlocks(`exercises/${id}`, context));
 }
 
 async function showHint({ args }: ActionInteraction<ExerciseHintArgs>): Promise<Reply> {

@@ -22,16 +22,7 @@ const REVIEW_QUESTION_COUNT = 2;
  */
 export async function saveAttemptAndAwardPoints(
   exercise: CodingExercise,
-  result: Pick<
-    ExerciseAttempt,
-    | 'language'
-    | 'isGradedLocally'
-    | 'verdict'
-    | 'passedStageIds'
-    | 'violatedProperty'
-    | 'passedRunCount'
-    | 'runCount'
-  >,
+  result: Omit<ExerciseAttempt, 'id' | 'learner' | 'exercise' | 'event' | 'at' | 'reviewQuestionIds'>,
   context: ExerciseContext,
   failed?: SubmissionReproCase,
 ): Promise<ScoredAttempt> {
@@ -55,10 +46,7 @@ export async function saveAttemptAndAwardPoints(
       if (award.hasReachedLimit) pointsNotice = LIMIT_NOTICE;
     }
     if (points === 0) await recordPractice(context, attempt.at);
-    const previousBest = earlierAttempts.reduce(
-      (best, other) => Math.max(best, other.passedStageIds.length),
-      0,
-    );
+    const previousBest = Math.max(0, ...earlierAttempts.map((other) => other.passedStageIds.length));
     return {
       attempt,
       attemptNumber: earlierAttempts.length + 1,

@@ -145,13 +145,12 @@ export async function saveLocalGrade(
   submissionCode: string,
   context: ExerciseContext,
 ): Promise<ScoredAttempt> {
-  const grade = decodeLocalGradeToken(submissionCode, exercise);
-  const { done, passed, seeds } = grade;
+  const { language, done, passed, seeds } = decodeLocalGradeToken(submissionCode, exercise);
   const isSolved = done.length === exercise.stages.length;
   return saveAttemptAndAwardPoints(
     exercise,
     {
-      language: grade.language,
+      language,
       passedStageIds: done,
       passedRunCount: passed,
       runCount: seeds,

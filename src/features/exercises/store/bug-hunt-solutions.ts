@@ -71,17 +71,12 @@ export const bugHuntSolutionTables = defineTables((schema) => {
 /** Selects a learner's solutions by task, with the best one for each task first. */
 const selectByLearner = prepareQuery((db) => {
   const { bugHuntSolutions } = bugHuntSolutionTables(db);
+  const { learner, task, moveCount, failsAtUs, at, scope } = bugHuntSolutions;
   return db
     .select()
     .from(bugHuntSolutions)
-    .where(equalsPlaceholder(bugHuntSolutions.learner))
-    .orderBy(
-      bugHuntSolutions.task,
-      bugHuntSolutions.moveCount,
-      bugHuntSolutions.failsAtUs,
-      bugHuntSolutions.at,
-      bugHuntSolutions.scope,
-    );
+    .where(equalsPlaceholder(learner))
+    .orderBy(task, moveCount, failsAtUs, at, scope);
 });
 
 async function saveIfBetter(db: DatabaseConnection, solution: BugHuntSolution): Promise<void> {

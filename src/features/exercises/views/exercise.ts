@@ -65,6 +65,13 @@ export const createLessonButton = ({ lesson: id }: CodingExercise): Button => ({
   label: 'Read the lesson',
 });
 
+const createStageButtons = (exercise: CodingExercise, stageIndex: number): Button[] => [
+  createSubmitButton(exercise.id),
+  createRunButton(exercise.id),
+  createHintButton(exercise, getElementOrThrow(exercise.stages, stageIndex).id),
+  createLessonButton(exercise),
+];
+
 /** Renders the task up to its current stage, with the starter file. */
 export function renderExercise({ exercise, passedStageCount }: ExerciseProgress): MessageBlock[] {
   const { stages } = exercise;
@@ -83,14 +90,11 @@ export function renderExercise({ exercise, passedStageCount }: ExerciseProgress)
     ...toTextBlocks(stageLines.slice(0, stageIndex)),
     renderStageText(exercise, stageIndex),
     ...toTextBlocks(stageLines.slice(stageIndex + 1)),
-    createStarterFile(exercise),
-    buttons(
-      createSubmitButton(exercise.id),
-      createRunButton(exercise.id),
-      createHintButton(exercise, getElementOrThrow(stages, stageIndex).id),
-      createLessonButton(exercise),
-      { action: exerciseActions.java.id({ exerciseId: exercise.id }), label: 'Use Java' },
-    ),
+    createFileBlock(`${exercise.id}.ts`, exercise.starter, 'Starter code'),
+    buttons(...createStageButtons(exercise, stageIndex), {
+      action: exerciseActions.java.id({ exerciseId: exercise.id }),
+      label: 'Use Java',
+    }),
     ...(stageIndex > 0 ? [earlierStageSelect] : []),
     footnote(
       `${stageIndex < stages.length - 1 ? 'Pass this stage to unlock the next one. ' : ''}Sources: ${exercise.sources.join('; ')}`,
@@ -112,22 +116,14 @@ const findStageIndex = ({ stages }: CodingExercise, stage: string | undefined): 
 
 export function renderExerciseStage(exercise: CodingExercise, stage: string | undefined): MessageBlock[] {
   const stageIndex = findStageIndex(exercise, stage);
-  return [
-    renderStageText(exercise, stageIndex),
-    buttons(
-      createSubmitButton(exercise.id),
-      createRunButton(exercise.id),
-      createHintButton(exercise, getElementOrThrow(exercise.stages, stageIndex).id),
-      createLessonButton(exercise),
-    ),
-  ];
+  return [renderStageText(exercise, stageIndex), buttons(...createStageButtons(exercise, stageIndex))];
 }
 
-const createStarterFile = ({ id, starter }: CodingExercise): MessageBlock => ({
+export const createFileBlock = (name: string, content: string, title: string): MessageBlock => ({
   kind: 'file',
-  name: `${id}.ts`,
-  bytes: new TextEncoder().encode(starter),
-  title: 'Starter code',
+  name,
+  bytes: new TextEncoder().encode(content),
+  title,
 });
 
 /**

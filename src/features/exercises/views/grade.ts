@@ -2,7 +2,7 @@
  * Renders the single message that follows a submission: accepted, in progress, graded, and stepped through.
  */
 
-import { formatVirtualTime, validateAndResolveRunConfig } from '@quorum/sim';
+import { formatVirtualTime, type RunSummary, validateAndResolveRunConfig } from '@quorum/sim';
 import {
   formatApproximateDuration,
   formatCountWithNoun,
@@ -163,15 +163,7 @@ export function renderGrade(
     ...earned.map((line) => text(line)),
     ...(keptPassNotice ? [text(keptPassNotice)] : []),
     footnote(footnoteParts.join(' · ')),
-    ...(summary
-      ? [
-          buttons(
-            ...buildRunStepButtons(summary, (target) =>
-              exerciseActions.step.id({ attemptId: attempt.id, ...target }),
-            ),
-          ),
-        ]
-      : []),
+    ...(summary ? [renderStepButtons(summary, attempt)] : []),
     renderNextSteps(exercise, grade.stage),
     // Learners who fail are asked too, because asking only those who succeed would inflate the ratings.
     ...(attemptNumber % 3 === 0 ? ratingPrompt : []),
@@ -181,12 +173,9 @@ export function renderGrade(
 export function renderExampleRun(
   exercise: CodingExercise,
   source: string,
-  {
-    stageNumber,
-    grade,
-    trace,
-  }: { stageNumber: number; grade: SubmissionGrade; trace: readonly RunTraceLine[] },
+  example: { stageNumber: number; grade: SubmissionGrade; trace: readonly RunTraceLine[] },
 ): MessageBlock[] {
+  const { stageNumber, grade, trace } = example;
   const { problem } = buildGradeReport(exercise, grade, { source });
   return [
     ...(problem
@@ -257,17 +246,16 @@ export function renderFailedRunReplay(
     footnote(
       `${attempt.passedRunCount} of ${formatCountWithNoun(attempt.runCount, 'run')} passed · ${formatReopenHint(attempt)}`,
     ),
-    buttons(
-      ...buildRunStepButtons(summary, (target) =>
-        exerciseActions.step.id({ attemptId: attempt.id, ...target }),
-      ),
-    ),
+    renderStepButtons(summary, attempt),
     renderNextSteps(exercise, stage.id, {
       action: exerciseActions.trace.id({ attemptId: attempt.id }),
       label: 'Get trace',
     }),
   ];
 }
+
+const renderStepButtons = (summary: RunSummary, { id }: ExerciseAttempt): MessageBlock =>
+  buttons(...buildRunStepButtons(summary, (target) => exerciseActions.step.id({ attemptId: id, ...target })));
 
 const formatReopenHint = ({ id }: ExerciseAttempt): string =>
   `Share this run without your code: \`/exercise show ${id}\``;

@@ -16,15 +16,8 @@ import { loadJavaExerciseFiles } from '../../../grader/java/files.ts';
 import { exerciseActions } from '../actions.ts';
 import type { ScoredAttempt } from '../rules/attempts.ts';
 import type { ExerciseViewContext } from '../services.ts';
-import { createSubmitButton } from './exercise.ts';
+import { createFileBlock, createSubmitButton } from './exercise.ts';
 import { LOCAL_GRADE_NOTICE } from './progress.ts';
-
-const createFileBlock = (name: string, source: string, title: string): MessageBlock => ({
-  kind: 'file',
-  name,
-  bytes: new TextEncoder().encode(source),
-  title,
-});
 
 const renderLocalInstructions = (id: string, name: string): MessageBlock[] => [
   text(

@@ -25,6 +25,9 @@ export async function loadExerciseProgress(
   });
 }
 
+export const loadProgressOn = async (id: string, context: ExerciseViewContext): Promise<ExerciseProgress> =>
+  getElementOrThrow(await loadExerciseProgress([await loadExercise(id)], context), 0);
+
 /** Returns the learner's progress on every exercise, easiest first. */
 export async function loadAllProgress(context: ExerciseViewContext) {
   const all: CodingExercise[] = [];

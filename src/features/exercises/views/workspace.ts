@@ -1,10 +1,9 @@
 /** What the web app's exercise workspace shows. */
 
-import { requireDefined, truncate } from '@quorum/util';
+import { truncate } from '@quorum/util';
 import { API_CHEAT_SHEET, API_REFERENCE } from '../../../grader/api-reference.ts';
 import {
   type CodingExercise,
-  loadExercise,
   MAX_SUBMISSION_CHARACTERS,
   type SubmissionGrade,
 } from '../../../grader/index.ts';
@@ -28,7 +27,7 @@ import {
   MAX_SAVED_FAILED_RUNS,
 } from '../rules/attempts.ts';
 import type { ExerciseViewContext, ExerciseViewServices } from '../services.ts';
-import { loadExerciseProgress } from './progress.ts';
+import { loadProgressOn } from './progress.ts';
 
 /** The browser gets this many printed lines, and as many other events. A line has at most about 1,100 characters. */
 const MAX_TRACE_LINES = 500;
@@ -83,11 +82,8 @@ export async function loadExerciseDetails(
   id: string,
   context: ExerciseViewContext,
 ): Promise<ExerciseDetails> {
-  const exercise = await loadExercise(id);
-  const progress = requireDefined(
-    (await loadExerciseProgress([exercise], context))[0],
-    'the exercise progress',
-  );
+  const progress = await loadProgressOn(id, context);
+  const { exercise } = progress;
   const attempts = progress.attempts.slice(-MAX_LISTED_ATTEMPTS).reverse();
   const latestFailures = await Promise.all(
     attempts

@@ -93,17 +93,16 @@ async function carryOverPlay(
     : carryOverPlay(puzzle, context);
 }
 
-const toState = (
-  { revision, score, isReplay }: StoredPuzzlePlay,
+/** Credits the attempt if it has ended. Crediting again earns nothing more, and says what the attempt earned. */
+async function creditAndDescribe(
+  puzzle: Puzzle,
+  row: StoredPuzzlePlay,
   view: PuzzleView,
-  notice?: string,
-): PuzzleState => ({
-  view,
-  revision,
-  score: score ?? undefined,
-  isReplay,
-  notice,
-});
+  context: PuzzleContext,
+): Promise<PuzzleState> {
+  const credit = view.result && (await creditAttempt(puzzle, row, view.result, context));
+  return { view, revision: row.revision, score: row.score ?? undefined, isReplay: row.isReplay, credit };
+}
 
 /**
  * Returns a puzzle where the learner left it, and credits the attempt if it has ended.
@@ -114,11 +113,7 @@ export async function resumePuzzle(id: string, context: PuzzleContext): Promise<
   const puzzle = requirePuzzle(id);
   const { row, notice } = await carryOverPlay(puzzle, context);
   const { view } = await context.workers.run(playPuzzleJob, { puzzle, play: row.play });
-  // Crediting again earns nothing more, and says what the attempt earned.
-  return {
-    ...toState(row, view, notice),
-    credit: view.result && (await creditAttempt(puzzle, row, view.result, context)),
-  };
+  return { ...(await creditAndDescribe(puzzle, row, view, context)), notice };
 }
 
 /**
@@ -137,10 +132,8 @@ export async function actOnPuzzle(
     ...(await resumePuzzle(id, context)),
     notice: notice ?? OLD_REVISION_NOTICE,
   });
-  if (row.eventKey === eventKey) {
-    // This request was saved, and then interrupted before it could reply.
-    return resumePuzzle(id, context);
-  }
+  // This request was saved, and then interrupted before it could reply.
+  if (row.eventKey === eventKey) return resumePuzzle(id, context);
   if (row.revision !== revision) return refuse();
   if (action.kind === 'replay' && !row.score)
     throw new UserError('Finish your first attempt before you play this puzzle again.');
@@ -165,13 +158,9 @@ export async function actOnPuzzle(
     next.score = { isCalled, movesOverPar, isFixed, ...mark };
     next.finishedAt = next.updatedAt;
   }
-  const state = await store.transaction(async () => {
-    if (!(await store.puzzlePlays.save(next))) return undefined;
-    return {
-      ...toState(next, view),
-      credit: view.result && (await creditAttempt(puzzle, next, view.result, context)),
-    };
-  });
+  const state = await store.transaction(async () =>
+    (await store.puzzlePlays.save(next)) ? creditAndDescribe(puzzle, next, view, context) : undefined,
+  );
   // An action that lost the race must not show its outcome, or a player could try every answer at once.
   return state ?? refuse();
 }

@@ -32,9 +32,6 @@ export async function enterDailyPost(
   return (await store.dailyPosts.saveAnswer(entry, at)) !== undefined;
 }
 
-/** Names the row of the answer log in which a replay of a posted puzzle is scored. */
-const toPostReplayId = (postId: number) => `puzzle:post-${postId}` as const;
-
 /**
  * Credits an attempt that has ended, and returns a sentence about what it earned, if anything. Calling it again
  * changes nothing.
@@ -66,18 +63,17 @@ export async function creditAttempt(
     topic: TOPIC,
     level: PUZZLE_DIFFICULTIES[puzzle.level],
     at,
+    // The learner's ID would not do, because it changes when accounts are linked.
+    eventKey: `${finishingKey}:${puzzle.id}`,
   };
   if (isReplay) {
     // Having played a puzzle before it was posted must not cost a member the post's points.
     if (!played || (finishedAt ?? at) >= played.at) return undefined;
-    const row = {
-      id: toPostReplayId(played.id),
-      eventKey: `${finishingKey}:${puzzle.id}`,
-      score: Number(post?.isRight ?? 0),
-    };
+    // A replay of a posted puzzle is scored in a row of the answer log that is named for the post.
+    const row = { ...common, id: `puzzle:post-${played.id}` as const, score: Number(post?.isRight ?? 0) };
     const earlier = await store.answers.findLatest(learner.id, row.id);
     if (earlier && earlier.eventKey !== row.eventKey) return undefined;
-    return describeCredit(await recordAchievement({ ...common, ...row }, { post }, store), context);
+    return describeCredit(await recordAchievement(row, { post }, store), context);
   }
 
   // The other two parts can be guessed, so a puzzle isn't finished without an attack.
@@ -89,8 +85,6 @@ export async function creditAttempt(
     {
       ...common,
       id: toBugCardId(puzzle.kind),
-      // The learner's ID would not do, because it changes when accounts are linked.
-      eventKey: `${finishingKey}:${puzzle.id}`,
       score: [result.isCalled, isBroken, result.isFixed].filter(Boolean).length / 3,
     },
     ({ card }) => ({

@@ -61,7 +61,7 @@ it.each([
   await store.bugHuntSolutions.saveIfBetter({ ...solution, learner: learner.id });
 
   const requirements = await evaluateCertificateRequirements(learner.id, store);
-  expect(requirements.find(({ path }) => path === '/practice?kind=puzzle')).toMatchObject({
+  expect(requirements.find(({ next }) => next.path === '/practice?kind=puzzle')).toMatchObject({
     isMet: counts,
     evidence: counts ? ['late-write', puzzle.title] : ['late-write'],
   });

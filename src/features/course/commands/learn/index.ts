@@ -1,22 +1,22 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
-import type { ActionHandler, Command } from '../../../../bot/command.ts';
 import {
+  type ActionHandler,
   type ActionInteraction,
   allowAll,
   type BoundAction,
+  type Command,
   defineCommand,
   UserError,
 } from '../../../../bot/command.ts';
 import { toSubjectOption } from '../../../../bot/subjects.ts';
 import { type Reply, reply } from '../../../../chat/index.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
-import type { LessonPageArgs } from '../../actions.ts';
-import { learnActions } from '../../actions.ts';
+import { type LessonPageArgs, learnActions } from '../../actions.ts';
 import { bookmarkAndShowPage, bookmarkPage, startQuizOnLesson } from '../../flows/lesson.ts';
 import { getCurriculum } from '../../rules/curriculum.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
-import { buildCourseHome, buildTopicProgressBlocks, offerLessons } from '../../views/home.ts';
+import { buildCourseHome, buildTopicProgress, offerLessons } from '../../views/home.ts';
 import { buildRelatedLessons, findLessonPageForPreset, resolveLessonPage } from '../../views/lesson.ts';
 import { findUnitPlace, renderUnitSection } from '../../views/unit.ts';
 import { courseEndpoints } from './endpoints.ts';
@@ -46,14 +46,12 @@ const learnCommand: Command<CourseServices> = defineCommand({
       .meta({ hasAutocomplete: true, takesWholeInput: true }),
   }),
   examples: ['/learn', '/learn consensus', '/learn raft'],
-  run: async ({ topic }, context) =>
-    topic === undefined ? reply(...(await buildCourseHome(context))) : openTopicOrLesson(topic, context),
+  run: ({ topic }, context) =>
+    topic === undefined ? buildCourseHome(context) : openTopicOrLesson(topic, context),
   complete: (_option, typed, { subjects }) => subjects.complete(typed).map(toSubjectOption),
   endpoints: courseEndpoints,
   actions: bindActionHandlers(learnActions, {
-    home: createHandler('update', async (_interaction, context) =>
-      reply(...(await buildCourseHome(context))),
-    ),
+    home: createHandler('update', (_interaction, context) => buildCourseHome(context)),
     topic: createHandler('update', ({ selectedValues, args }, context) =>
       openTopicOrLesson(selectedValues[0] ?? args.topicId ?? '', context),
     ),
@@ -66,19 +64,15 @@ const learnCommand: Command<CourseServices> = defineCommand({
     }),
     about: createHandler('private', async ({ args: { scenarioId, preset } }, context) => {
       const { lesson } = await resolveLessonPage({ lessonId: scenarioId }, context);
-      return bookmarkAndShowPage(
-        { lesson, page: await findLessonPageForPreset(lesson, preset, context) },
-        context,
-      );
+      const page = await findLessonPageForPreset(lesson, preset, context);
+      return bookmarkAndShowPage({ lessonId: lesson.id, pageId: page.id }, context);
     }),
     /** Embeds the selected run in the page, or the page's first run if none was selected. */
-    run: createHandler('update', async ({ args, selectedValues }, context) =>
-      bookmarkAndShowPage(await resolveLessonPage(args, context), context, {
-        runIndex: Number(selectedValues[0] ?? 0),
-      }),
+    run: createHandler('update', ({ args, selectedValues }, context) =>
+      bookmarkAndShowPage(args, context, { runIndex: Number(selectedValues[0] ?? 0) }),
     ),
-    answer: createHandler('update', async ({ args }, context) =>
-      bookmarkAndShowPage(await resolveLessonPage(args, context), context, { isAnswerShown: true }),
+    answer: createHandler('update', ({ args }, context) =>
+      bookmarkAndShowPage(args, context, { isAnswerShown: true }),
     ),
     related: createHandler('update', async ({ args }, context) =>
       reply(...buildRelatedLessons(await resolveLessonPage(args, context), context)),
@@ -106,19 +100,13 @@ async function openPage(
   context: CourseContext,
 ): Promise<Reply> {
   const [lessonId = '', pageId] = selected?.split(':') ?? [];
-  return bookmarkAndShowPage(
-    await resolveLessonPage(selected === undefined ? args : { lessonId, pageId }, context),
-    context,
-  );
+  return bookmarkAndShowPage(selected === undefined ? args : { lessonId, pageId }, context);
 }
 
 async function openTopicOrLesson(words: string, context: CourseContext): Promise<Reply> {
   const { certain, candidates } = await context.subjects.resolve(words);
   if (!certain) return offerLessons(candidates);
   const { topic, lesson, page } = certain;
-  if (!lesson) return reply(...(await buildTopicProgressBlocks(topic, context)));
-  return bookmarkAndShowPage(
-    await resolveLessonPage({ lessonId: lesson.id, pageId: page?.id }, context),
-    context,
-  );
+  if (!lesson) return buildTopicProgress(topic, context);
+  return bookmarkAndShowPage({ lessonId: lesson.id, pageId: page?.id }, context);
 }

@@ -5,8 +5,7 @@
 
 import { gzipSync } from 'node:zlib';
 import * as z from 'zod';
-import type { SigningKey } from './keys.ts';
-import { getDidFingerprint } from './keys.ts';
+import { getDidFingerprint, type SigningKey } from './keys.ts';
 import { CREDENTIALS_CONTEXT_URL, formatIsoTimestampToSecond, signJsonLdDocument } from './proof.ts';
 
 /**

@@ -84,11 +84,7 @@ export async function renderCertificate(
   const details = getCredentialDetails(credentialSchema.parse(JSON.parse(credential)));
   const { name, title, date, code, criteria } = details;
   const pageUrl = getVerificationPageUrl(issuer?.url, code);
-  const { bytes } = await workers.run(examImageJob, {
-    ...details,
-    notice: UNPROCTORED_NOTICE,
-    pageUrl,
-  });
+  const { bytes } = await workers.run(examImageJob, { ...details, notice: UNPROCTORED_NOTICE, pageUrl });
   return {
     code,
     credential,

@@ -2,8 +2,7 @@
 
 import { requireDefined } from '@quorum/util';
 import { type FileConstraints, readBinaryAttachment } from '../../../../chat/attachments.ts';
-import type { Form } from '../../../../chat/index.ts';
-import { buttons, type Reply, reply, text } from '../../../../chat/index.ts';
+import { buttons, type Form, type Reply, reply, text } from '../../../../chat/index.ts';
 import { UserError } from '../../../../chat/user-error.ts';
 import { examActions } from '../../actions.ts';
 import { parseCertificateCode } from '../../rules/certificate/credential.ts';
