@@ -1,10 +1,9 @@
 import type { ScenarioRegistry } from '@quorum/sim';
+import type { ProcessServices } from '../bot/services.ts';
 import type { SubjectResolver } from '../bot/subjects.ts';
-import type { Allowlist, Messenger } from '../chat/adapter.ts';
+import type { Allowlist } from '../chat/adapter.ts';
 import type { AssistantTokens } from '../chat/assistant-tokens.ts';
-import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
-import type { Platform } from '../chat/index.ts';
 import type { AccountServices } from '../features/account/index.ts';
 import type { CourseServices } from '../features/course/index.ts';
 import type { DailyServices, ReminderPlanSource, UnitQuestionSource } from '../features/daily/index.ts';
@@ -52,7 +51,7 @@ export type FeatureServices = AccountServices &
  * The services that the composition root creates. The compiler checks them against `FeatureServices` where they are
  * passed to `createBot`.
  */
-export interface AppServices {
+export interface AppServices extends ProcessServices {
   readonly store: Store;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
@@ -73,18 +72,10 @@ export interface AppServices {
   readonly embeddings?: EmbeddingModel;
   /** It is absent unless `ALLOWED_WORKSPACES` is set. */
   readonly allowlist?: Allowlist;
-  /** The other processes. It is absent when this is the only one. */
-  readonly cluster?: ClusterCoordination;
   /** Signs people in to the web app from chat. It is absent unless `PUBLIC_URL` and `WEB_TOKEN` are set. */
   readonly guestSessions?: GuestSessions;
   /** Admits AI assistants over HTTP. It is absent in a process that has no web server. */
   readonly assistantTokens?: AssistantTokens;
   /** Signs certificates. Without it, none can be issued. */
   readonly issuer?: CertificateKeyStore;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns a random number in [0, 1). */
-  random(): number;
-  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
-  messenger(platform: Platform): Messenger | undefined;
 }

@@ -1,7 +1,7 @@
+import type { ProcessServices } from '../bot/services.ts';
 import type { TimezoneStore } from '../bot/timezone-prompt.ts';
-import type { Allowlist, Messenger } from '../chat/adapter.ts';
-import type { ClusterCoordination } from '../chat/cluster.ts';
-import type { ChannelRef, ChatUser, Platform, Reply } from '../chat/index.ts';
+import type { Allowlist } from '../chat/adapter.ts';
+import type { ChannelRef, ChatUser, Reply } from '../chat/index.ts';
 import type {
   DeliveryRepository,
   Learner,
@@ -23,17 +23,9 @@ export interface BotStore extends TimezoneStore {
 }
 
 /** What the bot framework needs. Each feature declares its own needs in its `services.ts`. */
-export interface BotServices {
+export interface BotServices extends ProcessServices {
   readonly store: BotStore;
   readonly allowlist?: Allowlist;
-  /** The other processes. It is absent when this is the only one. */
-  readonly cluster?: ClusterCoordination;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns a random number in [0, 1). */
-  random(): number;
-  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
-  messenger(platform: Platform): Messenger | undefined;
   /** Returns the learner with their group's time zone, which applies if they have none of their own. */
   followGroupTimezone?(member: {
     learner: Learner;

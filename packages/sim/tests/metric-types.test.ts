@@ -41,7 +41,7 @@ const body = {
 };
 type IdleMetrics = RunMetrics<typeof metrics, typeof createMetricsCollector>;
 
-// `npm run check` doesn't type-check tests, so only an editor or `tsc` on this file checks the type assertions.
+// tests/unit/sim/type-assertions.test.ts has the compiler check the assertions about types.
 describe('the type of a run’s metrics', () => {
   it('comes from the counters and the collector, and is optional where a run can omit the metric', () => {
     const scenario = defineScenario({ ...info, ...body });

@@ -1,10 +1,9 @@
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
 import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
-import type { Allowlist, Messenger } from '../../chat/adapter.ts';
+import type { ProcessServices } from '../../bot/services.ts';
+import type { Allowlist } from '../../chat/adapter.ts';
 import type { AssistantTokens } from '../../chat/assistant-tokens.ts';
-import type { ClusterCoordination } from '../../chat/cluster.ts';
-import type { Platform } from '../../chat/index.ts';
 import type { WebChatStore } from '../../chat/web-store.ts';
 import type {
   DeliveryRepository,
@@ -54,19 +53,13 @@ interface AccountStore extends OutboxStore {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface AccountServices {
+export interface AccountServices extends ProcessServices {
   readonly store: AccountStore;
   readonly workers: WorkerPool;
   readonly learning: LearningService;
   /** Admits AI assistants over HTTP. It is absent in a process that has no web server. */
   readonly assistantTokens?: AssistantTokens;
-  /** The other processes. It is absent when this is the only one. */
-  readonly cluster?: ClusterCoordination;
   readonly allowlist?: Allowlist;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
-  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { ReadOnly } from '../../bot/read-only.ts';
+import type { ProcessServices } from '../../bot/services.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
 import type { LearnerRepository } from '../../infra/db/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
@@ -38,7 +39,7 @@ export type AnswerPolicyViewStore = Pick<
 >;
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface CourseServices {
+export interface CourseServices extends ProcessServices {
   readonly store: CourseStore & PuzzleServices['store'];
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
@@ -46,10 +47,6 @@ export interface CourseServices {
   readonly subjects: SubjectResolver;
   readonly embeddings?: EmbeddingModel;
   readonly model?: LanguageModel;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns a random number in [0, 1). */
-  random(): number;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -2,9 +2,8 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
 import type { ReadOnly } from '../../bot/read-only.ts';
-import type { AppLogger, Messenger } from '../../chat/adapter.ts';
-import type { ClusterCoordination } from '../../chat/cluster.ts';
-import type { Platform } from '../../chat/index.ts';
+import type { ProcessServices } from '../../bot/services.ts';
+import type { AppLogger } from '../../chat/adapter.ts';
 import type { Question } from '../../content/questions/index.ts';
 import type {
   DeliveryRepository,
@@ -67,7 +66,7 @@ export interface UnitQuestionSource {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface DailyServices {
+export interface DailyServices extends ProcessServices {
   readonly store: DailyStore &
     AnswerPolicyViewStore &
     Pick<CourseServices['store'], 'pageViews' | 'practiceSessions'>;
@@ -77,14 +76,6 @@ export interface DailyServices {
   /** The language model, if one is configured. A written answer offers its feedback. */
   readonly model?: { readonly name: string };
   readonly planAdvisor: ReminderPlanSource & UnitQuestionSource & ReviewPuzzleSource;
-  /** The other processes. It is absent when this is the only one. */
-  readonly cluster?: ClusterCoordination;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns a random number in [0, 1). */
-  random(): number;
-  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
-  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -2,9 +2,7 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
 import type { ReadOnly, ReadOnlyStore, Reads } from '../../bot/read-only.ts';
-import type { Messenger } from '../../chat/adapter.ts';
-import type { ClusterCoordination } from '../../chat/cluster.ts';
-import type { Platform } from '../../chat/index.ts';
+import type { ProcessServices } from '../../bot/services.ts';
 import type {
   DeliveryRepository,
   DraftRepository,
@@ -37,21 +35,13 @@ export interface ExamStore extends OutboxStore, ExposureStore {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface ExamServices {
+export interface ExamServices extends ProcessServices {
   readonly store: ExamStore;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly learning: LearningService;
   /** Signs certificates. Without it, none can be issued. */
   readonly issuer?: CertificateKeyStore;
-  /** The other processes. It is absent when this is the only one. */
-  readonly cluster?: ClusterCoordination;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns a random number in [0, 1). */
-  random(): number;
-  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
-  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

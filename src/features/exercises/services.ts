@@ -1,10 +1,8 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { ReadOnly } from '../../bot/read-only.ts';
+import type { ProcessServices } from '../../bot/services.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
-import type { Messenger } from '../../chat/adapter.ts';
-import type { ClusterCoordination } from '../../chat/cluster.ts';
-import type { Platform } from '../../chat/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { GradingService } from '../../grader/index.ts';
 import type {
@@ -31,18 +29,13 @@ interface ExerciseStore extends TransactionalStore, RunStore {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface ExerciseServices {
+export interface ExerciseServices extends ProcessServices {
   readonly store: ExerciseStore;
-  /** The other processes. It is absent when this is the only one. */
-  readonly cluster?: ClusterCoordination;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly grading: GradingService;
   readonly learning: { readonly bank: QuestionBank };
   readonly subjects: SubjectResolver;
-  messenger(platform: Platform): Messenger | undefined;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -2,10 +2,9 @@ import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { OutboxStore } from '../../bot/outbox.ts';
 import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
+import type { ProcessServices } from '../../bot/services.ts';
 import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
-import type { Messenger } from '../../chat/adapter.ts';
-import type { ClusterCoordination } from '../../chat/cluster.ts';
-import type { ChannelRef, Platform } from '../../chat/index.ts';
+import type { ChannelRef } from '../../chat/index.ts';
 import type { WebChatStore } from '../../chat/web-store.ts';
 import type {
   DeliveryRepository,
@@ -62,7 +61,7 @@ export interface InterviewUnitSource {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface InterviewServices {
+export interface InterviewServices extends ProcessServices {
   readonly store: InterviewStore;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
@@ -72,14 +71,6 @@ export interface InterviewServices {
   readonly embeddings?: EmbeddingModel;
   /** The language model that conducts solo interviews. It is absent unless the operator has turned that on. */
   readonly interviewerModel?: InterviewerModel;
-  /** The other processes. It is absent when this is the only one. */
-  readonly cluster?: ClusterCoordination;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns a random number in [0, 1). */
-  random(): number;
-  /** Returns the messenger of a platform, or `undefined` while it is not connected. */
-  messenger(platform: Platform): Messenger | undefined;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -1,6 +1,7 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { ReadOnly, ReadOnlyStore } from '../../bot/read-only.ts';
+import type { ProcessServices } from '../../bot/services.ts';
 import type { SubjectResolver } from '../../bot/subjects.ts';
 import type { Button } from '../../chat/index.ts';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
@@ -248,7 +249,7 @@ export interface QuestionGuide {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface PracticeServices {
+export interface PracticeServices extends ProcessServices {
   readonly store: PracticeStore;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
@@ -258,10 +259,6 @@ export interface PracticeServices {
   readonly subjects: SubjectResolver;
   /** An optional language model. It gives opinions on written answers, but never grades them. */
   readonly model?: LanguageModel;
-  /** Returns the current time in epoch milliseconds. */
-  now(): number;
-  /** Returns a random number in [0, 1). */
-  random(): number;
 }
 
 /** What this feature's handlers receive: the request and the services. */

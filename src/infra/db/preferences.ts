@@ -16,7 +16,7 @@ export interface PreferenceHolder {
 }
 
 /** Omitted fields are unchanged, and `null` resets a field to its default. */
-export type PreferenceUpdate<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | null };
+type PreferenceUpdate<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | null };
 
 declare const declared: unique symbol;
 

@@ -123,6 +123,11 @@ describe('packages', () => {
           const imported = modules
             .flatMap(({ imports }) => imports.filter(({ isLocal }) => !isLocal))
             .map(({ target }) => /^(?:@[^/]+\/)?[^/]+/.exec(target)![0]);
+          // A tarball bundles the shared helpers, so it needs what they do.
+          if (imported.includes('@quorum/util'))
+            imported.push(
+              ...Object.keys(JSON.parse(project.read('packages/util/package.json')).dependencies),
+            );
           return xor(imported, Object.keys(dependencies)).map((dependency) => `${name}: ${dependency}`);
         },
       ),

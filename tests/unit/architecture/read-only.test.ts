@@ -1,8 +1,6 @@
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
+import { typeCheck } from '../../support/runner/type-check.ts';
 import { ROOT } from './project.ts';
 
 const READS = [
@@ -26,8 +24,6 @@ const WRITES = [
 ];
 
 it('the compiler refuses a write in a view, and accepts a read', { tags: 'slow' }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'quorum-view-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
   const services = JSON.stringify(join(ROOT, 'src/features/daily/services.ts'));
   const lines = [
     `import type { DailyContext, DailyViewContext } from ${services};`,
@@ -40,25 +36,9 @@ it('the compiler refuses a write in a view, and accepts a read', { tags: 'slow' 
     ...WRITES,
     '}',
   ];
-  writeFileSync(join(folder, 'view.mts'), lines.join('\n'));
-  writeFileSync(
-    join(folder, 'tsconfig.json'),
-    JSON.stringify({
-      extends: join(ROOT, 'tsconfig.json'),
-      compilerOptions: { typeRoots: [join(ROOT, 'node_modules/@types')] },
-      include: ['view.mts'],
-    }),
-  );
 
-  const { stdout } = spawnSync(
-    process.execPath,
-    [join(ROOT, 'node_modules/typescript/bin/tsc'), '--pretty', 'false'],
-    {
-      cwd: folder,
-      encoding: 'utf8',
-    },
-  );
+  const errors = typeCheck(lines.join('\n'));
 
-  const refused = [...stdout.matchAll(/^view\.mts\((\d+),/gm)].map(([, line]) => lines[Number(line) - 1]);
+  const refused = [...errors.matchAll(/^checked\.mts\((\d+),/gm)].map(([, line]) => lines[Number(line) - 1]);
   expect(refused).toEqual(WRITES);
 });

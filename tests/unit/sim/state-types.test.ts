@@ -3,7 +3,7 @@ import { describe, expectTypeOf, it } from 'vitest';
 import type { LockClientState } from '../../../scenarios/lock/client.ts';
 import type { LockStates } from '../../../scenarios/lock/roles.ts';
 
-// `npm run check` doesn't type-check tests, so only an editor or `tsc` on this file checks these assertions.
+// tests/unit/sim/type-assertions.test.ts has the compiler check the assertions about types.
 describe('the states that monitors see', () => {
   it('have the type of the role’s protocol', () => {
     type ClientChange = Extract<StateChange<LockStates>, { role: 'client' }>;
