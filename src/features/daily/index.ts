@@ -1,19 +1,19 @@
 /**
- * Scheduled posts: a channel's question or puzzle of the day (`/daily`), personal daily questions and reminders.
+ * Scheduled posts: a channel's question or puzzle of the day (`/daily`), personal daily questions and reminders. A member
+ * plays a post by answering it, and may then write an answer to its follow-up for the post's discussion.
  *
- * Reading order:
- * 1. `rules/`: `schedule.ts` and `post.ts` have the records, `timing.ts` decides when a post is due, and `settings.ts`
- *   validates a schedule's settings.
- * 2. `store/`: `tables.ts` defines posts and answers, and the other files query them. This feature owns and writes the
- *   schedules too, but `season/store/schedule-tables.ts` defines their table, because every read of a season joins it.
- * 3. `views/`: `pick.ts` chooses a post's content, `post.ts` shows it, and `verdict.ts` shows a member's result.
- *   `announcements.ts`, `notices.ts` and `reminder.ts` word the other scheduled messages. `setup/` is for organizers, and
- *   `discussion/` is for the answers that members write to a follow-up.
- * 4. `flows/`: `scheduler/` asks the database once a minute what is due, so a restart loses nothing, and its
- *   `dispatcher.ts` lists every kind of message. `post.ts` sends a post, `play.ts` takes an answer, `grading.ts` credits
- *   it, and `update.ts` edits the post and closes it.
- * 5. `commands/`: `index.ts` defines `/daily`, and collects the handlers of the buttons that `actions.ts` declares.
- *   `endpoints.ts` serves the web app's Today.
+ * Reading order, and where an addition goes:
+ * 1. `rules/` has the records (`schedule.ts`, `post.ts`) and the pure rules. Those about the days and times of posts are in
+ *    `timing.ts`, and those about who gets a reminder are in `reminder.ts`. `preferences.ts` has what is kept per learner.
+ * 2. `store/` has `tables.ts`, and a file of queries for each subject. `turnout.ts` counts players across a workspace's posts.
+ *    The table of schedules is in `season/store/schedule-tables.ts`, because every read of a season joins it.
+ * 3. `views/` reads and words. `pick.ts` chooses a post's content, `post.ts` shows it, and `verdict.ts` shows a member's result.
+ *    `announcements.ts` has what comes before a post, and `notices.ts` says why posts have stopped. `setup/` is for organizers.
+ * 4. `flows/` writes and sends. `post.ts` sends a post, `play.ts` and `grading.ts` take and credit an answer, and `update.ts`
+ *    edits and closes the post. `scheduler/` asks the database once a minute what is due, so a restart loses nothing. A new
+ *    scheduled message is an outbox `MessageKind` in this folder, listed in `scheduler/dispatcher.ts`, with its words in a view.
+ * 5. `commands/` handles the buttons that `actions.ts` declares: a post's in `answers.ts`, an organizer's in `setup.ts` and
+ *    `season.ts`, and a reminder's in `index.ts`, which defines `/daily`. `endpoints.ts` serves the web app's Today.
  */
 
 export { dailyActions, SET_UP_BUTTON } from './actions.ts';

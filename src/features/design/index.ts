@@ -1,16 +1,20 @@
 /**
- * `/design` lets a learner submit a design for a problem to the judge, which is in `packages/judge`. They can also describe
- * a design in words, stress it, break it, and write problems of their own. `/puzzle` is in the `puzzles` feature.
+ * `/design` lets a learner submit a design for a problem to the judge, which is in `packages/judge`. They can also have their
+ * words translated into a design, stress it, attack it, and write problems of their own. A target is a problem or one of its
+ * follow-ups, a draft is a design that is still being edited, and a submission is one that has a verdict.
  *
- * Reading order:
- * 1. `rules/` is pure. Start with `targets.ts`, which says what a problem is, and `submissions.ts`. `actions.ts` declares
- *    the buttons, and `jobs.ts` the work that `text-handlers.ts` and `worker.ts` do off the main thread.
- * 2. `store/` has the tables and queries. Statuses are derived from `submissions.ts`.
- * 3. `views/` reads and words, with a file for each message: `problem-list.ts`, `brief.ts`, `verdict.ts`, `history.ts` and
- *    so on. `buttons.ts` has what they share, `access.ts` says what a learner may open, and `judging.ts` runs the judge.
- * 4. `flows/` writes. `submissions.ts` saves and credits a design. A function named `offer…` caches the texts that a
- *    message's forms open with, and then calls its view. Nothing here is scheduled.
- * 5. `commands/index.ts` gathers the subcommands, the buttons' handlers and the endpoints of `api.ts`. Start with `submit.ts`.
+ * Reading order, and where an addition goes:
+ * 1. `rules/` is pure. Start with `targets.ts`, and `submissions.ts`, which says what a verdict means for a problem's status.
+ *    `jobs.ts` declares the work that `text-handlers.ts` and `worker.ts` do off the main thread.
+ * 2. `store/` has the tables and queries, above all `submissions.ts`. `designs.ts` only keeps texts that buttons refer to.
+ *    Drafts are in `store.drafts`, which several features share.
+ * 3. `views/` reads and words, with a file for each message and its buttons: `problem-list.ts`, `brief.ts`, `verdict.ts` and
+ *    so on. `access.ts` says what a learner may open, and `judging.ts` runs the judge.
+ * 4. `flows/` writes. `submissions.ts` saves and credits a design. A function named `offer…` caches the texts that a message's
+ *    forms open with, and then calls its view. A scheduled message would be an outbox `MessageKind` in this folder, which an
+ *    `onTick` in `commands/index.ts` delivers, as in `exam`.
+ * 5. `commands/` handles the buttons that `actions.ts` declares, and the endpoints of `api.ts`. Those of a brief and a
+ *    verdict are in `submit.ts`, and `index.ts` gathers them all.
  */
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
