@@ -4,7 +4,7 @@ import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionInteraction, AuthorizationPolicy } from '../../../bot/command.ts';
 import { privateReply, text } from '../../../chat/index.ts';
 import { MAX_MEMBER_TEXT_LENGTH } from '../../practice/index.ts';
-import { type DailyPostArgs, dailyActions } from '../actions.ts';
+import type { DailyPostArgs, dailyActions } from '../actions.ts';
 import { gradeAndShowDiscussion, saveWrittenAnswer } from '../flows/discussion/answers.ts';
 import { changeAnswer } from '../flows/discussion/thread.ts';
 import type { DailyContext, DailyServices } from '../services.ts';

@@ -144,8 +144,8 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
         log.error({ err: error, schedule: schedule.id }, 'failed to prepare a scheduled post');
       }
     }
-    await store.schedules.updateDueTimes(updates);
-    yield* await store.dailyPosts.claim(claims);
+    if (updates.length > 0) await store.schedules.updateDueTimes(updates);
+    if (claims.length > 0) yield* await store.dailyPosts.claim(claims);
     if (due.length < BATCH_SIZE) break;
   }
 }

@@ -70,7 +70,7 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
       if (nextDueAt !== undefined && nextDueAt !== schedule.nextDueAt)
         updates.push({ id: schedule.id, nextDueAt });
     }
-    await store.schedules.updateDueTimes(updates);
+    if (updates.length > 0) await store.schedules.updateDueTimes(updates);
   };
 
   const drain = async (platform: Platform, hasNewTick: () => boolean) => {
