@@ -1,4 +1,5 @@
 import { findClosestMatch, formatThousands, getElementOrThrow } from '@quorum/util';
+import { omit } from 'es-toolkit/object';
 import * as z from 'zod';
 import type { CommandOptionSpec, CommandSpec } from '../chat/adapter.ts';
 import { describeAcceptedFiles, type FileConstraints } from '../chat/attachments.ts';
@@ -16,30 +17,26 @@ import { unwrapLeadingName, unwrapLeadingSpan } from './pasted-formatting.ts';
  * - `takesPhrase: true` to take several words by position, as in `/mock start food delivery`.
  * - `takesWholeInput: true` to take the entire input verbatim, including line breaks.
  */
-interface OptionJsonSchema {
+interface OptionJsonSchema extends Partial<ParsingRules> {
   readonly type?: string;
   readonly description?: string;
   readonly enum?: readonly unknown[];
   readonly minimum?: number;
   readonly maximum?: number;
-  readonly maxLength?: number;
   readonly chat?: 'file' | 'channel' | 'member';
   readonly accepts?: FileConstraints;
   readonly hasAutocomplete?: boolean;
-  readonly takesRemainingTokens?: boolean;
-  readonly takesFollowingWords?: boolean;
-  readonly takesPhrase?: boolean;
-  readonly takesWholeInput?: boolean;
-  readonly default?: unknown;
 }
 
-type ParsableOption = CommandOptionSpec & {
+interface ParsingRules {
   readonly maxLength: number;
   readonly takesRemainingTokens: boolean;
   readonly takesFollowingWords: boolean;
   readonly takesPhrase: boolean;
   readonly takesWholeInput: boolean;
-};
+}
+
+type ParsableOption = CommandOptionSpec & ParsingRules;
 
 /** The limit of an option whose schema has none. At this length, even a parser that takes quadratic time is fast. */
 const DEFAULT_MAX_OPTION_LENGTH = 1000;
@@ -88,18 +85,15 @@ const isExplicitBound = (value: number | undefined): value is number =>
 
 export function toCommandSpec(command: Command<never>): CommandSpec {
   const toPublicOptions = (input: CommandInputSchema | undefined): CommandOptionSpec[] =>
-    input
-      ? getCommandOptionSpecs(input).map(
-          ({
-            takesRemainingTokens: _,
-            takesFollowingWords: __,
-            takesWholeInput: ___,
-            maxLength: ____,
-            takesPhrase: _____,
-            ...option
-          }) => option,
-        )
-      : [];
+    (input ? getCommandOptionSpecs(input) : []).map((option) =>
+      omit(option, [
+        'maxLength',
+        'takesRemainingTokens',
+        'takesFollowingWords',
+        'takesPhrase',
+        'takesWholeInput',
+      ]),
+    );
   const { defaultSubcommand, pickerSubcommands = defaultSubcommand ? [defaultSubcommand] : undefined } =
     command;
   return {
@@ -145,10 +139,8 @@ export const readFirstToken = (line: string): string =>
 
 /** Splits a line on whitespace. Quoted text stays together, including after `name=`. */
 export function tokenizeArguments(line: string): string[] {
-  const tokens: string[] = [];
-  for (const match of line.replace(TIME_OF_DAY, '$1$2').matchAll(TOKEN))
-    tokens.push(match[0].replace(/^(\w+=)?["“”'‘](.*)["“”'’]$/s, '$1$2'));
-  return tokens;
+  const tokens = line.replace(TIME_OF_DAY, '$1$2').match(TOKEN) ?? [];
+  return tokens.map((token) => token.replace(/^(\w+=)?["“”'‘](.*)["“”'’]$/s, '$1$2'));
 }
 
 /** An option with a raised limit holds a learner's own text, such as a design, in which every character counts. */
@@ -213,15 +205,11 @@ export function parseArgumentLine(
         option.takesRemainingTokens && values[option.name] ? `${values[option.name]} ${value}` : value;
       openPhrase = option.takesFollowingWords && value !== '' ? option.name : undefined;
     } else if (equalsIndex > 0 && restOption) extraPairs.push(token);
-    else if (equalsIndex > 0 && /^[a-z_]+$/i.test(key)) {
-      const suggestion = findClosestMatch(
-        key,
-        options.map((o) => o.name),
-      );
+    else if (equalsIndex > 0 && /^[a-z_]+$/i.test(key))
       throw new UserError(
-        `/${name} has no option \`${key.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}=\`?` : ''} Usage: \`${formatCommandUsage(name, input)}\``,
+        `${describeUnknownOption(name, key, options, '=')} Usage: \`${formatCommandUsage(name, input)}\``,
       );
-    } else {
+    else {
       const flag = options.find((o) => o.type === 'boolean' && o.name === token.toLowerCase());
       if (flag) values[flag.name] = 'on';
       else if (openPhrase !== undefined) values[openPhrase] = `${values[openPhrase]} ${token}`;
@@ -294,15 +282,7 @@ export function validateCommandOptions(
   const values: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(rawOptions)) {
     const option = options.find((o) => o.name === key);
-    if (!option) {
-      const suggestion = findClosestMatch(
-        key,
-        options.map((o) => o.name),
-      );
-      throw new UserError(
-        `/${name} has no option \`${key.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''}`,
-      );
-    }
+    if (!option) throw new UserError(describeUnknownOption(name, key, options));
     if (typeof value === 'string' && value.length > option.maxLength)
       throw new UserError(
         `${key} can have up to ${formatThousands(option.maxLength)} characters, but you entered ${formatThousands(value.length)}.`,
@@ -337,6 +317,18 @@ export function coerceOptionValue(typed: string, option: CommandOptionSpec): unk
   )
     return Number(value);
   return value;
+}
+
+/** @param suffix What follows a suggested option's name where the user would type it. */
+function describeUnknownOption(
+  name: string,
+  key: string,
+  options: readonly ParsableOption[],
+  suffix = '',
+): string {
+  const optionNames = options.map((option) => option.name);
+  const suggestion = findClosestMatch(key, optionNames);
+  return `/${name} has no option \`${key.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}${suffix}\`?` : ''}`;
 }
 
 function describeAcceptedValues(option: CommandOptionSpec, issue: z.core.$ZodIssue): string {

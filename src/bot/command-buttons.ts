@@ -2,10 +2,10 @@
 import { capitalize } from '@quorum/util';
 import type { CommandOptionSpec } from '../chat/adapter.ts';
 import { isClickableCommand } from '../chat/command-links.ts';
-import type { ChatEvent } from '../chat/index.ts';
 import {
   type Button,
   buttons,
+  type ChatEvent,
   type Form,
   type FormField,
   type MessageBlock,

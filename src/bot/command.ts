@@ -313,6 +313,16 @@ export interface RequestContext {
   createThread(title: string, firstMessage: readonly MessageBlock[], subject?: string): ReplyThread;
 }
 
+/** The fields of a command or subcommand whose types follow from the schema of its options. */
+interface TypedHandler<Services, Schema extends CommandInputSchema> {
+  readonly input: Schema;
+  readonly policy: AuthorizationPolicy<Services, z.infer<Schema>>;
+  run(input: z.infer<Schema>, context: RequestContext & Services): Promise<Reply> | Reply;
+}
+
+type HandlerField = 'input' | 'policy' | 'run';
+type GroupField = 'subcommands' | 'defaultSubcommand' | 'pickerSubcommands';
+
 /**
  * Defines a command and infers the type of its input from the schema. The router validates the input before
  * it calls `run`.
@@ -326,64 +336,24 @@ export interface RequestContext {
  *   run: ({ message }) => reply(text(message)),
  * });
  */
-export function defineCommand<Services, Schema extends CommandInputSchema>(definition: {
-  name: string;
-  synonyms?: readonly string[];
-  summary: string;
-  private?: boolean;
-  readOnly?: true;
-  isImpersonal?: true;
-  isForManagers?: true;
-  form?: Command['form'];
-  buildGreeting?: Command<NoInfer<Services>>['buildGreeting'];
-  assistantTool?: AssistantToolSpec;
-  input: Schema;
-  policy: AuthorizationPolicy<NoInfer<Services>, z.infer<Schema>>;
-  run(input: z.infer<Schema>, context: RequestContext & NoInfer<Services>): Promise<Reply> | Reply;
-  actions?: Record<string, BoundAction<NoInfer<Services>>>;
-  endpoints?: Command<NoInfer<Services>>['endpoints'];
-  onThreadMessage?: Command<NoInfer<Services>>['onThreadMessage'];
-  onFreeText?: Command<NoInfer<Services>>['onFreeText'];
-  onPostMention?: Command<NoInfer<Services>>['onPostMention'];
-  complete?: Command<NoInfer<Services>>['complete'];
-  examples?: readonly string[];
-}): Command<Services> {
+export function defineCommand<Services, Schema extends CommandInputSchema>(
+  definition: Omit<Command<NoInfer<Services>>, HandlerField | GroupField> &
+    TypedHandler<NoInfer<Services>, Schema>,
+): Command<Services> {
   return definition as unknown as Command<Services>;
 }
 
-export function defineSubcommand<Services, Schema extends CommandInputSchema>(definition: {
-  summary: string;
-  private?: boolean;
-  assistantTool?: AssistantToolSpec;
-  input: Schema;
-  policy: AuthorizationPolicy<NoInfer<Services>, z.infer<Schema>>;
-  run(input: z.infer<Schema>, context: RequestContext & NoInfer<Services>): Promise<Reply> | Reply;
-}): Subcommand<Services> {
+export function defineSubcommand<Services, Schema extends CommandInputSchema>(
+  definition: Omit<Subcommand, HandlerField> & TypedHandler<NoInfer<Services>, Schema>,
+): Subcommand<Services> {
   return definition as unknown as Subcommand<Services>;
 }
 
 /** Defines a command that consists of subcommands, each created with `defineSubcommand`. */
-export function defineCommandGroup<Services>(definition: {
-  name: string;
-  synonyms?: readonly string[];
-  summary: string;
-  private?: boolean;
-  readOnly?: true;
-  isGroupActivity?: true;
-  subcommands: Readonly<Record<string, Subcommand<NoInfer<Services>>>>;
-  defaultSubcommand?: string;
-  pickerSubcommands?: readonly string[];
-  actions?: Record<string, BoundAction<NoInfer<Services>>>;
-  endpoints?: Command<NoInfer<Services>>['endpoints'];
-  onThreadMessage?: Command<NoInfer<Services>>['onThreadMessage'];
-  onFreeText?: Command<NoInfer<Services>>['onFreeText'];
-  onPostMention?: Command<NoInfer<Services>>['onPostMention'];
-  onTick?: Command<NoInfer<Services>>['onTick'];
-  schedules?: Command<NoInfer<Services>>['schedules'];
-  onBotRemoved?: Command<NoInfer<Services>>['onBotRemoved'];
-  complete?: Command<NoInfer<Services>>['complete'];
-  examples?: readonly string[];
-}): Command<Services> {
+export function defineCommandGroup<Services>(
+  definition: Omit<Command<NoInfer<Services>>, HandlerField | 'form'> &
+    Required<Pick<Command<NoInfer<Services>>, 'subcommands'>>,
+): Command<Services> {
   return definition;
 }
 

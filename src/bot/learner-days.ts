@@ -1,4 +1,5 @@
 import { DAY_MS, MINUTE_MS } from '@quorum/util';
+import { memoize } from 'es-toolkit/function';
 import type { Learner } from '../infra/db/index.ts';
 import {
   addDays,
@@ -81,17 +82,12 @@ export function createStudyCalendar(
   const getDayNumber = (at: number) =>
     Math.floor((toLocalTimeMs(timezone, at) - rolloverMinute * MINUTE_MS) / DAY_MS);
   /** Cached by day number, because replaying a review history asks for the same days many times. */
-  const dayStarts = new Map<number, number>();
+  const getDayStart = memoize((day: number) =>
+    getStudyDayStart(timezone, formatIsoDate(day * DAY_MS), rolloverMinute),
+  );
   return {
     countDaysBetween: (from, to) => getDayNumber(to) - getDayNumber(from),
-    getDayStartAfter(at, days) {
-      const day = getDayNumber(at) + days;
-      const cached = dayStarts.get(day);
-      if (cached !== undefined) return cached;
-      const start = getStudyDayStart(timezone, formatIsoDate(day * DAY_MS), rolloverMinute);
-      dayStarts.set(day, start);
-      return start;
-    },
+    getDayStartAfter: (at, days) => getDayStart(getDayNumber(at) + days),
   };
 }
 

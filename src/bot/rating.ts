@@ -3,8 +3,7 @@
  * in what they rate.
  */
 import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } from '../chat/index.ts';
-import type { RatingRepository } from '../infra/db/index.ts';
-import { type FeedbackRating, getWorkspaceScope } from '../infra/db/index.ts';
+import { type FeedbackRating, getWorkspaceScope, type RatingRepository } from '../infra/db/index.ts';
 import type { RequestContext } from './command.ts';
 
 const STAR_LABELS = ['1 (poor)', '2', '3', '4', '5 (great)'];
@@ -21,13 +20,9 @@ export const buildRatingPrompt = (
 export async function recordFeedbackRating(
   subject: Pick<FeedbackRating, 'kind' | 'activityId' | 'description'>,
   stars: number,
-  {
-    store,
-    learner,
-    channelRef,
-    now,
-  }: RequestContext & { readonly store: { readonly ratings: RatingRepository }; now(): number },
+  context: RequestContext & { readonly store: { readonly ratings: RatingRepository }; now(): number },
 ): Promise<Reply> {
+  const { store, learner, channelRef, now } = context;
   await store.ratings.save({
     ...subject,
     stars,

@@ -12,6 +12,7 @@ import {
 import { readTextFile } from '../lib/text-file.ts';
 import {
   createChoiceOption,
+  createFormatOption,
   describeReadError,
   EXIT_FAILURE,
   resolvePathFromCallerDirectory,
@@ -59,11 +60,7 @@ export function configureCliCommand(command: Command): void {
         .argParser(parseShrinkTime)
         .default(5),
     )
-    .addOption(
-      createChoiceOption('--format <format>', 'output format', ['json', 'text', 'png', 'svg']).default(
-        'json' as const,
-      ),
-    )
+    .addOption(createFormatOption(['json', 'text', 'png', 'svg']))
     .option('--out <file>', 'write to a file instead of stdout')
     .option('--light', 'use the light theme for images')
     .addHelpText('after', DETAILS)

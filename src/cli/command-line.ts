@@ -96,7 +96,7 @@ export function createIntegerOption<Flags extends string>(
   return option.argParser((text) => parseInteger(text, `--${option.name()}`, min, max));
 }
 
-/** @example command.addOption(createChoiceOption('--format <format>', 'output format', ['text', 'json'])) */
+/** @example command.addOption(createChoiceOption('--model <model>', 'the data type', ['kv', 'set'])) */
 export function createChoiceOption<Flags extends string, const T extends string>(
   flags: Flags,
   description: string,
@@ -105,6 +105,10 @@ export function createChoiceOption<Flags extends string, const T extends string>
   const option = new Option(flags, description);
   return option.choices(choices).argParser((text) => parseChoice(text, `--${option.name()}`, choices));
 }
+
+/** Creates `--format`, whose default is the first of the formats. */
+export const createFormatOption = <const T extends string>(formats: readonly [T, ...T[]]) =>
+  createChoiceOption('--format <format>', 'output format', formats).default(formats[0]);
 
 /** Resolves a path against the directory in which the command was typed. bin/quorum.mjs has since left that directory. */
 export function resolvePathFromCallerDirectory(path: string): string {

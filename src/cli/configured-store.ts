@@ -1,5 +1,4 @@
-import type { Store } from '../app/store/index.ts';
-import { createStore } from '../app/store/index.ts';
+import { createStore, type Store } from '../app/store/index.ts';
 import { assertDatabaseIsNotLost } from '../app/store/lost-database.ts';
 import { migrateIdleDatabase, type UpgradeContext } from '../app/store/migrate.ts';
 import { DatabaseOpenError } from '../infra/db/index.ts';

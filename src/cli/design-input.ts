@@ -1,4 +1,4 @@
-/** Reads the problems and designs that the judge's subcommands are given, and reports their mistakes as a compiler does. */
+/** Reads the problems, designs and drawings that `quorum design` is given, and reports their mistakes as a compiler does. */
 
 import { fstatSync } from 'node:fs';
 import { isatty } from 'node:tty';
@@ -7,14 +7,17 @@ import type { Specification } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { InvalidInputError, requireDefined } from '@quorum/util';
 import { parseTargetName, requireFollowUp, requireJudgedTarget } from '../content/problems/judged-targets.ts';
+import { BINARY_DRAWING_MESSAGE } from '../drawings/formats.ts';
+import { UnreadableTextError } from '../lib/decode-text.ts';
+import { readTextFile } from '../lib/text-file.ts';
 import {
+  describeReadError,
   EXIT_BAD_INPUT,
   EXIT_FAILURE,
   sanitizeForTerminal,
   UsageError,
   writeOutput,
 } from './command-line.ts';
-import { readInputFile } from './input-file.ts';
 
 export interface OutputOptions {
   readonly format: 'text' | 'json' | 'svg' | 'png';
@@ -180,4 +183,32 @@ export async function requireTarget(
   const { target, text, diagnostics } = await loadProblem(name, options.followUp);
   stopAtErrors(diagnostics, ' `quorum design check-problem` lists them all.', options);
   return { ...requireDefined(target, 'a problem without errors'), text, warnings: diagnostics };
+}
+
+/**
+ * @param name A path, or `-` for standard input.
+ * @param advice What to specify instead of a file that can't be opened.
+ * @throws UsageError if the file cannot be read.
+ */
+function readInputFile(name: string, advice = 'Specify a file, or - for standard input.'): string {
+  try {
+    return readTextFile(name === '-' ? 0 : name);
+  } catch (error) {
+    const problem = `Cannot read ${name}: ${describeReadError(error)}.`;
+    throw new UsageError(error instanceof UnreadableTextError ? problem : `${problem} ${advice}`, {
+      cause: error,
+    });
+  }
+}
+
+/** Works like `readInputFile`, but tells someone who gives a picture how to save the drawing itself. */
+export function readDrawingFile(name: string): string {
+  try {
+    return readInputFile(name);
+  } catch (error) {
+    const { cause } = error as UsageError;
+    throw cause instanceof UnreadableTextError && cause.isBinary
+      ? new UsageError(BINARY_DRAWING_MESSAGE)
+      : error;
+  }
 }

@@ -5,14 +5,13 @@ import { createBrief, createStarter, formatJudgeNotationHelp } from '@quorum/jud
 import { PROBLEM_TEMPLATE } from '@quorum/judge/problem-text';
 import { InvalidInputError, parseChoice } from '@quorum/util';
 import {
-  createChoiceOption,
+  createFormatOption,
   createIntegerOption,
   enterCallerDirectory,
   writeOutput,
 } from './command-line.ts';
 import { formatBrief, formatProblemList, requireProblemText } from './design-brief.ts';
-import { type OutputOptions, requireTarget, writeParagraphs } from './design-input.ts';
-import { readDrawingFile } from './input-file.ts';
+import { type OutputOptions, readDrawingFile, requireTarget, writeParagraphs } from './design-input.ts';
 
 const DETAILS = `
 Exit status: 2 for bad input. judge and check-problem exit with 1 if the design is not accepted, or if
@@ -32,7 +31,7 @@ const loadJudgeCommands = () => import('./design-judge.ts');
 /** Adds the options that all `design` subcommands share. */
 function defineOptions(command: Command) {
   return command
-    .addOption(createChoiceOption('--format <format>', 'output format', FORMATS).default('text' as const))
+    .addOption(createFormatOption(FORMATS))
     .option('--out <file>', 'write to a file instead of stdout')
     .option('--light', 'use the light theme for images');
 }
@@ -125,12 +124,8 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
     .action(async (name, file, { traffic, kill = [], followUp }) => {
       const { specification } = await requireTarget(name, { ...getOptions(), followUp });
-      await (await loadJudgeCommands()).reportStress(
-        specification,
-        file,
-        { traffic, killed: kill },
-        getOptions(),
-      );
+      const { reportStress } = await loadJudgeCommands();
+      await reportStress(specification, file, { traffic, killed: kill }, getOptions());
     });
   design
     .command('explain')
@@ -156,16 +151,13 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .description("Print a problem's operations and requirements")
     .argument('[problem]', `${PROBLEM_DESCRIPTION} (default: list them)`)
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
-    .action(async (name, { followUp }) =>
-      writeParagraphs(
-        [
-          name === undefined
-            ? await formatProblemList()
-            : formatBrief(await requireTarget(name, { ...getOptions(), followUp })),
-        ],
-        getOptions().out,
-      ),
-    );
+    .action(async (name, { followUp }) => {
+      const text =
+        name === undefined
+          ? await formatProblemList()
+          : formatBrief(await requireTarget(name, { ...getOptions(), followUp }));
+      writeParagraphs([text], getOptions().out);
+    });
   design
     .command('hint')
     .description('Print one hint for a problem')

@@ -1,14 +1,12 @@
 import type { Command } from '@commander-js/extra-typings';
 import { formatVerdict } from '@quorum/judge/report';
 import { formatUtcDateTime } from '../chat/index.ts';
-import { createChoiceOption, sanitizeForTerminal, writeOutput } from './command-line.ts';
+import { createFormatOption, sanitizeForTerminal, writeOutput } from './command-line.ts';
 import { withConfiguredStore } from './configured-store.ts';
 
 export function configureCliCommand(command: Command): void {
   command
-    .addOption(
-      createChoiceOption('--format <format>', 'output format', ['text', 'json']).default('text' as const),
-    )
+    .addOption(createFormatOption(['text', 'json']))
     .addHelpText(
       'after',
       "\nReads DATABASE_URL. The oldest submission comes first, and learners' names are omitted.",

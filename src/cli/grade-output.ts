@@ -27,11 +27,8 @@ export interface GradeOutput {
 }
 
 /** Returns the command that repeats the failing run from the current directory, if a run failed. */
-function formatReplayCommand({
-  grade: { exercise, stage, seed },
-  code,
-  path,
-}: GradeOutput): string | undefined {
+function formatReplayCommand({ grade, code, path }: GradeOutput): string | undefined {
+  const { exercise, stage, seed } = grade;
   if (seed === null) return undefined;
   const selection = ['--stage', stage, '--seed', String(seed), '--trace'];
   const words = code.command

@@ -19,7 +19,7 @@ import { encodeLocalGradeToken, hasAllRuns } from '../grader/submission-code.ts'
 import { configureFonts } from '../infra/render/fonts.ts';
 import { MAX_THREADS_PER_SUBMISSION } from '../infra/workers/memory.ts';
 import {
-  createChoiceOption,
+  createFormatOption,
   createIntegerOption,
   EXIT_FAILURE,
   enterCallerDirectory,
@@ -77,9 +77,7 @@ function defineOptions(command: Command) {
       (_value, count: number) => count + 1,
       0,
     )
-    .addOption(
-      createChoiceOption('--format <format>', 'output format', ['text', 'json']).default('text' as const),
-    )
+    .addOption(createFormatOption(['text', 'json']))
     .addOption(new Option('--json', 'same as --format json').implies({ format: 'json' }))
     .option('--diagram <file>', 'where to save a diagram of the first failing run (default: <exercise>.png)')
     .option('--out <file>', 'write to a file instead of stdout')

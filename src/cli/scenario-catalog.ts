@@ -1,19 +1,18 @@
 /** The output of `quorum simulate --list` and `--describe`. */
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 
+const toNamedList = <T, R>(record: Readonly<Record<string, T>>, project: (value: T) => R) =>
+  Object.entries(record).map(([name, value]) => ({ name, ...project(value) }));
+
 /** Lists every scenario with its presets, as JSON if `format` is `json` and otherwise as text. */
 export function formatScenarioCatalog(simulations: ScenarioRegistry, format: string): string {
   const scenarios = simulations.ids.map((id) => {
-    const s = simulations.get(id);
+    const { title, summary, presets } = simulations.get(id);
     return {
       id,
-      title: s.title,
-      summary: s.summary,
-      presets: Object.entries(s.presets).map(([name, p]) => ({
-        name,
-        title: p.title,
-        description: p.description,
-      })),
+      title,
+      summary,
+      presets: toNamedList(presets, (p) => ({ title: p.title, description: p.description })),
     };
   });
   if (format === 'json') return JSON.stringify(scenarios, null, 1);
@@ -24,8 +23,6 @@ export function formatScenarioCatalog(simulations: ScenarioRegistry, format: str
 
 /** Lists a scenario's parameters, properties, metrics and mutants, as JSON if `format` is `json` and otherwise as text. */
 export function describeScenario(scenario: Scenario, format: string): string {
-  const toNamedList = <T, R>(record: Readonly<Record<string, T>>, project: (value: T) => R) =>
-    Object.entries(record).map(([name, value]) => ({ name, ...project(value) }));
   const { id, title, summary, sources } = scenario;
   const params = toNamedList(scenario.params, (p) => ({
     type: p.type,

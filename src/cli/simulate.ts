@@ -1,10 +1,12 @@
 import type { Command } from '@commander-js/extra-typings';
-import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
 import {
   type AggregateResult,
   chooseRunsToCompare,
   parseRunSettingPairs,
+  type RunConfig,
   resolveRunRequest,
+  type Scenario,
+  type SimulationRun,
   simulate,
   simulateSeeds,
 } from '@quorum/sim';
@@ -12,7 +14,7 @@ import { DEFAULT_MODEL_CHECK_BOUNDS, exploreStateSpace } from '@quorum/sim/explo
 import { loadScenarios } from '../infra/content-loader.ts';
 import { readTextFile } from '../lib/text-file.ts';
 import {
-  createChoiceOption,
+  createFormatOption,
   createIntegerOption,
   describeReadError,
   EXIT_FAILURE,
@@ -40,6 +42,16 @@ Exit status: 0 success, 1 a guaranteed check failed, 2 bad input. Failures marke
 in the --against run don't affect the exit status.`;
 
 const FORMATS = ['text', 'json', 'svg', 'png', 'gif'] as const;
+
+const createBoundOption = <Name extends keyof typeof DEFAULT_MODEL_CHECK_BOUNDS>(
+  name: Name,
+  description: string,
+  min: number,
+  max: number,
+) =>
+  createIntegerOption(`--${name} <n>` as const, description, min, max).default(
+    DEFAULT_MODEL_CHECK_BOUNDS[name],
+  );
 
 function defineOptions(command: Command) {
   return command
@@ -69,7 +81,7 @@ function defineOptions(command: Command) {
     .addOption(
       createIntegerOption('--runs <n>', 'run n consecutive seeds and print statistics', 1, 10_000_000),
     )
-    .addOption(createChoiceOption('--format <format>', 'output format', FORMATS).default('text' as const))
+    .addOption(createFormatOption(FORMATS))
     .option('--out <file>', 'write to a file instead of stdout')
     .option(
       '--mark <text>',
@@ -84,31 +96,11 @@ function defineOptions(command: Command) {
       '--explore',
       'try every event ordering of a small configuration and report the shortest counterexample',
     )
-    .addOption(
-      createIntegerOption('--depth <n>', 'maximum events per path', 1, 10_000).default(
-        DEFAULT_MODEL_CHECK_BOUNDS.depth,
-      ),
-    )
-    .addOption(
-      createIntegerOption('--states <n>', 'maximum states', 1, 20_000_000).default(
-        DEFAULT_MODEL_CHECK_BOUNDS.states,
-      ),
-    )
-    .addOption(
-      createIntegerOption('--timers <n>', 'maximum timers fired per path', 0, 100).default(
-        DEFAULT_MODEL_CHECK_BOUNDS.timers,
-      ),
-    )
-    .addOption(
-      createIntegerOption('--crashes <n>', 'maximum crashes per path', 0, 100).default(
-        DEFAULT_MODEL_CHECK_BOUNDS.crashes,
-      ),
-    )
-    .addOption(
-      createIntegerOption('--duplicates <n>', 'maximum duplicated messages per path', 0, 100).default(
-        DEFAULT_MODEL_CHECK_BOUNDS.duplicates,
-      ),
-    );
+    .addOption(createBoundOption('depth', 'maximum events per path', 1, 10_000))
+    .addOption(createBoundOption('states', 'maximum states', 1, 20_000_000))
+    .addOption(createBoundOption('timers', 'maximum timers fired per path', 0, 100))
+    .addOption(createBoundOption('crashes', 'maximum crashes per path', 0, 100))
+    .addOption(createBoundOption('duplicates', 'maximum duplicated messages per path', 0, 100));
 }
 
 type Options = ReturnType<ReturnType<typeof defineOptions>['opts']>;

@@ -21,74 +21,61 @@ export interface ContentListItem {
 
 export type NonEmptyListItems = readonly [ContentListItem, ...ContentListItem[]];
 
-/** The lines of a content file between its front matter and its explanation. */
-export class ContentFileBody {
-  readonly #lines: readonly string[];
-  readonly #from: number;
-  readonly #to: number;
-  readonly #file: string;
-
-  constructor(lines: readonly string[], from: number, to: number, file: string) {
-    this.#lines = lines;
-    this.#from = from;
-    this.#to = to;
-    this.#file = file;
+/**
+ * Returns the last list in the body and the prompt before it. The prompt may contain lists of its own.
+ * @param body The file's lines, with the index of the body's first one and of the one after its last.
+ * @throws ContentFileError if either is missing, or if text follows the list.
+ */
+export function parsePromptAndList(
+  body: { readonly lines: readonly string[]; readonly from: number; readonly to: number },
+  file: string,
+  markerPattern: RegExp,
+  example: string,
+): { prompt: string; items: NonEmptyListItems } {
+  const { lines, from, to } = body;
+  let items: ContentListItem[] = [];
+  let start = to;
+  let isInList = false;
+  let followsBlankLine = false;
+  let isInCodeFence = false;
+  for (let i = from; i < to; i++) {
+    const line = getElementOrThrow(lines, i);
+    if (/^\s*```/.test(line)) isInCodeFence = !isInCodeFence;
+    const match = isInCodeFence ? null : markerPattern.exec(line);
+    if (match) {
+      if (!isInList) {
+        items = [];
+        start = i;
+      }
+      isInList = true;
+      items.push({
+        marker: (match[1] ?? '').toLowerCase(),
+        text: line.slice(match[0].length).trim(),
+        lineNumber: i + 1,
+      });
+    } else if (line.trim() === '') {
+      followsBlankLine = true;
+      continue;
+    } else if (isInList && (!followsBlankLine || /^\s{2,}/.test(line))) {
+      const last = requireDefined(items.pop(), 'the current list item');
+      items.push({ ...last, text: `${last.text} ${line.trim()}` });
+    } else isInList = false;
+    followsBlankLine = false;
   }
-
-  /**
-   * Returns the last list and the prompt before it. The prompt may contain lists of its own.
-   * @throws ContentFileError if either is missing, or if text follows the list.
-   */
-  parseList(markerPattern: RegExp, example: string): { prompt: string; parseList: NonEmptyListItems } {
-    let items: ContentListItem[] = [];
-    let start = this.#to;
-    let isInList = false;
-    let followsBlankLine = false;
-    let isInCodeFence = false;
-    for (let i = this.#from; i < this.#to; i++) {
-      const line = getElementOrThrow(this.#lines, i);
-      if (/^\s*```/.test(line)) isInCodeFence = !isInCodeFence;
-      const match = isInCodeFence ? null : markerPattern.exec(line);
-      if (match) {
-        if (!isInList) {
-          items = [];
-          start = i;
-        }
-        isInList = true;
-        items.push({
-          marker: (match[1] ?? '').toLowerCase(),
-          text: line.slice(match[0].length).trim(),
-          lineNumber: i + 1,
-        });
-      } else if (line.trim() === '') {
-        followsBlankLine = true;
-        continue;
-      } else if (isInList && (!followsBlankLine || /^\s{2,}/.test(line))) {
-        const last = requireDefined(items.pop(), 'the current list item');
-        items.push({ ...last, text: `${last.text} ${line.trim()}` });
-      } else isInList = false;
-      followsBlankLine = false;
-    }
-    const [first, ...rest] = items;
-    if (first === undefined)
-      throw new ContentFileError(
-        this.#file,
-        this.#to,
-        `the answer list is missing; add lines such as \`${example}\``,
-      );
-    if (!isInList) {
-      const lastItemLine = getElementOrThrow(items, -1).lineNumber;
-      throw new ContentFileError(
-        this.#file,
-        lastItemLine + 1,
-        `unexpected text between the last \`${example.split(' ')[0]}\` line and ## Explanation`,
-      );
-    }
-    const prompt = this.#lines.slice(this.#from, start).join('\n').trim();
-    if (prompt === '')
-      throw new ContentFileError(this.#file, start + 1, 'the prompt is missing before the list');
-    return { prompt, parseList: [first, ...rest] };
+  const [first, ...rest] = items;
+  if (first === undefined)
+    throw new ContentFileError(file, to, `the answer list is missing; add lines such as \`${example}\``);
+  if (!isInList) {
+    const lastItemLine = getElementOrThrow(items, -1).lineNumber;
+    throw new ContentFileError(
+      file,
+      lastItemLine + 1,
+      `unexpected text between the last \`${example.split(' ')[0]}\` line and ## Explanation`,
+    );
   }
+  const prompt = lines.slice(from, start).join('\n').trim();
+  if (prompt === '') throw new ContentFileError(file, start + 1, 'the prompt is missing before the list');
+  return { prompt, items: [first, ...rest] };
 }
 
 export function assertNoDuplicateListTexts(

@@ -15,30 +15,18 @@ export const loadInterviewWeights = once(
     const questions = new Map<string, number>();
     const scenarios = new Map<string, number>();
     for (const unit of listUnits()) {
-      addWeight(
-        questions,
-        unit.questions.map(({ id }) => id),
-        'always',
-      );
-      addWeight(
-        scenarios,
-        [unit.simulation, unit.secondSimulation].flatMap((one) => one?.scenarioId ?? []),
-        'always',
-      );
+      const questionIds = unit.questions.map(({ id }) => id);
+      const scenarioIds = [unit.simulation, unit.secondSimulation].flatMap((one) => one?.scenarioId ?? []);
+      addWeight(questions, questionIds, 'always');
+      addWeight(scenarios, scenarioIds, 'always');
     }
     for (const problem of getProblemCatalog().problems) {
       const links = (await loadRubric(problem)).points.flatMap(({ learn }) => learn);
       const { question = [], run = [] } = groupBy(links, ({ kind }) => kind);
-      addWeight(
-        questions,
-        question.map(({ id }) => id),
-        problem.frequency,
-      );
-      addWeight(
-        scenarios,
-        run.flatMap(({ id }) => id.split('/', 1)),
-        problem.frequency,
-      );
+      const questionIds = question.map(({ id }) => id);
+      const scenarioIds = run.flatMap(({ id }) => id.split('/', 1));
+      addWeight(questions, questionIds, problem.frequency);
+      addWeight(scenarios, scenarioIds, problem.frequency);
     }
     return { questions, scenarios };
   },

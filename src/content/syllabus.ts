@@ -132,18 +132,14 @@ export const getUnitRound = (unit: Pick<Unit, 'id'> | undefined): 'design' | 'am
     ? 'amazon'
     : 'design';
 
-/** Finds the unit that has this preset as its first or second simulation. */
-const findUnitOfSimulation = (scenarioId: string, preset: string): Unit | undefined =>
-  listUnits().find(({ simulation, secondSimulation }) =>
-    [simulation, secondSimulation].some((one) => one?.scenarioId === scenarioId && one.preset === preset),
-  );
-
 /** Finds the unit whose card offers this. Lessons and the problems outside the units have none. */
 export function findUnitOfPriority({ kind, id }: Priority): Unit | undefined {
   switch (kind) {
     case 'simulation': {
       const { scenarioId, preset } = parseSimulation(id);
-      return findUnitOfSimulation(scenarioId, preset);
+      return listUnits().find(({ simulation, secondSimulation }) =>
+        [simulation, secondSimulation].some((one) => one?.scenarioId === scenarioId && one.preset === preset),
+      );
     }
     case 'reading':
     case 'questions':

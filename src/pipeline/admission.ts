@@ -80,21 +80,14 @@ export function withAdmissionControl(
   isOverloaded: () => boolean,
   limits = DEFAULT_ADMISSION_LIMITS,
 ): Inbox {
-  const [regularEvents, cancellations, busyReplies] = [
-    createInFlightCounter(limits.maxPerUser),
-    createInFlightCounter(limits.maxPerUser),
-    createInFlightCounter(limits.maxPerUser),
-  ];
+  const regularEvents = createInFlightCounter(limits.maxPerUser);
+  const cancellations = createInFlightCounter(limits.maxPerUser);
+  const busyReplies = createInFlightCounter(limits.maxPerUser);
   /** The regular events that are not parked. Shedding load because of the others would free no CPU time. */
   const workingEvents = createInFlightCounter(limits.maxPerUser);
   const trackUntilParked = (event: ChatEvent) => {
-    let stop = () => {};
-    void workingEvents.track(
-      event,
-      new Promise<void>((resolve) => {
-        stop = resolve;
-      }),
-    );
+    const { promise, resolve: stop } = Promise.withResolvers<void>();
+    void workingEvents.track(event, promise);
     return stop;
   };
   /** Cancellations free capacity, so they are counted separately from the work that they cancel. */

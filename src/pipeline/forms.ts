@@ -4,6 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { partition } from 'es-toolkit/array';
 import { LRUCache } from 'lru-cache';
 import { deleteAccountEntries, echoLongText, getFormCacheKey } from '../bot/form-drafts.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
@@ -72,9 +73,7 @@ export function createRejectedFormRecovery(cluster: ClusterCoordination): Reject
   const toCacheKey = ({ user }: ChatEvent, action: string) =>
     getFormCacheKey(toPlatformIdentity(user), action);
   return {
-    recordOpened(event, form) {
-      openForms.set(toCacheKey(event, form.action), form);
-    },
+    recordOpened: (event, form) => openForms.set(toCacheKey(event, form.action), form),
     findOpenedForm: (event) => openForms.get(toCacheKey(event, event.action)),
     buildRecoveryBlocks(event) {
       if (event.kind !== 'submit') return [];
@@ -118,10 +117,11 @@ function echoSubmittedText({ fields }: SubmitEvent, form: Form | undefined): Mes
       ? [[name, value.trim()]]
       : [],
   );
-  const isShortLine = (value: string) => value.length <= MAX_INLINE_ECHO_LENGTH && !value.includes('\n');
-  const shortLines = entered.filter(([, value]) => isShortLine(value));
-  const others = entered.filter(([, value]) => !isShortLine(value));
   if (entered.length === 0) return [];
+  const [shortLines, others] = partition(
+    entered,
+    ([, value]) => value.length <= MAX_INLINE_ECHO_LENGTH && !value.includes('\n'),
+  );
   const getLabel = (name: string) => form?.fields.find((field) => field.name === name)?.label ?? name;
   return [
     text(['You wrote:', ...shortLines.map(([name, value]) => `**${getLabel(name)}** ${value}`)].join('\n')),

@@ -69,7 +69,7 @@ export function createInbox(
     }
   };
 
-  const take: Inbox['accept'] = (event, ackMode, replyContext, answer) => {
+  const accept: Inbox['accept'] = (event, ackMode, replyContext, answer) => {
     if (ackMode.type === 'nothing')
       return createNonDurableInbox(log).accept(event, ackMode, replyContext, answer);
     const eventKey = getChatEventKey(event);
@@ -127,17 +127,8 @@ export function createInbox(
 
   const resume: Inbox['resume'] = async (platform, answer) => {
     try {
-      requeueByPlatform.set(
-        platform,
-        await startOrphanedEventRecovery(platform, answer, {
-          deliveries,
-          cluster,
-          claims,
-          log,
-          reportError,
-          now,
-        }),
-      );
+      const dependencies = { deliveries, cluster, claims, log, reportError, now };
+      requeueByPlatform.set(platform, await startOrphanedEventRecovery(platform, answer, dependencies));
     } catch (error) {
       reportError(error, 'failed to start recovering events from other processes; retrying');
       void sleep(RETRY_DELAY_MS, undefined, { ref: false }).then(
@@ -147,7 +138,7 @@ export function createInbox(
   };
 
   return {
-    accept: take,
+    accept,
     resume,
     listFollowedThreads: (platform) =>
       retryOnDatabaseOutage(() => threads.listAssignedSince(platform, now() - MAX_THREAD_AGE_MS)).catch(

@@ -78,7 +78,7 @@ export function routeEvent(event: ChatEvent, commands: CommandRegistry): RouteMa
       const line = unwrapCommandLine(`${event.name} ${event.argumentText ?? ''}`.trim(), commands);
       const [, name = event.name, argumentText = event.argumentText] =
         /^\/?(\S+)\s*(.*)$/s.exec(line ?? '') ?? [];
-      const match = routeCommand(commands, name, event.subcommand, argumentText, event.options);
+      const match = routeCommand(commands, name, argumentText, event.subcommand, event.options);
       const hasOptions = argumentText?.trim() || Object.keys(event.options ?? {}).length > 0;
       return 'run' in match && !hasOptions ? { ...match, form: match.command.form?.(event) } : match;
     }
@@ -86,21 +86,16 @@ export function routeEvent(event: ChatEvent, commands: CommandRegistry): RouteMa
       return routeMessage(event.text.trim(), commands);
     case 'press': {
       const line = event.action.slice(COMMAND_BUTTON_PREFIX.length);
-      if (
-        !event.action.startsWith(COMMAND_BUTTON_PREFIX) ||
-        !isClickableCommand(line, [...commands.values()])
-      )
-        return routeInteraction(event, commands);
-      return routeMessage(line, commands);
+      const isCommand =
+        event.action.startsWith(COMMAND_BUTTON_PREFIX) && isClickableCommand(line, [...commands.values()]);
+      return isCommand ? routeMessage(line, commands) : routeInteraction(event, commands);
     }
     case 'choose':
     case 'submit':
       return routeInteraction(event, commands);
     // Help builds the home tab too, because both lead with the same uses.
     case 'home':
-      return commands.has('help')
-        ? routeCommand(commands, 'help', undefined, '', undefined)
-        : { isIgnored: true };
+      return commands.has('help') ? routeCommand(commands, 'help', '') : { isIgnored: true };
   }
 }
 
@@ -158,15 +153,9 @@ function routeMessage(message: string, commands: CommandRegistry): RouteMatch {
     firstToken.startsWith('/') ||
     (commands.has(name) && !(commands.has('ask') && isSentence(line, commands)))
   )
-    return routeCommand(commands, name, undefined, line.slice(firstToken.length), undefined);
+    return routeCommand(commands, name, line.slice(firstToken.length));
   const smallTalk = replyToSmallTalk(message);
-  const match = routeCommand(
-    commands,
-    commands.has('ask') ? 'ask' : name,
-    undefined,
-    stripGreeting(message),
-    undefined,
-  );
+  const match = routeCommand(commands, commands.has('ask') ? 'ask' : name, stripGreeting(message));
   if (!('run' in match)) return smallTalk ? { errorBlocks: smallTalk.blocks } : match;
   return {
     ...match,
@@ -226,14 +215,21 @@ function isBriefCommand(message: string, commands: CommandRegistry): boolean {
  */
 function hasValidOptions(line: string, commands: CommandRegistry): boolean {
   const name = readFirstToken(line);
-  const command = commands.get(name.toLowerCase());
   const rest = line.slice(name.length);
-  const selection = command && selectSubcommand(command, undefined, rest);
-  if (!command || !selection || 'errorBlocks' in selection) return false;
-  const { input } = command.subcommands?.[selection.subcommand ?? ''] ?? command;
-  const values = parseValidOptions(selection.remainingText, input);
-  const phrase = selection.remainingText === rest ? values?.[findPhraseOption(input)?.name ?? ''] : undefined;
+  const selection = findInput(commands.get(name.toLowerCase()), rest);
+  if (!selection) return false;
+  const { input, remainingText } = selection;
+  const values = parseValidOptions(remainingText, input);
+  const phrase = remainingText === rest ? values?.[findPhraseOption(input)?.name ?? ''] : undefined;
   return values !== undefined && !phrase?.includes(' ');
+}
+
+/** Finds the schema that the text after a command's name must match, which may be a subcommand's. */
+function findInput(command: Command | undefined, argumentText: string) {
+  const selection = command && selectSubcommand(command, undefined, argumentText);
+  if (!selection || 'errorBlocks' in selection) return undefined;
+  const { input } = command.subcommands?.[selection.subcommand ?? ''] ?? command;
+  return input && { ...selection, input };
 }
 
 const findPhraseOption = (input: CommandInputSchema | undefined) =>
@@ -262,7 +258,7 @@ function routeSubcommandAction(event: InteractionEvent, commands: CommandRegistr
   const entered = Object.entries(event.kind === 'submit' ? event.fields : {})
     .map(([field, value]) => [field, [value].flat().join(' ').trim()])
     .filter(([, value]) => value !== '');
-  const match = routeCommand(commands, name, subcommandName, undefined, Object.fromEntries(entered));
+  const match = routeCommand(commands, name, '', subcommandName, Object.fromEntries(entered));
   return 'run' in match && event.kind !== 'submit'
     ? { ...match, form: buildSubcommandForm(event.action, subcommand, event.channelRef.platform) }
     : match;
@@ -301,17 +297,17 @@ function routeInteraction(event: InteractionEvent, commands: CommandRegistry): R
 function routeCommand(
   commands: CommandRegistry,
   typedName: string,
-  subcommandName: string | undefined,
-  line: string | undefined,
-  options: Readonly<Record<string, string | number | boolean>> | undefined,
+  line = '',
+  subcommandName?: string,
+  options?: Readonly<Record<string, string | number | boolean>>,
 ): RouteMatch {
   const command = commands.get(typedName.toLowerCase());
   // Treat `/quorum what is a quorum` as a question. Input with options is excluded, because it may be meant
   // for a private command.
-  if (!command && commands.has('ask') && line?.trim().includes(' ') && !line.includes('='))
-    return routeCommand(commands, 'ask', undefined, `${typedName} ${line}`, undefined);
+  if (!command && commands.has('ask') && line.trim().includes(' ') && !line.includes('='))
+    return routeCommand(commands, 'ask', `${typedName} ${line}`);
   if (!command) return rejectWith(formatUnknownCommandMessage(typedName, [...commands.values()]));
-  const selection = selectSubcommand(command, subcommandName, line ?? '');
+  const selection = selectSubcommand(command, subcommandName, line);
   if ('errorBlocks' in selection) return selection;
   const { remainingText, subcommand: selectedName } = selection;
   const subcommand = selectedName === undefined ? undefined : command.subcommands?.[selectedName];
@@ -383,12 +379,9 @@ const rejectWith = (message: string) => ({ errorBlocks: [text(message)] });
 /** Implements `Bot.parseCommandLine`. */
 export function parseCommandLine(line: string, commands: CommandRegistry): ParsedCommandLine | undefined {
   const [, name = '', rest = ''] = /^\/(\S+)(.*)$/.exec(line) ?? [];
-  const command = commands.get(name);
-  const selection = command && selectSubcommand(command, undefined, rest);
-  if (!command || !selection || 'errorBlocks' in selection) return undefined;
-  const { subcommand, remainingText } = selection;
-  const { input } = command.subcommands?.[subcommand ?? ''] ?? command;
-  if (!input) return undefined;
+  const selection = findInput(commands.get(name), rest);
+  if (!selection) return undefined;
+  const { subcommand, remainingText, input } = selection;
   try {
     const values = parseArgumentLine(remainingText, name, input);
     const options = getCommandOptionSpecs(input).flatMap((option) => {

@@ -68,13 +68,9 @@ const isIntroduction = (reply: Reply): boolean =>
 function hasRoomForWelcome({ blocks }: Reply): boolean {
   const rows = blocks.filter(({ kind }) => kind === 'buttons' || kind === 'select');
   // A reply that is never edited in place may overflow into a second message.
-  if (
-    rows.every(
-      (row) =>
-        row.kind === 'buttons' && row.buttons.every(({ action }) => action.startsWith(COMMAND_BUTTON_PREFIX)),
-    )
-  )
-    return true;
+  const runsCommands = (row: MessageBlock) =>
+    row.kind === 'buttons' && row.buttons.every(({ action }) => action.startsWith(COMMAND_BUTTON_PREFIX));
+  if (rows.every(runsCommands)) return true;
   const replyText = toPlainText(blocks.filter((block) => block.kind !== 'image' && !rows.includes(block)));
   return rows.length <= MAX_REPLY_SIZE.rows && replyText.length <= MAX_REPLY_SIZE.characters;
 }

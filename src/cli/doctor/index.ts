@@ -5,8 +5,7 @@
 import { existsSync } from 'node:fs';
 import { capitalize } from '@quorum/util';
 import { createCertificateKeyCheck, createPoolerCheck } from '../../app/installation-checks.ts';
-import type { Store } from '../../app/store/index.ts';
-import { createStore } from '../../app/store/index.ts';
+import { createStore, type Store } from '../../app/store/index.ts';
 import { describeLostDatabase } from '../../app/store/lost-database.ts';
 import {
   createHealthOkResult,

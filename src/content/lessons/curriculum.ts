@@ -1,8 +1,10 @@
 /** The curriculum: all lessons in their recommended order, and the links between them. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
+import { sum } from 'es-toolkit/math';
 import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
@@ -198,18 +200,8 @@ function findLink(sourceLesson: Lesson, targetLesson: Lesson): LessonLink[] {
   const counts = sourceLesson.pages.map((page) =>
     page.isAppendix ? 0 : countLessonMentions(`${page.title} ${page.markdown}`, targetLesson),
   );
-  const total = counts.reduce(
-    (sum, n) => sum + n,
-    Number(sourceLesson.id === getOverviewLessonId(targetLesson.topic.id)),
-  );
-  return total === 0
-    ? []
-    : [
-        {
-          sourceLesson,
-          targetLesson,
-          sourcePage: getElementOrThrow(sourceLesson.pages, counts.indexOf(Math.max(...counts))),
-          mentionCount: total,
-        },
-      ];
+  const mentionCount = sum(counts) + Number(sourceLesson.id === getOverviewLessonId(targetLesson.topic.id));
+  if (mentionCount === 0) return [];
+  const sourcePage = getElementOrThrow(sourceLesson.pages, counts.indexOf(Math.max(...counts)));
+  return [{ sourceLesson, targetLesson, sourcePage, mentionCount }];
 }

@@ -63,7 +63,7 @@ export function parseModelAnswer(source: string, file: string): ModelAnswer {
     const figure = figureLine === undefined ? undefined : parseFigureLine(figureLine, file);
     return { title, above: above.trim(), below: below.trim(), figure, designPath };
   }
-  return mapValues(splitSections(source, MODEL_ANSWER_SECTIONS, file), (section) => {
+  return mapValues(splitSections(source, file), (section) => {
     const [opening = '', ...titled] = section.split(/^### /m);
     return [
       ...(opening === '' ? [] : [parsePage(opening)]),
@@ -77,27 +77,24 @@ export function parseModelAnswer(source: string, file: string): ModelAnswer {
 }
 
 /**
- * Splits Markdown into the sections under the given `##` headings.
+ * Splits Markdown into the sections under their `##` headings.
  *
  * @param file The path relative to the project root, for error messages.
  * @throws ContentFileError if a heading is missing or out of order.
  */
-function splitSections<Heading extends string>(
-  source: string,
-  headings: readonly Heading[],
-  file: string,
-): Record<Heading, string> {
+function splitSections(source: string, file: string): Record<ModelAnswerSection, string> {
   const lines = source.split('\n');
-  const starts = headings.map((heading) => lines.indexOf(`## ${heading}`));
+  const starts = MODEL_ANSWER_SECTIONS.map((heading) => lines.indexOf(`## ${heading}`));
   const entries = starts.map((start, i) => {
+    const heading = MODEL_ANSWER_SECTIONS[i];
     if (start <= (starts[i - 1] ?? -1))
       throw new ContentFileError(
         file,
         lines.length,
-        `the section \`## ${headings[i]}\` is missing or out of order`,
+        `the section \`## ${heading}\` is missing or out of order`,
       );
     return [
-      headings[i],
+      heading,
       lines
         .slice(start + 1, starts[i + 1])
         .join('\n')

@@ -1,7 +1,6 @@
 /** The drills of the estimation lesson. Each one picks random figures and computes its answer from them. */
 
-import type { GeneratedQuestion } from '@quorum/sim';
-import { createRandomStream, pickRandom } from '@quorum/sim';
+import { createRandomStream, type GeneratedQuestion, pickRandom } from '@quorum/sim';
 import { requireDefined, SECONDS_PER_DAY } from '@quorum/util';
 import type { QuestionLevel } from './kind.ts';
 

@@ -15,8 +15,16 @@ export interface ChoiceOptionList {
   readonly options: readonly ChoiceOption[];
 }
 
-export const OPTION_LINE_PATTERN = /^[-*]\s+\[([ xX])\]\s*/;
-export const OPTION_LINE_EXAMPLE = '- [x] option :: explanation';
+/** The part of a question handler that is the same for both kinds. */
+export const OPTION_LIST_HANDLER = {
+  linePattern: /^[-*]\s+\[([ xX])\]\s*/,
+  exampleLine: '- [x] option :: explanation',
+  getParts: ({ options }: ChoiceOptionList): readonly string[] => options.map((o) => o.text),
+  hasLetters: true,
+  formatSolution: formatRightAndWrongOptions,
+  formatFlashcardBack: ({ options }: ChoiceOptionList): readonly string[] =>
+    options.filter((o) => o.isCorrect).map((o) => `${o.text} (${o.explanation})`),
+};
 
 /**
  * Parses option lines. `rule` describes the required counts for the error message.
@@ -55,9 +63,6 @@ export function parseChoiceOptions(
   return { options };
 }
 
-export const getOptionTexts = ({ options }: ChoiceOptionList): readonly string[] =>
-  options.map((o) => o.text);
-
 /** Formats an option with its letter and its explanation. */
 export const formatOptionFeedback = (
   { text, isCorrect, explanation }: ChoiceOption,
@@ -87,7 +92,7 @@ export const listOptionFeedback = (
       : { partIndex, explanation, verdict: 'wrong', label: 'Your answer, incorrect' };
   });
 
-export function formatRightAndWrongOptions({ options }: ChoiceOptionList, displayOrder: readonly number[]) {
+function formatRightAndWrongOptions({ options }: ChoiceOptionList, displayOrder: readonly number[]) {
   const formatOptions = (isCorrect: boolean) =>
     displayOrder.flatMap((optionIndex, i) => {
       const option = getElementOrThrow(options, optionIndex);
@@ -95,6 +100,3 @@ export function formatRightAndWrongOptions({ options }: ChoiceOptionList, displa
     });
   return { right: formatOptions(true), wrong: formatOptions(false) };
 }
-
-export const formatCorrectOptions = ({ options }: ChoiceOptionList): readonly string[] =>
-  options.filter((o) => o.isCorrect).map((o) => `${o.text} (${o.explanation})`);

@@ -7,7 +7,7 @@
 import { requireDefined } from '@quorum/util';
 import { pick } from 'es-toolkit';
 import * as z from 'zod';
-import { ContentFileBody, ContentFileError } from '../body.ts';
+import { ContentFileError, parsePromptAndList } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import { sectionSchema } from '../section-ref.ts';
 import type { QuestionLevel } from './kind.ts';
@@ -71,14 +71,11 @@ export function parseQuestion(source: string, file: string): Question {
     (line, i) => i > endLineIndex && /^##\s+explanation\s*$/i.test(line),
   );
   const bodyEnd = explanationLine < 0 ? lines.length : explanationLine;
-  const body = new ContentFileBody(lines, endLineIndex + 1, bodyEnd, file);
-  const explanation =
-    explanationLine < 0
-      ? ''
-      : lines
-          .slice(explanationLine + 1)
-          .join('\n')
-          .trim();
+  const body = { lines, from: endLineIndex + 1, to: bodyEnd };
+  const explanation = lines
+    .slice(bodyEnd + 1)
+    .join('\n')
+    .trim();
   const kind = QUESTION_KIND_HANDLERS[data.kind];
   if (explanation === '' && !kind.isSelfExplanatory)
     throw new ContentFileError(
@@ -130,6 +127,6 @@ export function parseQuestion(source: string, file: string): Question {
       '`outcomes:` requires `run:` and `kind: choice`, and takes the place of `shows:`',
     );
 
-  const { prompt, parseList } = body.parseList(kind.linePattern, kind.exampleLine);
-  return { ...common, kind: data.kind, prompt, ...kind.parse(parseList, file) } as Question;
+  const { prompt, items } = parsePromptAndList(body, file, kind.linePattern, kind.exampleLine);
+  return { ...common, kind: data.kind, prompt, ...kind.parse(items, file) } as Question;
 }

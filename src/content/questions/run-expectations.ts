@@ -1,5 +1,10 @@
-import type { RunConfig, RunWithMetrics, ScenarioRegistry } from '@quorum/sim';
-import { createRunConfig, TraceNarrator } from '@quorum/sim';
+import {
+  createRunConfig,
+  type RunConfig,
+  type RunWithMetrics,
+  type ScenarioRegistry,
+  TraceNarrator,
+} from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 
 /** A run such as `raft/figure-8 seed=3 nodes=5`. The scenario supplies any omitted values. */
@@ -24,8 +29,7 @@ export type RunExpectation =
     }
   | { readonly kind: 'event'; readonly text: string };
 
-const COMPARISON_OPERATORS = ['<=', '>=', '<', '>', '='] as const;
-type ComparisonOperator = (typeof COMPARISON_OPERATORS)[number];
+type ComparisonOperator = '<=' | '>=' | '<' | '>' | '=';
 
 /**
  * Parses a value such as `raft/figure-8 seed=3 nodes=5 mutant=forgetful`: a scenario and preset, followed by an
@@ -68,14 +72,10 @@ export function parseQuestionRunSpec(source: string): QuestionRunSpec {
  * @throws InvalidInputError if the scenario or the preset does not exist.
  */
 export function resolveQuestionRunConfig(
-  { scenario, preset, seed, mutant, settings }: QuestionRunSpec,
+  { scenario, preset, ...overrides }: QuestionRunSpec,
   scenarios: ScenarioRegistry,
 ): RunConfig {
-  return createRunConfig(scenarios.get(scenario), preset, {
-    settings,
-    ...(seed !== undefined && { seed }),
-    ...(mutant !== undefined && { mutant }),
-  });
+  return createRunConfig(scenarios.get(scenario), preset, overrides);
 }
 
 const EXPECTATION_SYNTAX =
@@ -116,7 +116,7 @@ export const parseRunOutcome = (source: string): RunOutcome =>
     isNegated: part.startsWith('not '),
   }));
 
-const COMPARATORS: Record<(typeof COMPARISON_OPERATORS)[number], (a: number, b: number) => boolean> = {
+const COMPARATORS: Record<ComparisonOperator, (a: number, b: number) => boolean> = {
   '<=': (a, b) => a <= b,
   '>=': (a, b) => a >= b,
   '<': (a, b) => a < b,

@@ -1,5 +1,4 @@
-import type { ScenarioRegistry } from '@quorum/sim';
-import { generateRunQuestion } from '@quorum/sim';
+import { generateRunQuestion, type ScenarioRegistry } from '@quorum/sim';
 import { defineJobHandler, type JobHandler } from '../../infra/workers/job.ts';
 import { questionGenerationJob } from './jobs.ts';
 

@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { ScenarioRegistry } from '@quorum/sim';
-import { stringifyRunSettings } from '@quorum/sim';
+import { type ScenarioRegistry, stringifyRunSettings } from '@quorum/sim';
+import { memoize } from 'es-toolkit';
 import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
@@ -48,11 +48,8 @@ interface RecordingLibrary {
   readonly loadErrors: string[];
 }
 
-let cache: RecordingLibrary | undefined;
-
 /** Lists the recordings on first use. It parses only the first line of each, so that startup stays fast. */
-export function loadRecordingLibrary(): RecordingLibrary {
-  if (cache) return cache;
+export const loadRecordingLibrary = memoize((): RecordingLibrary => {
   const library: RecordingLibrary = { recordings: [], loadErrors: [] };
   for (const name of readdirSync(join(projectRoot, FOLDER)).sort())
     try {
@@ -60,9 +57,8 @@ export function loadRecordingLibrary(): RecordingLibrary {
     } catch (error) {
       library.loadErrors.push(`${FOLDER}/${name} was skipped: ${(error as Error).message}`);
     }
-  cache = library;
   return library;
-}
+});
 
 export const readRecordingText = (id: string): string =>
   readTextFile(join(projectRoot, FOLDER, `${id}.jsonl`));

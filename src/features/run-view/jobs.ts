@@ -38,59 +38,43 @@ function getRunKey({ runConfig, against }: TimelineJobInput): string | undefined
   return against ? undefined : JSON.stringify(runConfig);
 }
 
+const SIMULATION_JOB = { isBuiltIn: true, metrics: [recordSimulationJobMetric] };
+const IMAGE_JOB = {
+  isBuiltIn: true,
+  isThemed: true,
+  metrics: [recordSimulationJobMetric, recordImageJobMetric],
+  getOutputBytes: getImageByteCount,
+};
+
 /** Simulates a run, chooses its key moments and renders the small timeline that chat shows first, as a PNG. */
 export const runOverviewJob: WorkerJobDescriptor<
   Pick<TimelineJobInput, 'runConfig' | 'theme' | 'step'>,
   RunOverview
-> = {
-  name: 'overview',
-  isBuiltIn: true,
-  isThemed: true,
-  metrics: [recordSimulationJobMetric, recordImageJobMetric],
-  getWorkloadKey: getRunKey,
-  getOutputBytes: getImageByteCount,
-};
+> = { ...IMAGE_JOB, name: 'overview', getWorkloadKey: getRunKey };
 
 /** Renders the overviews of two runs as one PNG. Each summary has the headline that its picture shows. */
 export const comparisonOverviewJob: WorkerJobDescriptor<
   Pick<TimelineJobInput, 'runConfig' | 'theme'> & { readonly against: RunConfig },
   ComparisonOverview
-> = {
-  name: 'comparison',
-  isBuiltIn: true,
-  isThemed: true,
-  metrics: [recordSimulationJobMetric, recordImageJobMetric],
-  getOutputBytes: getImageByteCount,
-};
+> = { ...IMAGE_JOB, name: 'comparison' };
 
 /** Simulates a run and renders its whole timeline as a PNG. Only **Full figure** leaves out `isForPhone`. */
 export const runTimelineImageJob: WorkerJobDescriptor<TimelineJobInput, RenderedRun> = {
+  ...IMAGE_JOB,
   name: 'timeline',
-  isBuiltIn: true,
-  isThemed: true,
-  metrics: [recordSimulationJobMetric, recordImageJobMetric],
   getWorkloadKey: getRunKey,
-  getOutputBytes: getImageByteCount,
 };
 
 /** Renders the overview as a GIF that adds one key moment in each frame. */
 export const timelineAnimationJob: WorkerJobDescriptor<
   Pick<TimelineJobInput, 'runConfig' | 'theme'>,
   Pick<RenderedRun, 'picture'>
-> = {
-  name: 'animation',
-  isBuiltIn: true,
-  isThemed: true,
-  metrics: [recordSimulationJobMetric, recordImageJobMetric],
-  getWorkloadKey: getRunKey,
-  getOutputBytes: getImageByteCount,
-};
+> = { ...IMAGE_JOB, name: 'animation', getWorkloadKey: getRunKey };
 
 /** Simulates a run without rendering it. */
 export const simulationSummaryJob: WorkerJobDescriptor<TimelineJobInput, RunSummary> = {
+  ...SIMULATION_JOB,
   name: 'summary',
-  isBuiltIn: true,
-  metrics: [recordSimulationJobMetric],
   getWorkloadKey: getRunKey,
 };
 
@@ -98,15 +82,7 @@ export const simulationSummaryJob: WorkerJobDescriptor<TimelineJobInput, RunSumm
 export const chooseRunsToCompareJob: WorkerJobDescriptor<
   { readonly runConfig: RunConfig; readonly against: string },
   ComparedRunConfigs
-> = {
-  name: 'compare',
-  isBuiltIn: true,
-  metrics: [recordSimulationJobMetric],
-};
+> = { ...SIMULATION_JOB, name: 'compare' };
 
 /** Returns the config of a run that lasts until the system has reacted to its injected faults. */
-export const extendRunJob: WorkerJobDescriptor<RunConfig, RunConfig> = {
-  name: 'extend',
-  isBuiltIn: true,
-  metrics: [recordSimulationJobMetric],
-};
+export const extendRunJob: WorkerJobDescriptor<RunConfig, RunConfig> = { ...SIMULATION_JOB, name: 'extend' };

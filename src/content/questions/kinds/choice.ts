@@ -15,13 +15,9 @@ import {
 } from '../kind.ts';
 import {
   type ChoiceOptionList,
-  formatCorrectOptions,
   formatOptionFeedback,
-  formatRightAndWrongOptions,
-  getOptionTexts,
   listOptionFeedback,
-  OPTION_LINE_EXAMPLE,
-  OPTION_LINE_PATTERN,
+  OPTION_LIST_HANDLER,
   parseChoiceOptions,
 } from '../options.ts';
 
@@ -39,8 +35,7 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
   SingleChoiceQuestion,
   SingleChoiceAnswer
 > = {
-  linePattern: OPTION_LINE_PATTERN,
-  exampleLine: OPTION_LINE_EXAMPLE,
+  ...OPTION_LIST_HANDLER,
   parse: (items, file) =>
     parseChoiceOptions(
       items,
@@ -48,8 +43,6 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
       'a choice question needs 3 to 5 options, with exactly one marked [x]',
       (total, correctCount) => correctCount === 1 && total >= 3 && total <= 5,
     ),
-  getParts: getOptionTexts,
-  hasLetters: true,
   thinkingSecondsPerLevel: 8,
   getHint({ options }, displayOrder) {
     const position = displayOrder.findIndex((option) => !getElementOrThrow(options, option).isCorrect);
@@ -65,7 +58,6 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
     const option = mapPart(answer.option);
     return option === undefined ? undefined : { ...answer, option };
   },
-  formatSolution: formatRightAndWrongOptions,
   getFeedback: ({ options }, answer, displayOrder) =>
     displayOrder.map((optionIndex, i) => {
       const [option, isChosen] = [getElementOrThrow(options, optionIndex), answer?.option === optionIndex];
@@ -76,5 +68,4 @@ export const singleChoiceQuestionHandler: SelectableQuestionHandler<
     }),
   getPartFeedback: (question, answer, displayOrder) =>
     listOptionFeedback(question, answer ? [answer.option] : [], displayOrder),
-  formatFlashcardBack: formatCorrectOptions,
 };

@@ -12,13 +12,9 @@ import {
 } from '../kind.ts';
 import {
   type ChoiceOptionList,
-  formatCorrectOptions,
   formatOptionFeedback,
-  formatRightAndWrongOptions,
-  getOptionTexts,
   listOptionFeedback,
-  OPTION_LINE_EXAMPLE,
-  OPTION_LINE_PATTERN,
+  OPTION_LIST_HANDLER,
   parseChoiceOptions,
 } from '../options.ts';
 
@@ -33,8 +29,7 @@ export interface MultiSelectAnswer {
 }
 
 export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQuestion, MultiSelectAnswer> = {
-  linePattern: OPTION_LINE_PATTERN,
-  exampleLine: OPTION_LINE_EXAMPLE,
+  ...OPTION_LIST_HANDLER,
   parse: (items, file) =>
     parseChoiceOptions(
       items,
@@ -42,8 +37,6 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
       'a multi question needs 3 to 8 options, with some but not all marked [x]',
       (total, correctCount) => correctCount >= 1 && correctCount < total && total >= 3 && total <= 8,
     ),
-  getParts: getOptionTexts,
-  hasLetters: true,
   thinkingSecondsPerLevel: 10,
   getHint({ options }) {
     const correctCount = options.filter((o) => o.isCorrect).length;
@@ -62,7 +55,6 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
     // Sorting makes the stored set independent of the order in the file.
     return options.length < answer.options.length ? undefined : { ...answer, options: options.sort() };
   },
-  formatSolution: formatRightAndWrongOptions,
   getFeedback: ({ options }, answer, displayOrder) =>
     displayOrder.map((optionIndex, i) => {
       const option = getElementOrThrow(options, optionIndex);
@@ -76,5 +68,4 @@ export const multiSelectQuestionHandler: SelectableQuestionHandler<MultiSelectQu
     }),
   getPartFeedback: (question, answer, displayOrder) =>
     listOptionFeedback(question, answer?.options ?? [], displayOrder),
-  formatFlashcardBack: formatCorrectOptions,
 };

@@ -97,7 +97,7 @@ export function computeStreak(
   return countConsecutiveDays(sorted, Date.parse(today) / DAY_MS, now, isDayOff);
 }
 
-const UTC_OFFSET_HOURS = Array.from({ length: 26 }, (_, i) => i - 11);
+const UTC_OFFSET_HOURS = range(-11, 15);
 /** Practice that resumes within this many hours belongs to the same sitting. */
 const MAX_BREAK_HOURS = 3;
 

@@ -2,7 +2,7 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import { createSubcommandButton } from '../../../bot/command-buttons.ts';
+import { TODAYS_QUESTION_BUTTON } from '../../../bot/links.ts';
 import { buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { toLocalTimeMs } from '../../../lib/time/index.ts';
@@ -149,7 +149,7 @@ export async function buildBoardBlocks(
       text(
         `No one is on the leaderboard ${requested.phrase}. The daily question is the quickest way to earn points.`,
       ),
-      buttons({ ...createSubcommandButton('/daily now', 'Today’s question'), style: 'primary' }, ...links),
+      buttons(TODAYS_QUESTION_BUTTON, ...links),
     ];
   const ownRank = shown.week
     ? createWeekRankButton(shown.week, args.of)

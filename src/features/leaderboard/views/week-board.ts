@@ -107,12 +107,8 @@ export function buildTopRows(
   const points = top.at(-1)?.points;
   const tiedCount = others.filter((row) => row.points === points).length;
   const tie = tiedCount > 0 ? ` (${tiedCount} also with ${points})` : '';
-  return buildMarkedRows(
-    board,
-    top,
-    services,
-    others.length > 0 ? { rest: `and ${others.length} more${tie}` } : {},
-  );
+  const rest = others.length > 0 ? `and ${others.length} more${tie}` : undefined;
+  return buildMarkedRows(board, top, services, { rest });
 }
 
 /**

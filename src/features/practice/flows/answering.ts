@@ -30,14 +30,11 @@ export function createAnswerService(store: LearningStore, models: LearnerMemoryM
     model: FsrsMemoryModel,
     card: FsrsCardState | undefined,
     answer: Pick<Review, 'mode' | 'at'>,
-  ) => {
+  ): Record<FsrsGrade, number> => {
     const earliest = isWrittenQuestion(question) ? model.getNextDateStart(answer.at) : 0;
     const getDueDate = (grade: FsrsGrade) =>
       Math.max(earliest, applyGradeToCard(model, card, answer, grade).due);
-    return { 1: getDueDate(1), 2: getDueDate(2), 3: getDueDate(3), 4: getDueDate(4) } satisfies Record<
-      FsrsGrade,
-      number
-    >;
+    return { 1: getDueDate(1), 2: getDueDate(2), 3: getDueDate(3), 4: getDueDate(4) };
   };
 
   const toAnsweredItem = (item: PresentedQuestion & { readonly review: Review }): AnsweredQuizItem => {
@@ -63,16 +60,17 @@ export function createAnswerService(store: LearningStore, models: LearnerMemoryM
   return {
     async submitAnswer(item, response, { learner, scope, channel, eventKey, now, grade: selfGrade, day }) {
       const { sessionItem, question } = item;
+      const { session, position, hinted } = sessionItem;
+      const { mode, filter } = session;
       const [model, group] = await Promise.all([models.load(learner.id, now), store.seasons.getGroup(scope)]);
       const scoreResult =
         response.kind === 'recalled' ? scoreSelfGrade(selfGrade ?? 1) : scoreResponse(question, response);
       const isRight = scoreResult.outcome === 'right';
       // A flashcard's grade and a deep dive's assessment are opinions, which must not affect a ranking.
       const isOpinion = response.kind === 'recalled' || question.deepDive !== undefined;
-      const post = isOpinion ? undefined : findOpenPost(sessionItem.session, now);
+      const post = isOpinion ? undefined : findOpenPost(session, now);
       let pointsNotice: string | undefined;
       // The response time is unknown for a daily question, which waits to be noticed.
-      const { mode, filter } = sessionItem.session;
       const elapsedMs =
         mode === 'daily' || filter.post ? undefined : measureResponseTimeMs(sessionItem.at, now);
       const { review, isNew } = await store.answers.record(
@@ -82,14 +80,14 @@ export function createAnswerService(store: LearningStore, models: LearnerMemoryM
           topic: question.topic,
           level: question.level,
           eventKey,
-          session: sessionItem.session.id,
-          position: sessionItem.position,
-          mode: sessionItem.session.mode,
+          session: session.id,
+          position,
+          mode,
           scope,
           ...(channel !== undefined && { channel }),
           day: day ?? getLearnerStudyDate(learner, now),
           at: now,
-          hinted: sessionItem.hinted,
+          hinted,
           response: toStoredResponse(question, response),
           score: scoreResult.score,
           ...(elapsedMs !== undefined && { responseTimeMs: elapsedMs }),
@@ -99,26 +97,23 @@ export function createAnswerService(store: LearningStore, models: LearnerMemoryM
           const kind = isRight && !isOpinion && isNewOrDue(history, now) ? 'answer' : undefined;
           const award = decideAward({ at: now, kind, post: post && { ...post, isRight } }, group, earlier);
           pointsNotice = award.hasReachedLimit ? LIMIT_NOTICE : undefined;
-          const grade =
-            selfGrade ?? deriveFsrsGrade(question, scoreResult.outcome, elapsedMs, sessionItem.hinted, card);
-          const answer = { mode: sessionItem.session.mode, at: now };
-          return { ...award, grade, card: applyGradeToCard(model, card, answer, grade) };
+          const grade = selfGrade ?? deriveFsrsGrade(question, scoreResult.outcome, elapsedMs, hinted, card);
+          return { ...award, grade, card: applyGradeToCard(model, card, { mode, at: now }, grade) };
         },
       );
-      if (isNew)
-        recordMeasurement({ type: 'answer', mode: sessionItem.session.mode, score: scoreResult.score });
+      if (isNew) recordMeasurement({ type: 'answer', mode, score: scoreResult.score });
       return {
         ...toAnsweredItem({ ...item, review }),
         ...(isNew && pointsNotice ? { pointsNotice } : {}),
       };
     },
     async previewDueDates(item, now) {
-      const { learner } = item.sessionItem.session;
+      const { learner, mode } = item.sessionItem.session;
       const [card, model] = await Promise.all([
         store.cards.get(learner, getQuestionCardId(item.question)),
         models.load(learner, now),
       ]);
-      return computeDueDates(item.question, model, card, { mode: item.sessionItem.session.mode, at: now });
+      return computeDueDates(item.question, model, card, { mode, at: now });
     },
     toAnsweredItem,
     async regrade(item, grade) {

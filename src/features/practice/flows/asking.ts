@@ -30,9 +30,7 @@ export function createPracticeSessionService(
     postedQuestion?: Question,
   ): Promise<QuizItem | undefined> => {
     const question = postedQuestion ?? (sessionItem && (await getQuestion(sessionItem.question)));
-    return sessionItem === undefined || question === undefined
-      ? undefined
-      : buildQuizItem(sessionItem, question, now);
+    return sessionItem && question && buildQuizItem(sessionItem, question, now);
   };
 
   const buildQuizItem = async (
@@ -40,14 +38,10 @@ export function createPracticeSessionService(
     question: Question,
     now: number,
   ): Promise<QuizItem> => {
-    const learner = sessionItem.session.learner;
     const review = await store.answers.findByItem(sessionItem.session.id, sessionItem.position);
     // Load the model now so that the result can be rendered synchronously later.
-    if (review) await models.load(learner, now);
-    return {
-      ...toPresentedQuestion(sessionItem, question),
-      ...(review !== undefined && { review }),
-    };
+    if (review) await models.load(sessionItem.session.learner, now);
+    return { ...toPresentedQuestion(sessionItem, question), ...(review && { review }) };
   };
 
   const saveSession = (session: Omit<PracticeSession, 'id'>) =>
@@ -86,13 +80,8 @@ export function createPracticeSessionService(
     async startQuiz(learner, filter, now, random, { isPreferred } = {}) {
       const chosen = await chooseQuizQuestions(learner, filter, now, random, services, isPreferred);
       const ids = chosen.map(({ id }) => id);
-      return openSession(
-        learner,
-        'quiz',
-        await chooseInstances(learner, ids, now, services, random),
-        filter,
-        now,
-      );
+      const questions = await chooseInstances(learner, ids, now, services, random);
+      return openSession(learner, 'quiz', questions, filter, now);
     },
     async startReview(learner, count, now, shouldExceedLimit = false) {
       const questions = await chooseReviewQuestions(learner, count, now, shouldExceedLimit, services);
@@ -106,17 +95,13 @@ export function createPracticeSessionService(
       loadItem(await store.practiceSessions.getItem(session, position), now, postedQuestion),
     loadItem,
     async useHint(item) {
-      if (item.review === undefined)
-        await store.practiceSessions.markHinted(item.sessionItem.session.id, item.sessionItem.position);
+      const { session, position } = item.sessionItem;
+      if (!item.review) await store.practiceSessions.markHinted(session.id, position);
       return { ...item, sessionItem: { ...item.sessionItem, hinted: true } };
     },
     async saveDraft(item, draftText) {
-      if (item.review === undefined)
-        await store.practiceSessions.saveDraft(
-          item.sessionItem.session.id,
-          item.sessionItem.position,
-          draftText,
-        );
+      const { session, position } = item.sessionItem;
+      if (!item.review) await store.practiceSessions.saveDraft(session.id, position, draftText);
       return { ...item, sessionItem: { ...item.sessionItem, draft: draftText } };
     },
     async countDueReviews(learner, now) {

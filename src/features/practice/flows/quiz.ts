@@ -170,12 +170,11 @@ export async function startAnotherPracticeSession(
 /** Saves the question's run, and returns the id of the action that opens it, or `undefined` if there is no valid run. */
 export async function saveQuestionRun(
   question: Question,
-  {
-    scenarios,
-    store,
-    now,
-  }: Pick<PracticeContext, 'scenarios' | 'now'> & { readonly store: Pick<PracticeContext['store'], 'runs'> },
+  services: Pick<PracticeContext, 'scenarios' | 'now'> & {
+    readonly store: Pick<PracticeContext['store'], 'runs'>;
+  },
 ): Promise<string | undefined> {
+  const { scenarios, store, now } = services;
   const { run, outcomes } = question;
   // The verdict has shown a prediction's run, and opening that in the channel would spoil it for the others.
   if (run && outcomes) return simulateActions.watch.id({ scenarioId: run.scenario, preset: run.preset });
@@ -222,10 +221,8 @@ export async function skipWithdrawnQuestion(
   const { length: answeredCount } = await context.learning.listSessionReviews(sessionItem.session);
   const wasOnlyQuestion =
     answeredCount === 0 && sessionItem.position === sessionItem.session.questions.length - 1;
-  const following = await (wasOnlyQuestion ? startAnotherPracticeSession : advanceSession)(
-    { sessionItem },
-    context,
-  );
+  const moveOn = wasOnlyQuestion ? startAnotherPracticeSession : advanceSession;
+  const following = await moveOn({ sessionItem }, context);
   return {
     ...following,
     blocks: [footnote('That question was withdrawn.'), ...following.blocks],

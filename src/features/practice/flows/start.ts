@@ -10,14 +10,10 @@ const WEAK_DRILL_LENGTH = 10;
 
 /** Asks the questions that the learner is most likely to forget, in one topic or in all. Returns nothing if there are none. */
 export async function startWeakDrill(
-  {
-    learning,
-    learner,
-    channelRef,
-    now,
-  }: Pick<PracticeContext, 'learning' | 'learner' | 'channelRef' | 'now'>,
+  context: Pick<PracticeContext, 'learning' | 'learner' | 'channelRef' | 'now'>,
   topicId?: string,
 ): Promise<QuizItem | undefined> {
+  const { learning, learner, channelRef, now } = context;
   const { weakestQuestions } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
   const ids = weakestQuestions.flatMap(({ question: { id, topic } }) =>
     !topicId || topic === topicId ? id : [],

@@ -111,17 +111,14 @@ function fitToLimit(due: ReviewTally, limit: number, done = NO_REVIEWS): ReviewT
  */
 export function computeReviewWorkload(
   learner: Learner,
-  {
-    due,
-    done,
-    forecast,
-  }: {
+  reviews: {
     readonly due: ReviewTally;
     readonly done: ReviewTally;
     readonly forecast: readonly { readonly at: number; readonly isWritten: boolean }[];
   },
   now: number,
 ): ReviewWorkload {
+  const { due, done, forecast } = reviews;
   const date = getLearnerStudyDate(learner, now);
   const getLimit = (daysAhead: number) => getDailyReviewLimit(learner, addDays(date, daysAhead));
   const arrivals = new Map<number, ReviewTally>();

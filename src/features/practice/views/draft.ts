@@ -4,6 +4,7 @@
  */
 
 import { truncateAtWord } from '@quorum/util';
+import { compact } from 'es-toolkit';
 import { type Button, buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import { getQuestionKindHandler } from '../../../content/questions/index.ts';
 import type { ModelTurnResult } from '../../../infra/llm/interviewer-model.ts';
@@ -58,6 +59,17 @@ export function buildDraftAnswerBlocks(
     label,
   });
   const isEditable = !isFinalAnswer(item);
+  const controls = compact<Button | false>([
+    { ...createButton('mark', 'Grade my answer'), style: 'primary' },
+    isEditable &&
+      nextFollowUpIndex !== undefined && {
+        action: quizActions.add.id({ ...formArgs, followUpIndex: nextFollowUpIndex }),
+        label: 'Answer follow-up',
+      },
+    isEditable && createButton('write', 'Rewrite answer'),
+    modelName !== undefined && opinion === undefined && createButton('think', 'Get AI feedback'),
+    buildReportQuestionButton(item),
+  ]);
   return [
     footnote(formatQuestionHeaderLine(item)),
     ...splitMarkdownIntoBlocks(question.prompt),
@@ -68,20 +80,7 @@ export function buildDraftAnswerBlocks(
     footnote(
       `Each quote shows where your answer seems to cover a rubric point, based on keywords. You decide which points you covered.${truncationNote}`,
     ),
-    buttons(
-      { ...createButton('mark', 'Grade my answer'), style: 'primary' },
-      ...(isEditable && nextFollowUpIndex !== undefined
-        ? [
-            {
-              action: quizActions.add.id({ ...formArgs, followUpIndex: nextFollowUpIndex }),
-              label: 'Answer follow-up',
-            },
-          ]
-        : []),
-      ...(isEditable ? [createButton('write', 'Rewrite answer')] : []),
-      ...(modelName !== undefined && opinion === undefined ? [createButton('think', 'Get AI feedback')] : []),
-      buildReportQuestionButton(item),
-    ),
+    buttons(...controls),
   ];
 }
 

@@ -31,12 +31,8 @@ export function buildAnswerForm(
   { sessionId, position, questionId }: QuizFormArgs,
   bank: QuestionBank,
 ): Form | undefined {
-  return buildAnswerFormById(
-    questionId,
-    bank,
-    `${sessionId}.${position}`,
-    quizActions.written.id({ sessionId, position }),
-  );
+  const action = quizActions.written.id({ sessionId, position });
+  return buildAnswerFormById(questionId, bank, `${sessionId}.${position}`, action);
 }
 
 /**
@@ -112,13 +108,9 @@ export function buildFollowUpAnswerForm(
   const followUp =
     question && getQuestionKindHandler(question).manualGrading?.getFollowUp(question, followUpIndex);
   const form = followUp && buildQuestionForm(question, [], quizActions.added.id({ sessionId, position }));
-  return form
-    ? {
-        ...form,
-        title: 'Follow-up question',
-        about: truncateAtWord(`${question.prompt}\n\n**${followUp}**`, MAX_FORM_DESCRIPTION_LENGTH),
-      }
-    : undefined;
+  if (!form) return undefined;
+  const about = truncateAtWord(`${question.prompt}\n\n**${followUp}**`, MAX_FORM_DESCRIPTION_LENGTH);
+  return { ...form, title: 'Follow-up question', about };
 }
 
 /** Lists the points of a free-text question for a select menu. Other kinds have none. */

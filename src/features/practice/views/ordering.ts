@@ -10,15 +10,12 @@ import {
   computeOptionListHash,
   getQuestionKindHandler,
   OPTION_LETTERS,
-  type Question,
   type QuestionAnswer,
 } from '../../../content/questions/index.ts';
 import type { OrderingQuestionArgs } from '../actions.ts';
+import type { PresentedQuestion } from '../rules/sessions.ts';
 
-interface ShuffledQuestion {
-  readonly question: Question;
-  readonly displayOrder: readonly number[];
-}
+type ShuffledQuestion = Pick<PresentedQuestion, 'question' | 'displayOrder'>;
 
 const MAX_BUTTON_TEXT_LENGTH = 30;
 

@@ -19,7 +19,7 @@ import {
   OPTION_LETTERS,
   type Question,
 } from '../../../content/questions/index.ts';
-import { quizActions } from '../actions.ts';
+import { type OrderingQuestionArgs, quizActions } from '../actions.ts';
 import { isFlashcard, type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
 import { buildOrderingQuestionBlocks, toOrderingQuestionArgs } from './ordering.ts';
 import { type ReplyViewServices, renderRunUpToQuestionMoment, wouldLeaveChannel } from './run-images.ts';
@@ -52,57 +52,37 @@ export function buildQuestionBlocks(
   if (optionList !== '' && kind.selectionMode !== 'each') blocks.push(text(optionList));
   if (hint) blocks.push(text(`Hint: ${hint.text}`));
   if (notice !== undefined) blocks.push(text(`**${notice}**`));
-  const answerArgs = toQuizItemArgs(item);
+  const args = toQuizItemArgs(item);
+  const order = placed.length > 0 && toOrderingQuestionArgs(item, placed);
   const secondaryButtons: Button[] =
     isInStory && nextButton
       ? [{ action: nextButton.action, label: 'Skip' }]
       : [
-          {
-            action: quizActions.hint.id({
-              ...toQuizItemArgs(item),
-              ...(placed.length > 0 && toOrderingQuestionArgs(item, placed)),
-            }),
-            label: 'Hint',
-            disabled: sessionItem.hinted,
-          },
+          { action: quizActions.hint.id({ ...args, ...order }), label: 'Hint', disabled: sessionItem.hinted },
           isFlashcard(item)
-            ? { action: quizActions.show.id(toQuizItemArgs(item)), label: 'Show answer' }
-            : { action: quizActions.skip.id(answerArgs), label: 'I don’t know' },
+            ? { action: quizActions.show.id(args), label: 'Show answer' }
+            : { action: quizActions.skip.id(args), label: 'I don’t know' },
           buildReportQuestionButton(item),
         ];
-  if (kind.selectionMode === 'each')
-    blocks.push(
-      ...buildOrderingQuestionBlocks(item, placed, (order) =>
-        quizActions.order.id({ ...toQuizItemArgs(item), ...order }),
-      ),
+  if (kind.selectionMode === 'each') {
+    const toActionId = (next: OrderingQuestionArgs) => quizActions.order.id({ ...args, ...next });
+    return [
+      ...blocks,
+      ...buildOrderingQuestionBlocks(item, placed, toActionId),
       buttons(...secondaryButtons),
-    );
-  else if (kind.selectionMode === 'one')
-    blocks.push(
-      buttons(
-        ...displayOrder.map((optionIndex, i) => ({
-          action: quizActions.answer.id({
-            ...answerArgs,
-            optionKey: getElementOrThrow(getOptionKeys(question), optionIndex),
-          }),
-          label: OPTION_LETTERS.charAt(i),
-          disabled: hint?.ruledOutPartIndex === optionIndex,
-        })),
-      ),
-      buttons(...secondaryButtons),
-    );
-  else
-    blocks.push(
-      buttons(
-        {
-          action: quizActions.write.id({ ...answerArgs, questionId: question.id }),
-          label: 'Answer',
-          style: 'primary',
-        },
-        ...secondaryButtons,
-      ),
-    );
-  return blocks;
+    ];
+  }
+  if (kind.selectionMode === 'one') {
+    const keys = getOptionKeys(question);
+    const options = displayOrder.map((optionIndex, i) => ({
+      action: quizActions.answer.id({ ...args, optionKey: getElementOrThrow(keys, optionIndex) }),
+      label: OPTION_LETTERS.charAt(i),
+      disabled: hint?.ruledOutPartIndex === optionIndex,
+    }));
+    return [...blocks, buttons(...options), buttons(...secondaryButtons)];
+  }
+  const action = quizActions.write.id({ ...args, questionId: question.id });
+  return [...blocks, buttons({ action, label: 'Answer', style: 'primary' }, ...secondaryButtons)];
 }
 
 export function formatQuestionHeaderLine({ question, sessionItem }: QuizItem): string {

@@ -1,7 +1,7 @@
 /** Builds the chat blocks for an answer's result, within the size limit that `question.ts` sets. */
 
 import { formatApproximateDuration, formatTimeUntil, truncateAtWord } from '@quorum/util';
-import { compact } from 'es-toolkit';
+import { compact, partition } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import {
@@ -42,12 +42,10 @@ export function buildStoryVerdictBlocks(
   answered: AnsweredQuizItem,
   runBlocks: readonly MessageBlock[],
 ): MessageBlock[] {
-  const { question, response, displayOrder, sessionItem } = answered;
+  const { question, sessionItem } = answered;
   const { nextButton } = sessionItem.session.filter;
   const sayItButton = offerSayIt(answered);
-  const reasons = getQuestionKindHandler(question)
-    .getFeedback(question, toQuestionAnswer(question, response), displayOrder)
-    .filter(({ isEssential }) => isEssential);
+  const reasons = listReasons(answered).filter(({ isEssential }) => isEssential);
   return compact([
     question.subject && heading(question.subject),
     text(joinMarkdownLines(formatVerdict(answered), ...getReasonTexts(reasons))),
@@ -116,15 +114,9 @@ export function buildAnswerResultBlocks(
   const { question, review } = answered;
   if (review.undoneAt !== undefined) return buildUndoneBlocks(answered, options);
   const head = formatVerdict(answered);
-  const reasons = getQuestionKindHandler(question).getFeedback(
-    question,
-    toQuestionAnswer(question, answered.response),
-    answered.displayOrder,
-  );
-  const ownReasons = reasons.filter((reason) => reason.isEssential);
-  const otherReasons = reasons.filter((reason) => !reason.isEssential);
+  const reasons = listReasons(answered);
+  const [ownReasons, otherReasons] = partition(reasons, ({ isEssential }) => isEssential);
   const feedback = joinMarkdownLines(head, ...getReasonTexts(ownReasons));
-  const blocks: MessageBlock[] = [];
   const closing = options.sessionSummary ? [text(options.sessionSummary.markdown)] : [];
   let remainingLength =
     MAX_QUIZ_MESSAGE_LENGTH - feedback.length - toPlainText(closing).length - (options.notice?.length ?? 0);
@@ -150,20 +142,16 @@ export function buildAnswerResultBlocks(
   const hasRoomForSources = sources !== '' && tryReserve(sources);
   const hasRoomForAll =
     otherReasons.length > 0 && tryReserve(joinMarkdownLines(...getReasonTexts(otherReasons)));
-  blocks.push(
+  const blocks: MessageBlock[] = [
     footnote(formatQuestionHeaderLine(answered)),
     ...(prompt.includes('```') ? splitMarkdownIntoBlocks(prompt) : [text(formatBlockquote(prompt))]),
-  );
-  blocks.push(text(hasRoomForAll ? joinMarkdownLines(head, ...getReasonTexts(reasons)) : feedback));
-  if (explanation !== '') blocks.push(...splitMarkdownIntoBlocks(explanation));
-  blocks.push(
-    ...(followUp
-      ? [
-          text(followUp),
-          options.followUpButton ? buttons(options.followUpButton) : offerStrongAnswer(answered),
-        ]
-      : buildFollowUpBlocks(answered, remainingLength)),
-  );
+    text(hasRoomForAll ? joinMarkdownLines(head, ...getReasonTexts(reasons)) : feedback),
+    ...splitMarkdownIntoBlocks(explanation),
+  ];
+  const { followUpButton, runActionId, isCorrecting } = options;
+  if (followUp)
+    blocks.push(text(followUp), followUpButton ? buttons(followUpButton) : offerStrongAnswer(answered));
+  else blocks.push(...buildFollowUpBlocks(answered, remainingLength));
   if (hasRoomForSources) blocks.push(footnote(sources));
   if (options.notice !== undefined) blocks.push(text(`**${options.notice}**`));
   const nextDueText = formatTimeUntil(answered.dueAtByGrade[review.grade] - now);
@@ -176,33 +164,23 @@ export function buildAnswerResultBlocks(
     ...closing,
     ...(options.fixBlocks ?? []),
   );
-  const runButtons =
-    options.runActionId === undefined ? [] : [{ action: options.runActionId, label: 'Run simulation' }];
-  if (options.isCorrecting)
+  const args = toQuizItemArgs(answered);
+  if (isCorrecting)
     blocks.push(
-      buildGradeButtons(answered.dueAtByGrade, now, (grade) =>
-        quizActions.grade.id({ ...toQuizItemArgs(answered), grade }),
-      ),
+      buildGradeButtons(answered.dueAtByGrade, now, (grade) => quizActions.grade.id({ ...args, grade })),
     );
   const offers = compact([options.fixButton, options.sectionButton]);
   if (offers.length > 0) blocks.push(buttons(...offers));
-  blocks.push(
-    buttons(
-      ...buildContinueButtons(answered, options).map((one) =>
-        options.followUpButton ? { ...one, style: undefined } : one,
-      ),
-      ...runButtons,
-      ...(options.isCorrecting
-        ? []
-        : [{ action: quizActions.correct.id(toQuizItemArgs(answered)), label: 'Change grade' }]),
-      ...(isFinalAnswer(answered)
-        ? []
-        : [{ action: quizActions.undo.id(toQuizItemArgs(answered)), label: 'Undo' }]),
-      buildReportQuestionButton(answered),
+  const controls = compact<Button | false>([
+    ...buildContinueButtons(answered, options).map((one) =>
+      followUpButton ? { ...one, style: undefined } : one,
     ),
-    ...(options.sessionSummary?.followUpBlocks ?? []),
-  );
-  return blocks;
+    runActionId !== undefined && { action: runActionId, label: 'Run simulation' },
+    !isCorrecting && { action: quizActions.correct.id(args), label: 'Change grade' },
+    !isFinalAnswer(answered) && { action: quizActions.undo.id(args), label: 'Undo' },
+    buildReportQuestionButton(answered),
+  ]);
+  return [...blocks, buttons(...controls), ...(options.sessionSummary?.followUpBlocks ?? [])];
 }
 
 function formatVerdict(answered: AnsweredQuizItem): string {
@@ -242,23 +220,16 @@ export function buildRevealedAnswerBlocks(
   const answer = joinMarkdownLines(...getReasonTexts(reasons.filter((reason) => reason.isEssential)));
   const followUp = question.followUp ? formatFollowUp(question.followUp) : '';
   const remainingLength = MAX_QUIZ_MESSAGE_LENGTH - question.prompt.length - answer.length - followUp.length;
-  const blocks: MessageBlock[] = [
+  const maxExplanationLength = Math.max(MIN_QUESTION_EXCERPT_LENGTH, remainingLength);
+  return [
     footnote(formatQuestionHeaderLine(item)),
     text(formatBlockquote(question.prompt)),
     text(answer),
-  ];
-  if (question.explanation !== '')
-    blocks.push(
-      ...splitMarkdownIntoBlocks(
-        truncateAtWord(question.explanation, Math.max(MIN_QUESTION_EXCERPT_LENGTH, remainingLength)),
-      ),
-    );
-  if (followUp) blocks.push(text(followUp), offerStrongAnswer(item));
-  blocks.push(
+    ...splitMarkdownIntoBlocks(truncateAtWord(question.explanation, maxExplanationLength)),
+    ...(followUp ? [text(followUp), offerStrongAnswer(item)] : []),
     footnote('How well did you remember it? Self-graded flashcards don’t earn points.'),
     buildGradeButtons(due, now, (grade) => quizActions.recall.id({ ...toQuizItemArgs(item), grade })),
-  );
-  return blocks;
+  ];
 }
 
 /** Confirms a self-assigned grade in one line next to the following question. */
@@ -284,6 +255,9 @@ export function buildSessionFinishedBlocks(
 }
 
 export const GRADE_LABELS: Record<FsrsGrade, string> = { 1: 'Forgot', 2: 'Hard', 3: 'Good', 4: 'Easy' };
+
+const listReasons = ({ question, response, displayOrder }: AnsweredQuizItem): FeedbackLine[] =>
+  getQuestionKindHandler(question).getFeedback(question, toQuestionAnswer(question, response), displayOrder);
 
 const getReasonTexts = (reasons: readonly FeedbackLine[]): string[] => reasons.map((reason) => reason.text);
 

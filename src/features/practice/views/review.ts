@@ -16,12 +16,8 @@ import { renderQuizItem } from './question.ts';
 const DUE_PUZZLE_MESSAGE = 'A design review puzzle is due.';
 
 /** Says when the next review is due. Returns `undefined` if the learner has no cards. */
-async function describeNextReview({
-  store,
-  learning,
-  learner,
-  now,
-}: PracticeViewContext): Promise<string | undefined> {
+async function describeNextReview(context: PracticeViewContext): Promise<string | undefined> {
+  const { store, learning, learner, now } = context;
   const suspendedIds = await store.questionReports.listSetAside(learner.id);
   const cards = (await store.cards.listByLearner(learner.id)).filter(
     ({ question }) => learning.isKnownQuestion(question) && !suspendedIds.has(question),

@@ -96,16 +96,10 @@ export async function renderRunUpToQuestionMoment(
     isForPhone: true,
     theme,
   });
-  return [
-    {
-      kind: 'image',
-      name: `${runConfig.scenario}-until-${Math.round(until / 1000)}ms.png`,
-      bytes: picture.bytes,
-      mime: picture.mime,
-      alt: formatAltText(`${summary.title}, up to ${formatVirtualTime(until)}.`, summary),
-      title: `${summary.title}, up to ${formatVirtualTime(until)}`,
-    },
-  ];
+  const title = `${summary.title}, up to ${formatVirtualTime(until)}`;
+  const name = `${runConfig.scenario}-until-${Math.round(until / 1000)}ms.png`;
+  const alt = formatAltText(`${title}.`, summary);
+  return [{ ...buildRunImageBlock(runConfig, picture, summary), name, alt, title }];
 }
 
 /**
@@ -137,12 +131,8 @@ export async function renderFullQuestionRun(
   return workers.run(runTimelineImageJob, { runConfig, isForPhone: true, theme }).then(
     ({ picture, summary }) => [
       {
-        kind: 'image',
-        name: `${runConfig.scenario}-${runConfig.preset}.png`,
-        bytes: picture.bytes,
-        mime: picture.mime,
+        ...buildRunImageBlock(runConfig, picture, summary),
         alt: formatAltText(`${formatTitledHeadline(summary)}.`, summary),
-        title: summary.headline,
       },
     ],
     omitPicture,

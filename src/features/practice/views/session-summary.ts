@@ -81,13 +81,11 @@ function formatUpcomingReviews(load: ReviewWorkload): string {
   const { dueTodayCount, backlogCount, laterTodayCount, nextDue } = load;
   if (backlogCount > 0)
     return `${dueTodayCount > 0 ? `You have ${dueTodayCount} to review today.` : 'You’ve finished today’s reviews.'} ${formatReviewBacklog(load)}`;
-  const times = [
-    ...(dueTodayCount > 0 ? [`${dueTodayCount} now`] : []),
-    ...(laterTodayCount > 0 ? [`${laterTodayCount} later today`] : []),
-    ...(nextDue
-      ? [`${nextDue.count} ${nextDue.inDays === 1 ? 'tomorrow' : `in ${nextDue.inDays} days`}`]
-      : []),
-  ];
+  const times = compact([
+    dueTodayCount > 0 && `${dueTodayCount} now`,
+    laterTodayCount > 0 && `${laterTodayCount} later today`,
+    nextDue && `${nextDue.count} ${nextDue.inDays === 1 ? 'tomorrow' : `in ${nextDue.inDays} days`}`,
+  ]);
   return times.length > 0 ? `Upcoming reviews: ${times.join(', ')}.` : 'No reviews are due tomorrow.';
 }
 
@@ -109,13 +107,11 @@ export function buildSetupOffer({ learner, now }: PracticeViewContext): MessageB
 export async function offerReviewsOrContinue(
   question: Question,
   unitId: string | undefined,
-  {
-    learning,
-    learner,
-    now,
-    planAdvisor,
-  }: Pick<PracticeViewContext, 'learning' | 'learner' | 'now'> & { readonly planAdvisor: ReviewPuzzleSource },
+  context: Pick<PracticeViewContext, 'learning' | 'learner' | 'now'> & {
+    readonly planAdvisor: ReviewPuzzleSource;
+  },
 ): Promise<Button> {
+  const { learning, learner, now, planAdvisor } = context;
   if (learning.bank.getFix(question.id))
     return (
       (await planAdvisor.findReviewPuzzleButton(question.id, learner, now())) ?? createContinueButton(unitId)

@@ -114,10 +114,8 @@ function describeComparison(
 
 /** A preset may change more than its title says, and a reader would credit the title with every difference. */
 function formatPresetDifferences(scenario: Scenario, top: RunConfig, bottom: RunConfig): string {
-  const [topSettings, bottomSettings] = [
-    listEffectiveSettings(scenario, top),
-    listEffectiveSettings(scenario, bottom),
-  ];
+  const topSettings = listEffectiveSettings(scenario, top);
+  const bottomSettings = listEffectiveSettings(scenario, bottom);
   const differences = listSettingChanges(scenario, top, bottom)
     // Two presets may simulate different systems, and a setting of only one of them can't be compared.
     .filter(({ name }) => name === 'variant' || (name in topSettings && name in bottomSettings))

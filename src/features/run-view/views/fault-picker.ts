@@ -18,10 +18,8 @@ export function buildFaultPicker(
   faultOptions: readonly FaultOption[],
 ): MessageBlock[] {
   const lists: FaultOption[][] = [];
-  for (const kind of new Set(faultOptions.map((faultOption) => faultOption.kind))) {
-    const sameKind = faultOptions
-      .filter((faultOption) => faultOption.kind === kind)
-      .slice(0, SELECT_MENU_LIMITS.options);
+  for (const group of Map.groupBy(faultOptions, ({ kind }) => kind).values()) {
+    const sameKind = group.slice(0, SELECT_MENU_LIMITS.options);
     const last = lists.at(-1);
     if (last && last.length + sameKind.length <= SELECT_MENU_LIMITS.options) last.push(...sameKind);
     else lists.push(sameKind);

@@ -80,11 +80,8 @@ export function formatMutantCheckResults(original: RunSummary, mutant: RunSummar
 
 /** Lists every check of a run with its result and its definition. */
 export async function buildRunChecksReply(runConfig: RunConfig, context: RunViewContext): Promise<Reply> {
-  const {
-    title,
-    verdicts,
-    untestedChecks = [],
-  } = await context.workers.run(simulationSummaryJob, { runConfig });
+  const summary = await context.workers.run(simulationSummaryJob, { runConfig });
+  const { title, verdicts, untestedChecks = [] } = summary;
   const { properties } = context.scenarios.get(runConfig.scenario);
   const formatLine = (sign: string, property: string, result: string) =>
     `${sign} **${capitalize(property)}** (${result}): ${endSentence(properties[property]?.description ?? property)}`;
@@ -114,7 +111,7 @@ const getDisplayableMetrics = ({ metrics }: RunSummary) =>
 export const formatMetrics = (summary: RunSummary): string =>
   getDisplayableMetrics(summary)
     .slice(0, MAX_SHOWN_METRICS)
-    .map((metric) => `${capitalize(getMetricTitle(metric))}: ${formatMetricValue(metric)}`)
+    .map((metric) => `${formatMetricTitle(metric)}: ${formatMetricValue(metric)}`)
     .join(' · ');
 
 /** Lists the metrics that differ between the two runs. */
@@ -123,19 +120,18 @@ export const formatMetricDifferences = (above: RunSummary, below: RunSummary): s
     .flatMap((f) => {
       const other = getDisplayableMetrics(below).find((o) => o.name === f.name);
       return other && formatMetricValue(other) !== formatMetricValue(f)
-        ? [`${capitalize(getMetricTitle(f))}: ${formatMetricValue(f)} vs. ${formatMetricValue(other)}`]
+        ? [`${formatMetricTitle(f)}: ${formatMetricValue(f)} vs. ${formatMetricValue(other)}`]
         : [];
     })
     .slice(0, MAX_SHOWN_METRICS)
     .join(' · ');
 
-const getMetricTitle = ({ title = '' }: MetricValue): string => title;
+const formatMetricTitle = ({ title = '' }: MetricValue): string => capitalize(title);
 
 /**
  * Shows fractions as percentages and long times in seconds, and omits a unit that the title already names.
  */
-function formatMetricValue(metric: MetricValue): string {
-  const { value, unit } = metric;
+function formatMetricValue({ value, unit, title = '' }: MetricValue): string {
   const shouldUseSeconds = unit === 'ms' && Math.abs(value) >= 10_000;
   const [scaled, displayUnit] = shouldUseSeconds
     ? [value / 1000, 's']
@@ -145,8 +141,7 @@ function formatMetricValue(metric: MetricValue): string {
   const rounded = Math.abs(scaled) >= 100 ? Math.round(scaled) : Number(scaled.toPrecision(3));
   const formatted = rounded.toLocaleString('en-US', { maximumFractionDigits: 20 });
   const unitSuffix =
-    getMetricTitle(metric).split(' ').includes(displayUnit) ||
-    (displayUnit === 'operations' && /reads|writes/.test(getMetricTitle(metric)))
+    title.split(' ').includes(displayUnit) || (displayUnit === 'operations' && /reads|writes/.test(title))
       ? ''
       : displayUnit;
   const inflectedUnit =

@@ -398,6 +398,7 @@ function buildRunControls(
   runConfig: RunConfig,
   extraButtons: readonly Button[],
 ): MessageBlock[] {
+  const story = { scenarioId: runConfig.scenario, preset: runConfig.preset };
   return [
     buttons(
       { action: simulateActions.seed.id({ runId: id }), label: 'New seed', style: 'primary' },
@@ -409,17 +410,8 @@ function buildRunControls(
       { action: simulateActions.compare.id({ runId: id }), label: 'Compare' },
     ),
     buttons(
-      {
-        action: crossFeatureActions.learn.about.id({
-          scenarioId: runConfig.scenario,
-          preset: runConfig.preset,
-        }),
-        label: 'Lesson',
-      },
-      {
-        action: simulateActions.quiz.id({ scenarioId: runConfig.scenario, preset: runConfig.preset }),
-        label: 'Quiz me',
-      },
+      { action: crossFeatureActions.learn.about.id(story), label: 'Lesson' },
+      { action: simulateActions.quiz.id(story), label: 'Quiz me' },
     ),
     ...(extraButtons.length > 0 ? [buttons(...extraButtons)] : []),
   ];
@@ -435,17 +427,12 @@ export function formatRunAltText(summary: RunSummary, other?: RunSummary): strin
   const head = other
     ? `${formatComparedRun('top', summary)}\n${formatComparedRun('bottom', other)}\nEvents in the top run:`
     : `${formatTitledHeadline(summary)}. ${summary.configLine}.`;
-  const lines: string[] = [];
-  let length = head.length;
+  let altText = head;
   for (const sentence of summary.story) {
-    if (length + sentence.length + 1 > 950) {
-      lines.push('…');
-      break;
-    }
-    lines.push(sentence);
-    length += sentence.length + 1;
+    if (altText.length + sentence.length + 1 > 950) return `${altText}\n…`;
+    altText += `\n${sentence}`;
   }
-  return [head, ...lines].join('\n');
+  return altText;
 }
 
 /** Returns the prediction that a story asks of the requester. It asks none that their season reserves or they have hidden. */

@@ -24,12 +24,8 @@ export async function startRunQuiz(
   { scenarios, learning, learner, now, random }: SimulateContext,
 ): Promise<QuizItem> {
   const { id: scenario, topic } = scenarios.get(scenarioId);
-  const item = await learning.startQuiz(
-    learner,
-    { focusRun: { scenario, preset }, topic, count: 5 },
-    now(),
-    random,
-  );
+  const filter = { focusRun: { scenario, preset }, topic, count: 5 };
+  const item = await learning.startQuiz(learner, filter, now(), random);
   if (item) return item;
   throw new UserError('There are no questions on this topic yet.');
 }

@@ -35,16 +35,8 @@ export function buildComparisonPicker(
     ),
     ...Object.entries(lists).flatMap(([placeholder, candidates], i): MessageBlock[] => {
       const options = candidates.slice(0, SELECT_MENU_LIMITS.options);
-      return candidates.length === 0
-        ? []
-        : [
-            {
-              kind: 'select',
-              action: simulateActions.beside.id({ runId, listIndex: i }),
-              placeholder,
-              options,
-            },
-          ];
+      const action = simulateActions.beside.id({ runId, listIndex: i });
+      return options.length > 0 ? [{ kind: 'select', action, placeholder, options }] : [];
     }),
     buttons({ action: simulateActions.typed.id({ runId }), label: 'Custom settings' }),
   ];

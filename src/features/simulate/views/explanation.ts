@@ -34,18 +34,13 @@ export async function explainPostedRun(
   const moments = keyMoments.map(({ atUs, text: caption, reason = '' }, index) =>
     `${index + 1}. **${formatVirtualTime(atUs)}** ${caption}. ${reason}`.trim(),
   );
+  const lessonArgs = { scenarioId: runConfig.scenario, preset: runConfig.preset };
   return reply(
     heading((story ?? summary).headline),
     ...[story?.situation, moments.join('\n'), story?.takeaway].flatMap((part = '') =>
       buildTextIfNotEmpty(part),
     ),
-    buttons({
-      action: crossFeatureActions.learn.about.id({
-        scenarioId: runConfig.scenario,
-        preset: runConfig.preset,
-      }),
-      label: 'Read the lesson',
-    }),
+    buttons({ action: crossFeatureActions.learn.about.id(lessonArgs), label: 'Read the lesson' }),
   );
 }
 

@@ -51,23 +51,24 @@ export const quizItemOwnerPolicy: AuthorizationPolicy<PracticeServices, ActionIn
   },
 };
 
+type ItemAction<Item, Args> = (
+  item: Item,
+  context: PracticeContext,
+  interaction: ActionInteraction<Args>,
+) => Promise<Reply> | Reply;
+
 /** Creates a handler for an action on one of the user's own quiz items. */
 export function createQuizItemHandler<Args extends QuizItemArgs>(
-  run: (
-    item: QuizItem,
-    interaction: ActionInteraction<Args>,
-    context: PracticeContext,
-  ) => Promise<Reply> | Reply,
+  run: ItemAction<QuizItem, Args>,
+  ackMode: 'update' | 'private' | 'form' = 'update',
 ): ActionHandler<PracticeServices, Args> {
   return {
     policy: quizItemOwnerPolicy,
-    ackMode: 'update',
+    ackMode,
     async run(interaction, context) {
       const sessionItem = await requireSessionItem(interaction, context);
       const item = await context.learning.loadItem(sessionItem, context.now());
-      return item === undefined
-        ? skipWithdrawnQuestion(sessionItem, context)
-        : run(item, interaction, context);
+      return item ? run(item, context, interaction) : skipWithdrawnQuestion(sessionItem, context);
     },
   };
 }
@@ -77,11 +78,7 @@ export function createQuizItemHandler<Args extends QuizItemArgs>(
  * that submit an answer.
  */
 export const createPresentedQuestionHandler = <Args extends QuizItemArgs>(
-  run: (
-    item: PresentedQuestion,
-    context: PracticeContext,
-    interaction: ActionInteraction<Args>,
-  ) => Promise<Reply> | Reply,
+  run: ItemAction<PresentedQuestion, Args>,
 ): ActionHandler<PracticeServices, Args> => ({
   policy: quizItemOwnerPolicy,
   ackMode: 'update',

@@ -4,7 +4,7 @@ import type { ActionArgs } from '../../../../bot/action-id.ts';
 import { allowAll, type Command, defineCommand } from '../../../../bot/command.ts';
 import { createCommandButton } from '../../../../bot/command-buttons.ts';
 import { offerSubjects, toSubjectOption } from '../../../../bot/subjects.ts';
-import { buttons, privateReply, type Reply, reply, text } from '../../../../chat/index.ts';
+import { appendBlocks, buttons, privateReply, type Reply, reply, text } from '../../../../chat/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   createAnswerFromOptionHashes,
@@ -20,7 +20,7 @@ import {
   submitQuizResponse,
 } from '../../flows/quiz.ts';
 import { startQuizOrThrow } from '../../flows/start.ts';
-import { createQuestionNotFoundError, quizOptionsSchema } from '../../rules/sessions.ts';
+import { createQuestionNotFoundError, type QuizItem, quizOptionsSchema } from '../../rules/sessions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { listQuizCandidates } from '../../views/choosing.ts';
 import { buildFixReply, requireStrongAnswer } from '../../views/fix.ts';
@@ -47,7 +47,7 @@ import {
 import { questionReportHandlers } from './report.ts';
 import { writtenAnswerHandlers } from './written.ts';
 
-const rewordedQuestionHandler = createQuizItemHandler((item, _interaction, context) =>
+const rewordedQuestionHandler = createQuizItemHandler((item, context) =>
   resumeQuestion(item, context, ANSWER_OPTIONS_CHANGED_MESSAGE),
 );
 
@@ -83,12 +83,12 @@ const quizCommand: Command<PracticeServices> = defineCommand({
     skip: createPresentedQuestionHandler((item, context) =>
       submitAnswerAndShowResult(item, { kind: 'none' }, context),
     ),
-    order: createQuizItemHandler((item, { args }, context) => {
+    order: createQuizItemHandler((item, context, { args }) => {
       const order = parseOrderingProgress(item, args);
       if (order?.answer) return submitAnswerAndShowResult(item, order.answer, context);
       return resumeQuestion(item, context, order ? undefined : ANSWER_OPTIONS_CHANGED_MESSAGE, order?.placed);
     }),
-    hint: createQuizItemHandler(async (item, { args }, context) =>
+    hint: createQuizItemHandler(async (item, context, { args }) =>
       resumeQuestion(
         await context.learning.useHint(item),
         context,
@@ -97,25 +97,20 @@ const quizCommand: Command<PracticeServices> = defineCommand({
       ),
     ),
     // A separate message leaves the verdict in place, with the button that continues the quiz.
-    fix: {
-      ...createQuizItemHandler<ActionArgs<typeof quizActions.fix>>((item, { args }, context) =>
-        buildFixReply(item, args.optionKey, context),
-      ),
-      ackMode: 'private',
-    },
-    strong: {
-      ...createQuizItemHandler<ActionArgs<typeof quizActions.strong>>(async (item, { args }, context) => {
-        const { followUp, strongAnswer } = await requireStrongAnswer(item, args.fixKey, context);
-        return privateReply(
-          text(formatBlockquote(followUp)),
-          ...buildComparisonBlocks(undefined, strongAnswer),
-        );
-      }),
-      ackMode: 'private',
-    },
+    fix: createQuizItemHandler(
+      (item, context, { args }) => buildFixReply(item, args.optionKey, context),
+      'private',
+    ),
+    strong: createQuizItemHandler(async (item, context, { args }) => {
+      const { followUp, strongAnswer } = await requireStrongAnswer(item, args.fixKey, context);
+      return privateReply(
+        text(formatBlockquote(followUp)),
+        ...buildComparisonBlocks(undefined, strongAnswer),
+      );
+    }, 'private'),
     // Nobody else could read this answer, so it isn't stored.
     say: {
-      ...createQuizItemHandler<ActionArgs<typeof quizActions.say>>(async (item, { fields }, context) => {
+      ...createQuizItemHandler<ActionArgs<typeof quizActions.say>>(async (item, context, { fields }) => {
         const { followUp, strongAnswer } = await requireStrongAnswer(item, undefined, context);
         const { isInStory, nextButton } = item.sessionItem.session.filter;
         return privateReply(
@@ -127,36 +122,29 @@ const quizCommand: Command<PracticeServices> = defineCommand({
               : await offerReviewsOrContinue(item.question, undefined, context),
           ),
         );
-      }),
-      ackMode: 'form',
+      }, 'form'),
       maxFieldLength: MAX_MEMBER_TEXT_LENGTH,
       form: ({ args }, { learning }) =>
         buildSayItForm(quizActions.say.id(args), learning.bank.get(args.questionId)?.followUp),
     },
     ...writtenAnswerHandlers,
     ...questionReportHandlers,
-    show: createQuizItemHandler(async (item, _interaction, context) => {
+    show: createQuizItemHandler(async (item, context) => {
       if (item.review) return finishQuestion(item, context);
       const now = context.now();
       return reply(
         ...buildRevealedAnswerBlocks(item, await context.learning.previewDueDates(item, now), now),
       );
     }),
-    recall: createQuizItemHandler(async (item, interaction, context) => {
-      const { grade } = interaction.args;
+    recall: createQuizItemHandler(async (item, context, { args: { grade } }) => {
       if (item.review) return advanceSession(item, context);
       const answered = await submitQuizResponse(item, { kind: 'recalled' }, context, grade);
       const following = await advanceSession(answered, context);
       // Undo comes last so that the next question's own buttons are easiest to reach.
-      return {
-        ...following,
-        blocks: [...following.blocks, ...buildSelfGradeConfirmation(answered, context.now())],
-      };
+      return appendBlocks(following, buildSelfGradeConfirmation(answered, context.now()));
     }),
-    correct: createQuizItemHandler((item, _interaction, context) =>
-      finishQuestion(item, context, { isCorrecting: true }),
-    ),
-    grade: createQuizItemHandler(async (item, interaction, context) => {
+    correct: createQuizItemHandler((item, context) => finishQuestion(item, context, { isCorrecting: true })),
+    grade: createQuizItemHandler(async (item, context, interaction) => {
       const answered = requireAnsweredQuizItem(item, context);
       const changed = await context.learning.regrade(answered, interaction.args.grade);
       return changed === 'stale'
@@ -166,18 +154,17 @@ const quizCommand: Command<PracticeServices> = defineCommand({
           })
         : finishQuestion(changed, context);
     }),
-    undo: createQuizItemHandler(async (item, _interaction, context) => {
+    undo: createQuizItemHandler(async (item, context) => {
       const answered = requireAnsweredQuizItem(item, context);
       const undone = await context.learning.undo(answered, context.now());
-      const current = undone === 'stale' ? answered : undone;
-      return undone === 'stale' && answered.review.undoneAt === undefined
-        ? finishQuestion(current, context, {
-            notice: 'You’ve answered this question again since then. Undo your latest answer first.',
-          })
-        : finishQuestion(current, context);
+      if (undone !== 'stale') return finishQuestion(undone, context);
+      if (answered.review.undoneAt !== undefined) return finishQuestion(answered, context);
+      return finishQuestion(answered, context, {
+        notice: 'You’ve answered this question again since then. Undo your latest answer first.',
+      });
     }),
     again: createQuizItemHandler(
-      async ({ question: { id }, sessionItem: { session, position } }, _interaction, context) => {
+      async ({ question: { id }, sessionItem: { session, position } }, context) => {
         // The session's remaining questions follow the repeated one.
         const rest = session.questions.slice(position + 1);
         const item = await context.learning.startDrill(context.learner, [id, ...rest], context.now());
@@ -193,9 +180,7 @@ const quizCommand: Command<PracticeServices> = defineCommand({
       ackMode: 'private',
       async run(_interaction, context) {
         const { learning, learner, now, random } = context;
-        const item = await learning.startQuiz(learner, { count: 5 }, now(), random);
-        if (!item) throw createQuestionNotFoundError();
-        return privateReply(...(await renderQuizItem(item, context)));
+        return showFirstQuestion(await learning.startQuiz(learner, { count: 5 }, now(), random), context);
       },
     },
     /** Asks the given questions, such as those from a list of weak points. */
@@ -203,15 +188,19 @@ const quizCommand: Command<PracticeServices> = defineCommand({
       policy: allowAll,
       ackMode: 'private',
       async run({ args }, context) {
-        const item = await context.learning.startDrill(context.learner, args.questionIds, context.now());
-        if (!item) throw createQuestionNotFoundError();
-        return privateReply(...(await renderQuizItem(item, context)));
+        const { learning, learner, now } = context;
+        return showFirstQuestion(await learning.startDrill(learner, args.questionIds, now()), context);
       },
     },
   }),
 });
 
 export default quizCommand;
+
+async function showFirstQuestion(item: QuizItem | undefined, context: PracticeContext): Promise<Reply> {
+  if (!item) throw createQuestionNotFoundError();
+  return privateReply(...(await renderQuizItem(item, context)));
+}
 
 async function startRequestedQuiz(
   { topic: words, ...options }: z.output<typeof quizOptionsSchema>,
@@ -231,6 +220,5 @@ async function startRequestedQuiz(
       createCommandButton(['/quiz', ...pairs].join(' '), 'Quiz on all topics'),
     );
   }
-  const item = await startQuizOrThrow(resolution?.certain, options, context);
-  return privateReply(...(await renderQuizItem(item, context)));
+  return showFirstQuestion(await startQuizOrThrow(resolution?.certain, options, context), context);
 }

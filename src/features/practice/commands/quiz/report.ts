@@ -18,9 +18,9 @@ import { createQuizItemHandler, quizItemOwnerPolicy } from './handlers.ts';
 
 const createFormOpener = <Args>(
   toSubmitId: (args: Args) => string,
-  may: ActionHandler<PracticeServices, NoInfer<Args>>['policy'],
+  policy: ActionHandler<PracticeServices, NoInfer<Args>>['policy'],
 ): ActionHandler<PracticeServices, Args> => ({
-  policy: may,
+  policy,
   ackMode: 'form',
   form: ({ args }) => buildReportForm(toSubmitId(args)),
   run: () => Promise.reject(createQuestionNotFoundError()),
@@ -28,7 +28,7 @@ const createFormOpener = <Args>(
 
 export const questionReportHandlers = {
   report: createFormOpener(quizActions.reported.id, quizItemOwnerPolicy),
-  reported: createQuizItemHandler(async (item, interaction, context) => {
+  reported: createQuizItemHandler(async (item, context, interaction) => {
     const { isSetAside, confirmation } = await saveReport(item.sessionItem.question, interaction, context);
     if (!isSetAside) return reply(footnote(confirmation), ...(await resumeQuestion(item, context)).blocks);
     const choices: MessageBlock = buttons(
@@ -37,7 +37,7 @@ export const questionReportHandlers = {
     );
     return reply(text(confirmation), choices);
   }),
-  back: createQuizItemHandler(async (item, _interaction, context) => {
+  back: createQuizItemHandler(async (item, context) => {
     await context.store.questionReports.restore(context.learner.id, item.question.id);
     return resumeQuestion(item, context);
   }),

@@ -21,45 +21,38 @@ import { ALREADY_ANSWERED_MESSAGE, assertDraftIsEditable, type QuizItem } from '
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { buildDraftAnswerBlocks } from '../../views/draft.ts';
 import { buildAnswerForm, buildAnswerGradingForm, buildFollowUpAnswerForm } from '../../views/forms.ts';
-import { createQuizItemHandler, quizItemOwnerPolicy } from './handlers.ts';
+import { createQuizItemHandler } from './handlers.ts';
 
 const createFormOpener = <Args extends QuizFormArgs>(
   buildForm: (args: Args, bank: QuestionBank) => Form | undefined,
 ): ActionHandler<PracticeServices, Args> => ({
-  policy: quizItemOwnerPolicy,
-  ackMode: 'form',
+  ...createQuizItemHandler((item, context) => resumeQuestion(item, context), 'form'),
   form: ({ args }, { learning }) => buildForm(args, learning.bank),
-  run: createQuizItemHandler((item, _interaction, context) => resumeQuestion(item, context)).run,
 });
 
 export const writtenAnswerHandlers = {
   write: createFormOpener(buildAnswerForm),
   written: createQuizItemHandler(saveWrittenAnswer),
   add: createFormOpener(buildFollowUpAnswerForm),
-  added: createQuizItemHandler((item, interaction, context) => {
+  added: createQuizItemHandler((item, context, interaction) => {
     const { draft = '' } = item.sessionItem;
     const addition = getFormFieldValue(interaction, 'words').trim();
     if (addition === '')
       throw new UserError('Enter your answer to the follow-up question. Your original answer is saved.');
     // An interrupted event is handled again, so do not append the same text twice.
     const combinedText = draft.endsWith(`\n\n${addition}`) ? draft : `${draft}\n\n${addition}`;
-    return saveWrittenAnswer(item, { ...interaction, fields: { words: combinedText } }, context);
+    return saveWrittenAnswer(item, context, { fields: { words: combinedText } });
   }),
   /** Shows a language model's opinion of the draft, on request. */
-  think: createQuizItemHandler(async (item, _interaction, context) => {
+  think: createQuizItemHandler(async (item, context) => {
     const { model } = context;
     const { draft } = item.sessionItem;
     if (item.review || !model || draft === undefined) return resumeQuestion(item, context);
-    return reply(
-      ...buildDraftAnswerBlocks(
-        item,
-        model.name,
-        await requestLlmFeedback(model, item.question.prompt, [draft], context.learner.id),
-      ),
-    );
+    const opinion = await requestLlmFeedback(model, item.question.prompt, [draft], context.learner.id);
+    return reply(...buildDraftAnswerBlocks(item, model.name, opinion));
   }),
   mark: createFormOpener(buildAnswerGradingForm),
-  marked: createQuizItemHandler((item, { fields, selectedValues }, context) => {
+  marked: createQuizItemHandler((item, context, { fields, selectedValues }) => {
     const response = parseAnswerGradingForm(item, { covered: selectedValues, ...fields });
     return response
       ? submitAnswerAndShowResult(item, response, context)
@@ -72,8 +65,8 @@ export const writtenAnswerHandlers = {
  */
 async function saveWrittenAnswer(
   item: QuizItem,
-  { fields }: ActionInteraction,
   context: PracticeContext,
+  { fields }: Pick<ActionInteraction, 'fields'>,
 ): Promise<Reply> {
   const { manualGrading } = getQuestionKindHandler(item.question);
   const response = parseAnswerForm(item.question, fields);
