@@ -41,8 +41,6 @@ const EXTERNAL_PACKAGES = [
   'sharp',
   '@jitl/*',
   'piscina',
-  // This reads `__filename`, which an ES module lacks.
-  'write-file-atomic',
   // These large clients are loaded only when they are configured.
   'pg-boss',
   'discord.js',
@@ -172,6 +170,8 @@ async function bundleServer(esbuild, outdir) {
     minifyWhitespace: true,
     external: EXTERNAL_PACKAGES,
     plugins: [precompiledCharts, asciiSources, withoutCanvas],
+    // write-file-atomic reads this, which an ES module lacks.
+    define: { __filename: 'import.meta.filename' },
     // Bundled CommonJS packages still call `require` for Node's built-in modules.
     banner: {
       js: "import { createRequire as nodeRequire } from 'node:module';\nconst require = nodeRequire(import.meta.url);",

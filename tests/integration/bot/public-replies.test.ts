@@ -7,9 +7,9 @@ import { getProblemCatalog, listAgendaQuestions, loadRubric } from '../../../src
 import { listJudgedTitles, requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 import { loadRecordingLibrary } from '../../../src/content/recordings/index.ts';
 import { getGlossary } from '../../../src/features/course/rules/curriculum.ts';
+import { revealGuideInChat } from '../../../src/features/interview/flows/guide.ts';
 import { NEW_DISCUSSION } from '../../../src/features/interview/rules/design.ts';
 import type { InterviewContext } from '../../../src/features/interview/services.ts';
-import { buildInterviewerGuide } from '../../../src/features/interview/views/guide.ts';
 import {
   allCommands,
   allScenarios,
@@ -102,7 +102,7 @@ it('fits every page of every interviewer guide in one Discord message', async ()
       const discussions = { [topic]: NEW_DISCUSSION };
       const state = { ...record.state, problem: problem.id, deepDives, topic, discussions };
       for (let page = 0, hasMore = true; hasMore; page++) {
-        const blocks = await buildInterviewerGuide({ ...record, state }, context, { page });
+        const blocks = await revealGuideInChat({ ...record, state }, context, { page });
         expect(encodeDiscordReply(blocks, { extras: 'first' }).parts, `${problem.id} ${topic}`).toHaveLength(
           1,
         );

@@ -1,7 +1,6 @@
 /** What a test sees of a chat, whichever platform it is on. */
 
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
-import { text } from '../../../src/chat/index.ts';
 
 /** A chat platform as its users see it. */
 export interface TestChat {

@@ -116,21 +116,17 @@ describe('packages', () => {
   rule(
     'a package imports exactly what its manifest declares',
     (project) =>
-      Object.entries(Object.groupBy(project.source, ({ file }) => getPackage(file) ?? '')).flatMap(
-        ([name, modules = []]) => {
-          if (!name) return [];
-          const { dependencies = {} } = JSON.parse(project.read(`packages/${name}/package.json`));
-          const imported = modules
-            .flatMap(({ imports }) => imports.filter(({ isLocal }) => !isLocal))
-            .map(({ target }) => /^(?:@[^/]+\/)?[^/]+/.exec(target)![0]);
-          // A tarball bundles the shared helpers, so it needs what they do.
-          if (imported.includes('@quorum/util'))
-            imported.push(
-              ...Object.keys(JSON.parse(project.read('packages/util/package.json')).dependencies),
-            );
-          return xor(imported, Object.keys(dependencies)).map((dependency) => `${name}: ${dependency}`);
-        },
-      ),
+      [...Map.groupBy(project.source, ({ file }) => getPackage(file))].flatMap(([name, modules]) => {
+        if (!name) return [];
+        const { dependencies = {} } = JSON.parse(project.read(`packages/${name}/package.json`));
+        const imported = modules
+          .flatMap(({ imports }) => imports.filter(({ isLocal }) => !isLocal))
+          .map(({ target }) => /^(?:@[^/]+\/)?[^/]+/.exec(target)![0]);
+        // A tarball bundles the shared helpers, so it needs what they do.
+        if (imported.includes('@quorum/util'))
+          imported.push(...Object.keys(JSON.parse(project.read('packages/util/package.json')).dependencies));
+        return xor(imported, Object.keys(dependencies)).map((dependency) => `${name}: ${dependency}`);
+      }),
     { 'packages/judge/src/judge.ts': append("import 'zod';") },
   );
 });
