@@ -9,6 +9,7 @@ import {
   starRatingArg,
   uniquenessTagArg,
 } from '../../bot/action-id.ts';
+import type { ActionInteraction } from '../../bot/command.ts';
 import { createSubcommandButton } from '../../bot/command-buttons.ts';
 import { answerPageArgs, crossFeatureActions } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
@@ -262,7 +263,7 @@ export const mockInterviewActions = {
   ...lobbyActions,
 };
 
-/** The parsed arguments of one `/mock` action. */
-export type MockInterviewActionArgs<Name extends keyof typeof mockInterviewActions> = ActionArgs<
-  (typeof mockInterviewActions)[Name]
+/** A press of one `/mock` action, or the submission of its form, with the parsed arguments. */
+export type MockPress<Name extends keyof typeof mockInterviewActions> = ActionInteraction<
+  ActionArgs<(typeof mockInterviewActions)[Name]>
 >;

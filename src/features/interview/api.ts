@@ -203,6 +203,7 @@ export interface Cue {
   readonly isPosted: boolean;
 }
 
+/** Why a pushback needs no answer. */
 export type PushbackDismissal = 'covered' | 'not-applicable';
 
 /** `title` introduces the cue in the guide, and `label` is that of the button that posts it. */

@@ -2,7 +2,6 @@
 
 import { joinWithAnd } from '@quorum/util';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { behavioralActions } from '../actions.ts';
 import { formatBehavioralRoomId, getCurrentStory, nameRound } from '../rules/behavioral.ts';
@@ -12,13 +11,14 @@ import type { Card } from '../rules/card-posts.ts';
 import { describeOutage } from '../rules/clock.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { listInterviewers } from '../store/rounds.ts';
 import {
   buildDesignReminder,
   buildEndBlocks,
   buildRoundButtons,
   listPartnerControls,
 } from '../views/behavioral.ts';
-import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
+import { buildMentionBlocks, formatBoldName, loadLearnerNames } from '../views/names.ts';
 import { explainMissingCredit } from '../views/outcome.ts';
 import { buildCardButtons, type CardSource } from './live-card.ts';
 
@@ -45,14 +45,10 @@ export const createBehavioralCardSource = (
   async load() {
     const round = await context.store.behavioralRounds.get(id);
     if (!round) return undefined;
-    const { state, channelRef, learner, partner } = round;
-    const others = (state.otherInterviewers ?? []).map((other) => ({ learner: other }));
-    const people = await loadDisplayNames(
-      [{ learner }, ...(partner ? [partner, ...others] : [])],
-      channelRef,
-      context,
-    );
-    const [candidate, ...interviewers] = people.map(({ name }) => `**${escapeDisplayName(name)}**`);
+    const { state, channelRef, learner } = round;
+    const seated = await listInterviewers(round, context);
+    const people = await loadLearnerNames([learner, ...seated], channelRef, context);
+    const [candidate, ...interviewers] = people.map(formatBoldName);
     const roles = text(
       `${joinWithAnd(interviewers)} ${interviewers.length > 1 ? 'are' : 'is'} interviewing ${candidate}.`,
     );

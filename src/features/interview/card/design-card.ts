@@ -3,7 +3,6 @@
 import { joinWithAnd, MINUTE_MS } from '@quorum/util';
 import { compact, partition } from 'es-toolkit';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   footnote,
@@ -29,7 +28,13 @@ import {
 import type { Card, CardCue } from '../rules/card-posts.ts';
 import { isLastTopic } from '../rules/checklist.ts';
 import { describeOutage, getTimeLeft } from '../rules/clock.ts';
-import { getCardPosts, type InterviewState, isTeamInterview, setCardPosts } from '../rules/design.ts';
+import {
+  getCardPosts,
+  type InterviewState,
+  isInterviewOver,
+  isTeamInterview,
+  setCardPosts,
+} from '../rules/design.ts';
 import { isBriefRevealed } from '../rules/design-transitions.ts';
 import { formatGivens } from '../rules/facts.ts';
 import {
@@ -50,7 +55,7 @@ import {
   createNextButton,
 } from '../views/design.ts';
 import { buildDrawingAdvice, type DrawingPlace } from '../views/drawing.ts';
-import { buildMentionBlocks, loadInterviewDisplayNames } from '../views/names.ts';
+import { buildMentionBlocks, formatBoldName, loadInterviewDisplayNames } from '../views/names.ts';
 import { explainMissingCredit } from '../views/outcome.ts';
 import { loadInterviewDrawing } from '../whiteboard/drawing.ts';
 import { findLatestSubmission, isVerdictHeld, summarizeVerdict } from '../whiteboard/submission.ts';
@@ -93,11 +98,7 @@ export const createDesignCardSource = (id: number, services: StoreServices): Car
     const problem = record && findInterviewProblem(record.state);
     if (!record || !problem) return undefined;
     const team = await loadTeamInterview(record, problem, services);
-    const build = {
-      running: buildSectionCard,
-      paused: buildSectionCard,
-      over: buildClosingCard,
-    }[record.state.clock.status];
+    const build = isInterviewOver(record.state) ? buildClosingCard : buildSectionCard;
     return {
       channelRef: record.channelRef,
       card: isTeamInterview(record.state) ? await build(team, services) : undefined,
@@ -107,7 +108,6 @@ export const createDesignCardSource = (id: number, services: StoreServices): Car
   save: (cardPosts) =>
     services.store.interviews.applyUpdate(id, 'card', ({ state }) => ({
       state: setCardPosts(state, cardPosts),
-      lines: [],
     })),
 });
 
@@ -130,7 +130,7 @@ export const buildTeamOpening = (
 ];
 
 const formatNames = (...people: readonly { readonly name: string }[]): string =>
-  joinWithAnd(people.map(({ name }) => `**${escapeDisplayName(name)}**`));
+  joinWithAnd(people.map(formatBoldName));
 
 const formatSubject = (people: readonly InterviewParticipant[]): string =>
   `${formatNames(...people)} ${people.length === 1 ? 'is' : 'are'}`;
@@ -205,8 +205,11 @@ export function listTeamControls(team: TeamInterview): Button[] {
   return highlightFirst(...new Set(controls));
 }
 
-const buildControls = (team: TeamInterview): MessageBlock =>
-  buildCardButtons(listTeamControls(team), mockInterviewActions.more.id({ interviewId: team.id }));
+const buildControls = (team: TeamInterview, extras: readonly Button[] = []): MessageBlock =>
+  buildCardButtons(
+    [...listTeamControls(team), ...extras],
+    mockInterviewActions.more.id({ interviewId: team.id }),
+  );
 
 function describeTime(state: InterviewState): string {
   const { clock } = state;
@@ -328,13 +331,7 @@ async function buildClosingCard(team: TeamInterview, services: StoreServices): P
       ...(hasNews ? await buildMentionBlocks(isReminder ? owing : [candidate], channelRef, services) : []),
       ...sentences.map(text),
       ...(await explainMissingCredit(team, services)),
-      buildCardButtons(
-        [
-          ...listTeamControls(team),
-          ...(hasDrawing ? [createButtonFactory(team.id)('whiteboard', 'Whiteboard')] : []),
-        ],
-        mockInterviewActions.more.id({ interviewId: team.id }),
-      ),
+      buildControls(team, hasDrawing ? [createButtonFactory(team.id)('whiteboard', 'Whiteboard')] : []),
     ],
   };
 }

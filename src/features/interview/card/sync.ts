@@ -12,11 +12,17 @@ import {
 } from '../../../chat/index.ts';
 import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { createInterviewNotFoundError, isDesign, type RoundPart } from '../store/rounds.ts';
+import {
+  createInterviewNotFoundError,
+  getSubject,
+  isDesign,
+  type RoundPart,
+  setPartChannel,
+} from '../store/rounds.ts';
 import { createBehavioralCardSource } from './behavioral-card.ts';
 import { createDesignCardSource } from './design-card.ts';
 import { type CardSource, listCardBlocks, syncCard } from './live-card.ts';
-import { findListeningLimit, type InterviewThreadOptions, isSameConversation } from './thread.ts';
+import { findListeningLimit, isSameConversation } from './thread.ts';
 
 export const createCardSource = (part: RoundPart, services: InterviewServices): CardSource =>
   (isDesign(part) ? createDesignCardSource : createBehavioralCardSource)(part.id, services);
@@ -35,7 +41,7 @@ async function canPostInThread(messenger: Messenger, context: InterviewContext):
 /** Builds the thread of a round that has a card. Opening it posts the first card. */
 export async function createCardThread(
   part: RoundPart,
-  { title, subject, saveChannel }: Pick<InterviewThreadOptions, 'title' | 'subject' | 'saveChannel'>,
+  title: string,
   context: InterviewContext,
 ): Promise<ReplyThread> {
   const { channelRef } = context;
@@ -45,12 +51,12 @@ export async function createCardThread(
   const messenger = context.messenger(channelRef.platform);
   const canPost = messenger && !channelRef.isBotAbsent && (await canPostInThread(messenger, context));
   const firstCard = [...(snapshot.posts.opening ?? []), ...listCardBlocks(snapshot.card)];
-  const thread = context.createThread(title, canPost ? [] : firstCard, subject);
+  const thread = context.createThread(title, canPost ? [] : firstCard, getSubject(part));
   return {
     ...thread,
     firstMessageWithoutThread: firstCard,
     async onOpened(opened) {
-      await retryOnDatabaseOutage(() => saveChannel(opened));
+      await retryOnDatabaseOutage(() => setPartChannel(part, opened, context));
       await thread.onOpened?.(opened);
       if (canPost) await retryOnDatabaseOutage(() => syncCard(source, context));
     },

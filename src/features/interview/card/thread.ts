@@ -1,6 +1,6 @@
 /** Checks what the bot can do in an interview's thread, and posts there from elsewhere. */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { canReadChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
 import { buildRefusalNote, findOwnWriteRefusal } from '../../../bot/publishing.ts';
@@ -21,9 +21,9 @@ import { postOnce } from '../../../chat/post-once.ts';
 import { isHoldingThread } from '../rules/behavioral.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import { isSharedPlace } from '../rules/lobby.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { isDesign, loadPart } from '../store/rounds.ts';
+import { getSubject, isDesign, loadPart, type RoundPart, setPartChannel } from '../store/rounds.ts';
 import { UNKNOWN_LIMIT } from '../views/controls.ts';
 
 export const isSameConversation = (one: ChannelRef, other: ChannelRef): boolean =>
@@ -62,39 +62,47 @@ async function findCandidateInThread(context: InterviewContext): Promise<number 
   return isHolding ? part.learner : undefined;
 }
 
-/** Sends the messages of the request's thread to this interview. It does nothing if a thread has yet to be opened. */
-export async function claimThread(
-  { id, learner }: Pick<InterviewRecord, 'id' | 'learner'>,
-  { store, channelRef, now }: InterviewContext,
-  subject = String(id),
+/** Sends the messages of a conversation to this round. */
+export async function assignThread(
+  part: RoundPart,
+  channelRef: ChannelRef,
+  { store, now }: InterviewServices,
 ): Promise<void> {
-  if (channelRef.thread !== undefined || PLATFORM_TRAITS[channelRef.platform].lacksThreads)
-    await store.threads.assign(channelRef, { command: 'mock', subject, learner, at: now() });
+  const binding = { command: 'mock', subject: getSubject(part), learner: part.learner, at: now() };
+  await store.threads.assign(channelRef, binding);
 }
 
-export interface InterviewThreadOptions {
+/** Sends the messages of the request's thread to this round. It does nothing if a thread has yet to be opened. */
+export async function claimThread(part: RoundPart, context: InterviewContext): Promise<void> {
+  const { channelRef } = context;
+  if (channelRef.thread !== undefined || PLATFORM_TRAITS[channelRef.platform].lacksThreads)
+    await assignThread(part, channelRef, context);
+}
+
+/** Checks whether the messages of a round's conversation still go to that round. */
+export const ownsThread = async (part: RoundPart, { store }: InterviewServices): Promise<boolean> =>
+  (await store.threads.getOwner(part.channelRef))?.subject === getSubject(part);
+
+interface InterviewThreadOptions {
   readonly title: string;
-  /** Identifies the interview to the handler of the thread's messages. */
-  readonly subject: string;
   readonly listeningLimit: ListeningLimit | undefined;
   buildOpening(limit: ListeningLimit | undefined): MessageBlock[];
-  /** Stores where the interview takes place, once the platform has opened the thread. */
-  saveChannel(thread: ChannelRef): Promise<void>;
 }
 
 /** Builds a new interview's thread, with another opening for places where no thread can be opened. */
 export function createInterviewThread(
+  part: RoundPart,
+  { title, listeningLimit, buildOpening }: InterviewThreadOptions,
   context: InterviewContext,
-  { title, subject, listeningLimit, buildOpening, saveChannel }: InterviewThreadOptions,
 ): ReplyThread {
-  const thread = context.createThread(title, buildOpening(listeningLimit), subject);
+  const thread = context.createThread(title, buildOpening(listeningLimit), getSubject(part));
   return {
     ...thread,
     firstMessageWithoutThread: buildOpening(
       listeningLimit && !listeningLimit.receivesMentions ? listeningLimit : NO_THREAD_LIMIT,
     ),
     async onOpened(threadChannel) {
-      await retryOnDatabaseOutage(() => saveChannel(threadChannel));
+      await retryOnDatabaseOutage(() => setPartChannel(part, threadChannel, context));
       await thread.onOpened?.(threadChannel);
     },
   };
@@ -112,6 +120,9 @@ export const findListeningLimit = async ({
   messenger(channelRef.platform)
     ?.checkCanListen?.(channelRef)
     .catch(() => UNKNOWN_LIMIT);
+
+/** Names a request in a few characters, which are the same when it is retried. */
+export const hashRequest = ({ eventKey }: InterviewContext): string => hash('sha256', eventKey).slice(0, 12);
 
 /**
  * Posts in the interview's thread, for a request whose own reply is private or appears elsewhere. A redelivered
@@ -152,7 +163,7 @@ export async function shareMoveInThread(
     return response;
   const refusal = response.blocks.length > 0 && (await findOwnWriteRefusal(record.channelRef, context));
   if (refusal) return privateReply(...response.blocks, buildRefusalNote(refusal), ...guide);
-  const dedupeKey = `move-${createHash('sha256').update(context.eventKey).digest('hex').slice(0, 12)}`;
+  const dedupeKey = `move-${hashRequest(context)}`;
   if (
     response.blocks.length > 0 &&
     !(await postInInterviewThread(record, { ...response, dedupeKey }, context))

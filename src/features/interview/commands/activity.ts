@@ -36,7 +36,6 @@ export async function recordPress(
   if (isOvertime && (record.learner === learner.id || (await findOwnParticipant(record.id, context))))
     await store.interviews.applyUpdate(record.id, 'press', ({ state }) => ({
       state: { ...state, clock: recordActivity(state.clock, now()) },
-      lines: [],
     }));
 }
 

@@ -1,7 +1,6 @@
 /** Handles a move in a behavioral round, from a button, form or typed message, and shows its result to everyone in it. */
 
 import { type ThreadMessage, UserError } from '../../../bot/command.ts';
-import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   EMPTY_REPLY,
@@ -58,7 +57,7 @@ import {
   createStoryFeedbackButton,
 } from '../views/behavioral.ts';
 import { createGuideReply } from '../views/guide.ts';
-import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
+import { formatRequesterName, mentionLearners } from '../views/names.ts';
 import { canReadAnswer } from '../whiteboard/sketch.ts';
 
 /** How long a language model waits for another message before it responds to a typed one. */
@@ -128,12 +127,11 @@ async function revealNextGuide(round: BehavioralRound, context: InterviewContext
 
 /** Frees a partner's seat. The rest of the panel goes on, or else Quorum does. */
 export async function leaveRound(before: BehavioralRound, context: InterviewContext): Promise<Reply> {
-  const { id, state, channelRef } = before;
+  const { id, state } = before;
   if (isRoundOver(state, context.now())) throw new UserError(describeEnd(state));
-  const candidate = await loadDisplayNames([{ learner: before.learner }], channelRef, context);
   const blocks = [
-    ...(await buildMentionBlocks(candidate, channelRef, context)),
-    text(`**${escapeDisplayName(disambiguateName(context.learner))}** has left the round.`),
+    ...(await mentionLearners([before.learner], before, context)),
+    text(`${formatRequesterName(context)} has left the round.`),
   ];
   const hasPanel = await context.store.behavioralRounds.leavePanel(id, context.learner.id);
   if (hasPanel) blocks.push(...(await syncRoundCard(before, context)));

@@ -1,12 +1,11 @@
 /** Handles the buttons of a behavioral round. */
 
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import type { ActionArgs } from '../../../bot/action-id.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { clearFormDrafts } from '../../../bot/form-drafts.ts';
 import { privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
 import { escapeMemberText } from '../../practice/index.ts';
-import type { behavioralActions } from '../actions.ts';
+import type { behavioralActions, MockPress } from '../actions.ts';
 import { confirmJoin, syncRoundCard } from '../card/sync.ts';
 import { recordPresence } from '../flows/attendance.ts';
 import { concludeIfOver } from '../flows/conclude.ts';
@@ -57,8 +56,8 @@ const showPartnerGuide = (round: BehavioralRound, context: InterviewContext, isF
 
 const withRound =
   (run: (round: BehavioralRound, context: InterviewContext) => Reply | Promise<Reply>) =>
-  async (interaction: ActionInteraction<{ readonly roundId: number }>, context: InterviewContext) =>
-    run(await loadRound(interaction, context), context);
+  async ({ args }: ActionInteraction<{ readonly roundId: number }>, context: InterviewContext) =>
+    run(await loadRound(args.roundId, context), context);
 
 /** A round shares its debrief with the other interviews, so `commands/debrief.ts` handles those buttons. */
 export const behavioralHandlers: ActionHandlers<
@@ -69,12 +68,12 @@ export const behavioralHandlers: ActionHandlers<
     policy: roundAnswerPolicy,
     ackMode: 'form',
     isResultPublic: true,
-    form: ({ args }) => buildAnswerForm(args),
+    form: buildAnswerForm,
     maxFieldLength: MAX_STORY_ANSWER_LENGTH,
     async run(interaction, context) {
-      const { storyIndex } = interaction.args;
+      const { roundId, storyIndex } = interaction.args;
       const move = { type: 'answer', text: getFormFieldValue(interaction, 'words'), storyIndex } as const;
-      return playRoundMove(await loadRound(interaction, context), move, context);
+      return playRoundMove(await loadRound(roundId, context), move, context);
     },
   },
   'star-move': { policy: roundControlPolicy, ackMode: 'reply', run: handleControl },
@@ -92,8 +91,8 @@ export const behavioralHandlers: ActionHandlers<
   'star-refresh': {
     policy: roundPartnerPolicy,
     ackMode: 'update',
-    run: async (press, context) =>
-      showPartnerGuide(await loadRound(press, context), context, press.args.view === 'full'),
+    run: async ({ args }, context) =>
+      showPartnerGuide(await loadRound(args.roundId, context), context, args.view === 'full'),
   },
   'star-steer': {
     policy: roundPartnerPolicy,
@@ -110,7 +109,7 @@ export const behavioralHandlers: ActionHandlers<
       const feedback = getFormFieldValue(interaction, 'feedback').trim();
       if (feedback === '')
         throw new UserError('Your feedback was empty. Write a few sentences and try again.');
-      const round = await loadRound(interaction, context);
+      const round = await loadRound(interaction.args.roundId, context);
       const focusResult = readFocusResult(interaction, round, context.learner.id);
       const earlier = [round.partner, round.formerPartner].find(
         (one) => one?.learner === context.learner.id,
@@ -140,15 +139,14 @@ export const behavioralHandlers: ActionHandlers<
 
 /** A guide falls behind when someone else moves the round on, and a press then only brings it up to date. */
 async function handleGuideControl(
-  interaction: ActionInteraction<ActionArgs<(typeof behavioralActions)['star-steer']>>,
+  { args: { roundId, control: type, step }, selectedValues }: MockPress<'star-steer'>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { control: type, step } = interaction.args;
-  const round = await loadRound(interaction, context);
+  const round = await loadRound(roundId, context);
   if (type === 'end') return askToEndRound(round, context);
   const isRedelivery = hasHandledEvent(round.state, context.eventKey);
   if (isRedelivery || (step === round.state.step && !isRoundOver(round.state, context.now())))
-    return playRoundMove(round, { type, step, followUp: interaction.selectedValues[0] }, context);
+    return playRoundMove(round, { type, step, followUp: selectedValues[0] }, context);
   return createGuideReply(
     round,
     text('The round has moved past that, so I posted nothing. Your guide is now up to date.'),
@@ -157,10 +155,9 @@ async function handleGuideControl(
 }
 
 async function handleControl(
-  interaction: ActionInteraction<ActionArgs<(typeof behavioralActions)['star-move']>>,
+  { args: { roundId, control: type, step } }: MockPress<'star-move'>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { control: type, step } = interaction.args;
-  const round = await loadRound(interaction, context);
+  const round = await loadRound(roundId, context);
   return type === 'end' ? askToEndRound(round, context) : playRoundMove(round, { type, step }, context);
 }

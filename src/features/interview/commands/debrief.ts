@@ -8,7 +8,7 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type InterviewIdArgs, type MockPress, mockInterviewActions } from '../actions.ts';
 import type { DebriefRef } from '../api.ts';
 import { loadRow, saveOwnTicks } from '../debrief/assess.ts';
 import { loadDebrief } from '../debrief/load.ts';
@@ -30,6 +30,7 @@ import {
 import { cacheFocusForm } from '../flows/focus.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { loadFinishedInterview } from '../store/rounds.ts';
+import { createQuestionField } from '../views/controls.ts';
 import { createButtonFactory } from '../views/design.ts';
 import { buildDebriefDrawingBlocks } from '../views/drawing.ts';
 import { createFocusButton } from '../views/focus.ts';
@@ -86,10 +87,7 @@ export async function openDebriefRow(
 }
 
 export function openStoryDebrief(
-  {
-    args: { roundId, page, view },
-    selectedValues: [value],
-  }: ActionInteraction<MockInterviewActionArgs<'star-summary'>>,
+  { args: { roundId, page, view }, selectedValues: [value] }: MockPress<'star-summary'>,
   context: InterviewContext,
 ): Promise<Reply> {
   if (roundId === undefined) return reviewAndOfferDebrief({ roundId: Number(value) }, context);
@@ -97,7 +95,7 @@ export function openStoryDebrief(
 }
 
 export async function openColleagueDesign(
-  { args: { view, ...ref } }: ActionInteraction<MockInterviewActionArgs<'colleague'>>,
+  { args: { view, ...ref } }: MockPress<'colleague'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const problem = await loadReviewedProblem(ref.interviewId, context);
@@ -149,22 +147,14 @@ export const createAskHandler = <Ref extends DebriefRef>(
       title: 'Ask about this interview',
       about: formatAskNotice(interviewerModel),
       submit: 'Ask',
-      fields: [
-        {
-          kind: 'paragraph',
-          name: 'question',
-          label: 'Your question',
-          required: true,
-          maxLength: MAX_QUESTION_LENGTH,
-        },
-      ],
+      fields: [createQuestionField(MAX_QUESTION_LENGTH)],
     },
   run: (interaction, context) =>
     replyToQuestion(interaction.args, getFormFieldValue(interaction, 'question'), context),
 });
 
 export async function saveInterviewStarRating(
-  { args }: ActionInteraction<MockInterviewActionArgs<'rate'>>,
+  { args }: MockPress<'rate'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const { id, state } = await loadFinishedInterview(args.interviewId, context);

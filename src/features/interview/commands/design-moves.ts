@@ -1,7 +1,7 @@
 /** Handles a move from a button, form, command or message, and shows its result to everyone who takes part. */
 
 import { formatThousands, truncateAtWord } from '@quorum/util';
-import { type ActionInteraction, type ThreadMessage, UserError } from '../../../bot/command.ts';
+import { type ThreadMessage, UserError } from '../../../bot/command.ts';
 import { refreshFormDraft } from '../../../bot/form-drafts.ts';
 import {
   buttons,
@@ -17,7 +17,7 @@ import {
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type MockPress, mockInterviewActions } from '../actions.ts';
 import { assertCanShowDesign } from '../card/publishing.ts';
 import { syncRoundCard } from '../card/sync.ts';
 import {
@@ -57,10 +57,11 @@ import { buildEndQuestion } from '../views/controls.ts';
 import {
   buildInterviewEndBlocks,
   buildInterviewStatusBlocks,
+  buildReminder,
   createButtonFactory,
   createDesignButton,
+  isReminderDue,
 } from '../views/design.ts';
-import { buildReminder, isReminderDue } from '../views/done-prompt.ts';
 import { buildEffectBlocks } from '../views/effects.ts';
 import { createGuideReply } from '../views/guide.ts';
 import { postRejectionTrace } from '../whiteboard/colleague-design.ts';
@@ -139,7 +140,7 @@ export async function playMove(id: number, move: RequestedMove, context: Intervi
 }
 
 export async function leaveQuestion(
-  { args: { interviewId, position } }: ActionInteraction<MockInterviewActionArgs<'next'>>,
+  { args: { interviewId, position } }: MockPress<'next'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(interviewId, context);
@@ -160,26 +161,20 @@ export const playQuestion = async (id: number, question: string, context: Interv
   publishFormTurn(await takeQuestion(id, question, context), question, context);
 
 /** Handles Test my design. Nothing is judged until the candidate confirms the readback. */
-export async function requestDesignTest(id: number, context: InterviewContext): Promise<Reply> {
-  const record = await loadInterview(id, context);
-  if (
-    !canRequestTest(record.state, requireInterviewProblem(record)) &&
-    !(await wasSavedBefore(record, context))
-  )
+export async function requestDesignTest(record: InterviewRecord, context: InterviewContext): Promise<Reply> {
+  const isOpen = canRequestTest(record.state, requireInterviewProblem(record));
+  if (!isOpen && !(await wasSavedBefore(record, context)))
     throw new UserError('That offer is no longer open. Use the buttons on the latest message.');
-  return publishFormTurn(
-    await takeMessage(id, TEST_REQUEST, context, { wantsTest: true }),
-    TEST_REQUEST,
-    context,
-  );
+  const result = await takeMessage(record.id, TEST_REQUEST, context, { wantsTest: true });
+  return publishFormTurn(result, TEST_REQUEST, context);
 }
 
-export function askForFact(
-  { args: { interviewId, factId } }: ActionInteraction<MockInterviewActionArgs<'fact'>>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const reading = { questions: [{ quote: factId, factIds: [factId] }] };
-  return playMove(interviewId, { type: 'ask', text: factId, reading }, context);
+export function toFactRequest({ args: { factId } }: MockPress<'fact'>): RequestedMove {
+  return { type: 'ask', text: factId, reading: { questions: [{ quote: factId, factIds: [factId] }] } };
+}
+
+export function toDismissal({ args: { reason, position } }: MockPress<'dismiss'>): RequestedMove {
+  return { type: 'dismiss-pushback', reason, position };
 }
 
 /** Checks whether Quorum took a message without a word, because the answer continues. */

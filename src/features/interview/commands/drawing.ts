@@ -6,18 +6,13 @@ import { privateReply, type Reply, text } from '../../../chat/index.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import type { Drawing } from '../../../lib/drawing.ts';
 import { importDrawingIntoDraft, refreshUnlockedTarget } from '../../design/index.ts';
-import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type InterviewIdArgs, type MockPress, mockInterviewActions } from '../actions.ts';
 import { findListeningLimit, NO_THREAD_LIMIT } from '../card/thread.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import {
-  findOwnParticipant,
-  loadFinishedInterview,
-  loadInterview,
-  requireInterviewProblem,
-} from '../store/rounds.ts';
+import { findOwnParticipant, loadFinishedInterview, requireInterviewProblem } from '../store/rounds.ts';
 import {
   buildAttachmentLinks,
   buildDrawingAdvice,
@@ -29,11 +24,7 @@ import { loadDraftDrawing, loadInterviewDrawing } from '../whiteboard/drawing.ts
 import { revealModelAnswer } from '../whiteboard/sketch.ts';
 
 /** Everyone who can open the room sees this, so it has nothing else from the debrief. */
-export async function showWhiteboard(
-  { args }: ActionInteraction<InterviewIdArgs>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const record = await loadInterview(args.interviewId, context);
+export async function showWhiteboard(record: InterviewRecord, context: InterviewContext): Promise<Reply> {
   const isOver = isInterviewOver(record.state);
   const { drawing, attachmentUrls } = await loadInterviewDrawing(record, context);
   const picture = await buildDrawingBlocks(
@@ -67,14 +58,10 @@ export async function revealDrawingComparison(
   if (problem.general) throw new UserError(NO_VETTED_ANSWER_TEXT);
   await revealModelAnswer(problem, context);
   const { drawing, attachmentUrls } = await loadInterviewDrawing(record, context);
+  const testAction = mockInterviewActions['test-drawing'].id(args);
   return privateReply(
     ...buildAttachmentLinks(attachmentUrls),
-    ...(await buildDrawingComparison(
-      drawing,
-      problem,
-      mockInterviewActions['test-drawing'].id(args),
-      context,
-    )),
+    ...(await buildDrawingComparison(drawing, problem, testAction, context)),
   );
 }
 
@@ -88,15 +75,12 @@ export async function testInterviewDrawing(
 }
 
 export async function testSketchDrawing(
-  { args }: ActionInteraction<MockInterviewActionArgs<'test-sketch'>>,
+  { args }: MockPress<'test-sketch'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const { id } = requireProblem(args.problemId);
-  return startDesign(
-    id,
-    await loadDraftDrawing(context.learner.id, getSketchDraftName(id), context),
-    context,
-  );
+  const drawing = await loadDraftDrawing(context.learner.id, getSketchDraftName(id), context);
+  return startDesign(id, drawing, context);
 }
 
 async function startDesign(problem: string, drawing: Drawing, context: InterviewContext): Promise<Reply> {

@@ -16,15 +16,17 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { findInterviewProblem, findTopic } from '../../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { buildBriefBlocks, buildBriefSummaryBlocks, buildFullReadbackBlocks } from '../../design/index.ts';
-import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
+import type { InterviewIdArgs, MockPress } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH, type RequestedMove } from '../flows/design-turn.ts';
 import { describeFigureFormat } from '../parsing/figures.ts';
 import { listEstimates, SECTIONS } from '../rules/agenda.ts';
 import { CLOSED_READBACK_MESSAGE } from '../rules/design-machine.ts';
 import { formatList } from '../rules/facts.ts';
 import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterview } from '../store/rounds.ts';
+import { createQuestionField } from '../views/controls.ts';
 import { findOwnDesign, loadDesignDraft, saveEnteredDesign, saveOwnDesign } from '../whiteboard/draft.ts';
 import {
   getLoadedTask,
@@ -42,7 +44,7 @@ const MAX_FIGURES = 4;
 /** The form repeats the question, because it covers the chat. */
 export function buildInterviewAnswerForm({
   args: { interviewId, problemId, position },
-}: ActionInteraction<MockInterviewActionArgs<'answer'>>): Form {
+}: MockPress<'answer'>): Form {
   const problem = findInterviewProblem({ problem: problemId });
   const [topicId = '', ...step] = position.split('.');
   const topic = problem && findTopic(problem, topicId);
@@ -70,7 +72,7 @@ export function buildInterviewAnswerForm({
 /** Returns undefined if the problem has no estimates. The form repeats the given figures, because it covers the chat. */
 export function buildFiguresForm({
   args: { interviewId, problemId },
-}: ActionInteraction<MockInterviewActionArgs<'figures'>>): Form | undefined {
+}: MockPress<'figures'>): Form | undefined {
   const problem = findInterviewProblem({ problem: problemId });
   if (!problem || problem.general) return undefined;
   return {
@@ -91,28 +93,16 @@ export function buildFiguresForm({
   };
 }
 
-export function handleFiguresForm(
-  { args, fields }: ActionInteraction<InterviewIdArgs>,
-  context: InterviewContext,
-): Promise<Reply> {
+export function toFiguresMove({ fields }: MockPress<'figured'>): RequestedMove {
   const entries = Array.from({ length: MAX_FIGURES }, (_, index) => String(fields[`figure${index}`] ?? ''));
-  return playMove(args.interviewId, { type: 'figures', entries }, context);
+  return { type: 'figures', entries };
 }
 
 export const buildQuestionForm = ({ args }: ActionInteraction<InterviewIdArgs>): Form => ({
   action: mockInterviewActions.asked.id(args),
   title: 'Ask the interviewer',
   submit: 'Ask',
-  fields: [
-    {
-      kind: 'paragraph',
-      name: 'question',
-      label: 'Your question',
-      hint: 'Ask about the users, the features or the scale.',
-      required: true,
-      maxLength: MAX_QUESTION_LENGTH,
-    },
-  ],
+  fields: [createQuestionField(MAX_QUESTION_LENGTH, 'Ask about the users, the features or the scale.')],
 });
 
 /**
@@ -120,9 +110,7 @@ export const buildQuestionForm = ({ args }: ActionInteraction<InterviewIdArgs>):
  * Returns undefined if what it needs is not in memory.
  */
 export function buildInterviewDesignForm(
-  {
-    args: { interviewId, designId = '-', problemId = '' },
-  }: ActionInteraction<MockInterviewActionArgs<'draw'>>,
+  { args: { interviewId, designId = '-', problemId = '' } }: MockPress<'draw'>,
   _services: unknown,
   user: ChatUser,
 ): Form | undefined {
@@ -163,7 +151,7 @@ export function buildInterviewDesignForm(
 }
 
 export async function handleInterviewDesignForm(
-  interaction: ActionInteraction<MockInterviewActionArgs<'drawn'>>,
+  interaction: MockPress<'drawn'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const { interviewId, draftHash } = interaction.args;
@@ -179,7 +167,7 @@ export async function handleInterviewDesignForm(
 }
 
 export async function applyAdvisedSizes(
-  { args: { interviewId, submissionId } }: ActionInteraction<MockInterviewActionArgs<'resize'>>,
+  { args: { interviewId, submissionId } }: MockPress<'resize'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const { learner, state } = await loadInterview(interviewId, context);
@@ -194,7 +182,7 @@ export async function applyAdvisedSizes(
 }
 
 export async function confirmReadback(
-  { args: { interviewId, readbackId } }: ActionInteraction<MockInterviewActionArgs<'adopt'>>,
+  { args: { interviewId, readbackId } }: MockPress<'adopt'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const { awaiting, latest } = (await loadInterview(interviewId, context)).state.design;
@@ -213,10 +201,9 @@ export async function confirmReadback(
  * can open the form.
  */
 export async function offerInterviewDesign(
-  interaction: ActionInteraction<InterviewIdArgs>,
+  record: InterviewRecord,
   context: InterviewContext,
 ): Promise<Reply> {
-  const record = await loadInterview(interaction.args.interviewId, context);
   const fallback = record.state.design.latest?.text ?? (await requireRevealedTask(record)).starter;
   const { text: designText } = await loadDesignDraft(record, fallback, context);
   await refreshFormDraft(record.learner, getInterviewDraftName(record.id), context);
@@ -232,7 +219,7 @@ export async function offerInterviewDesign(
 }
 
 export async function showDesignBrief(
-  { args }: ActionInteraction<MockInterviewActionArgs<'brief'>>,
+  { args }: MockPress<'brief'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(args.interviewId, context);
@@ -250,7 +237,7 @@ export async function showDesignBrief(
 }
 
 export async function showFullReadback(
-  { args }: ActionInteraction<MockInterviewActionArgs<'readback'>>,
+  { args }: MockPress<'readback'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const { awaiting } = (await loadInterview(args.interviewId, context)).state.design;

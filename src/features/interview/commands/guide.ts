@@ -5,7 +5,7 @@
 
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { buttons, type Reply, text } from '../../../chat/index.ts';
-import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type InterviewIdArgs, type MockPress, mockInterviewActions } from '../actions.ts';
 import { syncRoundCard } from '../card/sync.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import { saveMove } from '../flows/design-turn.ts';
@@ -68,7 +68,7 @@ export async function goToTopicFromGuide(
 
 /** A tick counts for the topic whose points the interviewer was reading, even if the interview has left it. */
 export async function tickPoint(
-  { args: { interviewId, topic, index, mark, view } }: ActionInteraction<MockInterviewActionArgs<'tick'>>,
+  { args: { interviewId, topic, index, mark, view } }: MockPress<'tick'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const move = { type: 'tick', topic, index, isHeard: mark === 'on' } as const;
@@ -120,7 +120,7 @@ export async function postCue(
 }
 
 export async function postCueFromGuide(
-  { args: { interviewId, page, cueId }, selectedValues }: ActionInteraction<MockInterviewActionArgs<'cue'>>,
+  { args: { interviewId, page, cueId }, selectedValues }: MockPress<'cue'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const { record, notice } = await postCue(interviewId, selectedValues[0] ?? cueId, context);

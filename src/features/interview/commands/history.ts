@@ -11,7 +11,6 @@ import {
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
 import { cacheFeedbackForms } from '../flows/feedback.ts';
@@ -26,7 +25,7 @@ import { createStoryFeedbackButton } from '../views/behavioral.ts';
 import { buildBehavioralHistoryBlocks } from '../views/behavioral-history.ts';
 import { createButtonFactory, createFeedbackButton } from '../views/design.ts';
 import { addFeedbackLine } from '../views/focus.ts';
-import { getInterviewTitle } from '../views/names.ts';
+import { getInterviewTitle, getProblemTitle } from '../views/names.ts';
 import { describeOutcome } from '../views/outcome.ts';
 
 const MAX_SELECT_OPTIONS = 25;
@@ -42,7 +41,7 @@ async function buildConductedBlocks(
     // The record outlives a round that its candidate erased.
     const round = await loadRoundByKey(key, context);
     const problem = countedAs ? countedProblem : seenProblem;
-    const title = problem ? (findInterviewProblem({ problem })?.title ?? problem) : 'Behavioral round';
+    const title = problem ? getProblemTitle({ problem }) : 'Behavioral round';
     const outcome = countedAs ? 'completed' : round && !round.isOver ? 'in progress' : 'didn’t count';
     lines.push(`${formatTimeTag(round?.first.at ?? at)} **${title}** ${outcome}`);
   }

@@ -1,9 +1,15 @@
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
-import type { ActionHandler, Command } from '../../../bot/command.ts';
-import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
-import { privateReply } from '../../../chat/index.ts';
+import {
+  type ActionHandler,
+  type ActionInteraction,
+  allowAll,
+  type Command,
+  defineCommandGroup,
+  defineSubcommand,
+} from '../../../bot/command.ts';
+import { privateReply, type Reply } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { settleAll } from '../../../lib/settle.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
@@ -12,7 +18,7 @@ import { mockInterviewActions } from '../actions.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
 import { formatStoryRowId } from '../debrief/rows.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../flows/design-turn.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH, type RequestedMove } from '../flows/design-turn.ts';
 import { buildFeedbackForm, handleFeedbackPrompt, sendFeedback } from '../flows/feedback.ts';
 import { endRoundsInRemovedChannels } from '../flows/lost-thread.ts';
 import { requireProblem } from '../flows/start-design.ts';
@@ -22,7 +28,8 @@ import { advanceLobbies, closeLobbiesInRemovedChannels } from '../lobby/advance.
 import { interviewEachOther, openLobby, requestRound, swapRoles } from '../lobby/open.ts';
 import type { InterviewControlAction } from '../rules/design-machine.ts';
 import { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_OPTIONS } from '../rules/round-kinds.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterview } from '../store/rounds.ts';
 import { buildFocusForm } from '../views/focus.ts';
 import { guardForms, recordPresses } from './activity.ts';
@@ -40,13 +47,14 @@ import {
 } from './debrief.ts';
 import {
   askBeforeEnding,
-  askForFact,
   endCurrentRound,
   leaveQuestion,
   playAnswer,
   playMove,
   playQuestion,
   requestDesignTest,
+  toDismissal,
+  toFactRequest,
 } from './design-moves.ts';
 import {
   revealDrawingComparison,
@@ -67,11 +75,11 @@ import {
   buildInterviewDesignForm,
   buildQuestionForm,
   confirmReadback,
-  handleFiguresForm,
   handleInterviewDesignForm,
   offerInterviewDesign,
   showDesignBrief,
   showFullReadback,
+  toFiguresMove,
 } from './forms.ts';
 import { goToTopicFromGuide, postCueFromGuide, revealRequestedGuide, tickPoint } from './guide.ts';
 import { offerInterviewHistory } from './history.ts';
@@ -106,8 +114,15 @@ import {
 import { completeProblem, problemChoiceHandlers } from './problem-choice.ts';
 import { loadInventoryBlocks, storyHandlers } from './saved-stories.ts';
 import { revealInterviewSheetPage, revealLobbySheetPage } from './sheet.ts';
-import { buildNotesForm, offerSketchTask, revealSketchComparison, saveNotes } from './sketch.ts';
-import { replaceSketchTicks, revealSketchPoints, tickSketchPoints } from './sketch-check.ts';
+import {
+  buildNotesForm,
+  offerSketchTask,
+  replaceSketchTicks,
+  revealSketchComparison,
+  revealSketchPoints,
+  saveNotes,
+  tickSketchPoints,
+} from './sketch.ts';
 import { offerInterviewControls, offerRoundControls, requireCurrentPart } from './status.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
@@ -117,6 +132,29 @@ const defineProblemOption = (description: string) =>
     .optional()
     .describe(description)
     .meta({ hasAutocomplete: true, takesFollowingWords: true, takesPhrase: true });
+
+const withInterview =
+  (run: (record: InterviewRecord, context: InterviewContext) => Promise<Reply>) =>
+  async ({ args }: ActionInteraction<InterviewIdArgs>, context: InterviewContext): Promise<Reply> =>
+    run(await loadInterview(args.interviewId, context), context);
+
+/** Creates the handler of a control that only stands for a move. */
+const createMoveHandler = <Args extends InterviewIdArgs>(
+  policy: typeof interviewAnswerPolicy,
+  toMove: (press: ActionInteraction<Args>) => RequestedMove,
+): ActionHandler<InterviewServices, Args> => ({
+  policy,
+  ackMode: 'reply',
+  run: (press, context) => playMove(press.args.interviewId, toMove(press), context),
+});
+
+const createControlHandler = (
+  type: InterviewControlAction,
+): ActionHandler<InterviewServices, InterviewIdArgs> =>
+  createMoveHandler(interviewTimerControlPolicy, () => ({ type }));
+
+/** Discord and Slack can't open a thread under a private message, so a button that starts a round replies in public. */
+const PUBLIC_START = { policy: allowAll, ackMode: 'reply', isAlwaysPublic: true } as const;
 
 /** `/mock`. Its `actions` bind each button to a policy and a handler. */
 const mockCommand: Command<InterviewServices> = defineCommandGroup({
@@ -260,47 +298,34 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       policy: interviewAnswerPolicy,
       ackMode: 'form',
       form: buildQuestionForm,
-      run: async ({ args }, context) =>
-        offerInterviewControls(await loadInterview(args.interviewId, context), context),
+      run: withInterview(offerInterviewControls),
     },
     figures: {
       policy: interviewAnswerPolicy,
       ackMode: 'form',
       form: buildFiguresForm,
-      run: async ({ args }, context) =>
-        offerInterviewControls(await loadInterview(args.interviewId, context), context),
+      run: withInterview(offerInterviewControls),
     },
-    figured: { policy: interviewAnswerPolicy, ackMode: 'reply', run: handleFiguresForm },
-    fact: { policy: interviewAnswerPolicy, ackMode: 'reply', run: askForFact },
+    figured: createMoveHandler(interviewAnswerPolicy, toFiguresMove),
+    fact: createMoveHandler(interviewAnswerPolicy, toFactRequest),
     asked: {
       policy: interviewAnswerPolicy,
       ackMode: 'reply',
       run: ({ args, fields }, context) =>
         playQuestion(args.interviewId, String(fields.question ?? ''), context),
     },
-    done: {
-      policy: interviewAnswerPolicy,
-      ackMode: 'reply',
-      run: ({ args: { interviewId, position } }, context) =>
-        playMove(interviewId, { type: 'done', position }, context),
-    },
-    dismiss: {
-      policy: interviewTimerControlPolicy,
-      ackMode: 'reply',
-      run: ({ args: { interviewId, reason, position } }, context) =>
-        playMove(interviewId, { type: 'dismiss-pushback', reason, position }, context),
-    },
-    assess: {
-      policy: interviewAnswerPolicy,
-      ackMode: 'reply',
-      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
-        playMove(interviewId, { type: 'assess', topic, indexes: selectedValues.map(Number) }, context),
-    },
+    done: createMoveHandler(interviewAnswerPolicy, ({ args }) => ({ type: 'done', position: args.position })),
+    dismiss: createMoveHandler(interviewTimerControlPolicy, toDismissal),
+    assess: createMoveHandler(interviewAnswerPolicy, ({ args: { topic }, selectedValues }) => ({
+      type: 'assess',
+      topic,
+      indexes: selectedValues.map(Number),
+    })),
     draw: {
       policy: interviewCandidatePolicy,
       ackMode: 'form',
       form: buildInterviewDesignForm,
-      run: offerInterviewDesign,
+      run: withInterview(offerInterviewDesign),
     },
     drawn: {
       maxFieldLength: MAX_DESIGN_LENGTH,
@@ -308,46 +333,34 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       ackMode: 'reply',
       run: handleInterviewDesignForm,
     },
-    test: {
-      policy: interviewAnswerPolicy,
-      ackMode: 'reply',
-      run: ({ args }, context) => requestDesignTest(args.interviewId, context),
-    },
+    test: { policy: interviewAnswerPolicy, ackMode: 'reply', run: withInterview(requestDesignTest) },
     resize: { policy: interviewAnswerPolicy, ackMode: 'reply', run: applyAdvisedSizes },
     adopt: { policy: interviewAnswerPolicy, ackMode: 'reply', run: confirmReadback },
-    correct: {
-      policy: interviewAnswerPolicy,
-      ackMode: 'reply',
-      run: ({ args: { interviewId, readbackId } }, context) =>
-        playMove(interviewId, { type: 'correct', prompt: CORRECTION_PROMPT, readbackId }, context),
-    },
+    correct: createMoveHandler(interviewAnswerPolicy, ({ args: { readbackId } }) => ({
+      type: 'correct',
+      prompt: CORRECTION_PROMPT,
+      readbackId,
+    })),
     readback: { policy: interviewCandidatePolicy, ackMode: 'private', run: showFullReadback },
     brief: { policy: interviewRoomPolicy, ackMode: 'private', run: showDesignBrief },
-    more: {
-      policy: interviewRoomPolicy,
-      ackMode: 'private',
-      run: async ({ args }, context) =>
-        offerRoundControls(await loadInterview(args.interviewId, context), context),
-    },
-    verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: showLatestVerdict },
-    hint: createMoveHandler('hint'),
+    more: { policy: interviewRoomPolicy, ackMode: 'private', run: withInterview(offerRoundControls) },
+    verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: withInterview(showLatestVerdict) },
+    hint: createControlHandler('hint'),
     next: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: leaveQuestion },
-    'go-to': {
-      policy: interviewTimerControlPolicy,
-      ackMode: 'reply',
-      run: ({ args, selectedValues: [topic = ''] }, context) =>
-        playMove(args.interviewId, { type: 'go-to', topic }, context),
-    },
-    pause: createMoveHandler('pause'),
-    resume: createMoveHandler('resume'),
-    extend: createMoveHandler('extend'),
-    forgive: createMoveHandler('forgive'),
+    'go-to': createMoveHandler(interviewTimerControlPolicy, ({ selectedValues: [topic = ''] }) => ({
+      type: 'go-to',
+      topic,
+    })),
+    pause: createControlHandler('pause'),
+    resume: createControlHandler('resume'),
+    extend: createControlHandler('extend'),
+    forgive: createControlHandler('forgive'),
     end: {
       policy: interviewTimerControlPolicy,
       ackMode: 'reply',
       run: ({ args }, context) => askBeforeEnding(args.interviewId, context),
     },
-    quit: { ...createMoveHandler('end'), replacesMessage: true },
+    quit: { ...createControlHandler('end'), replacesMessage: true },
     card: {
       policy: debriefOwnerPolicy,
       ackMode: 'private',
@@ -392,7 +405,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     },
     'star-ask': createAskHandler<{ roundId: number }>(selfAssessmentPolicy),
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
-    whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: showWhiteboard },
+    whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: withInterview(showWhiteboard) },
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: revealDrawingComparison },
     'test-drawing': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterviewDrawing },
     'test-sketch': { policy: allowAll, ackMode: 'private', run: testSketchDrawing },
@@ -416,12 +429,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       replacesMessage: true,
       run: goToTopicFromGuide,
     },
-    'guide-dismiss': {
-      policy: interviewCuePolicy,
-      ackMode: 'update',
-      run: ({ args: { interviewId, ...mark } }, context) =>
-        playMove(interviewId, { type: 'dismiss-pushback', ...mark }, context),
-    },
+    'guide-dismiss': { ...createMoveHandler(interviewCuePolicy, toDismissal), ackMode: 'update' },
     advance: {
       policy: interviewTimerControlPolicy,
       ackMode: 'private',
@@ -433,21 +441,17 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     focus: { policy: focusButtonPolicy, ackMode: 'form', form: buildFocusForm, run: offerFocusForm },
     'focus-saved': { policy: allowAll, ackMode: 'private', run: handleFocusForm },
     'focus-share': { policy: focusButtonPolicy, ackMode: 'private', run: handleShareFocus },
-    leave: { policy: leaveInterviewPolicy, ackMode: 'private', run: leaveInterview },
+    leave: { policy: leaveInterviewPolicy, ackMode: 'private', run: withInterview(leaveInterview) },
     alone: { policy: interviewAnswerPolicy, ackMode: 'reply', run: continueAlone },
     rate: { policy: interviewCandidatePolicy, ackMode: 'private', run: saveInterviewStarRating },
     'swap-roles': { policy: swapRolesPolicy, ackMode: 'reply', run: swapRoles },
     lobby: {
-      policy: allowAll,
-      ackMode: 'reply',
-      isAlwaysPublic: true,
+      ...PUBLIC_START,
       run: ({ args }, context) =>
         interviewEachOther(args.problemId && requireProblem(args.problemId).id, context, args.round),
     },
     book: {
-      policy: allowAll,
-      ackMode: 'reply',
-      isAlwaysPublic: true,
+      ...PUBLIC_START,
       run: ({ args: { problemId, level, round } }, context) =>
         openLobby(
           {
@@ -459,28 +463,19 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         ),
     },
     again: {
-      policy: allowAll,
-      ackMode: 'reply',
-      isAlwaysPublic: true,
+      ...PUBLIC_START,
       run: ({ args }, context) => requestRound({ problem: args.problemId }, context),
     },
-    /** Discord and Slack can't open a thread under a private message. */
     solo: {
-      policy: allowAll,
-      ackMode: 'reply',
-      isAlwaysPublic: true,
+      ...PUBLIC_START,
       run: ({ args }, context) => requestRound({ problem: args.problemId, level: args.level }, context),
     },
     behavioral: {
-      policy: allowAll,
-      ackMode: 'reply',
-      isAlwaysPublic: true,
+      ...PUBLIC_START,
       run: ({ args }, context) => requestRound({ ...args, round: 'behavioral' }, context),
     },
     amazon: {
-      policy: allowAll,
-      ackMode: 'reply',
-      isAlwaysPublic: true,
+      ...PUBLIC_START,
       run: ({ args }, context) =>
         requestRound({ round: 'amazon', problem: args.problemId, level: args.level }, context),
     },
@@ -491,11 +486,3 @@ export default {
   ...mockCommand,
   actions: guardForms(recordPresses(mockCommand.actions)),
 } satisfies Command<InterviewServices>;
-
-function createMoveHandler(move: InterviewControlAction): ActionHandler<InterviewServices, InterviewIdArgs> {
-  return {
-    policy: interviewTimerControlPolicy,
-    ackMode: 'reply',
-    run: (interaction, context) => playMove(interaction.args.interviewId, { type: move }, context),
-  };
-}

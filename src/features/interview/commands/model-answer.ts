@@ -2,7 +2,6 @@
 
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { chunk, compact, sortBy } from 'es-toolkit';
-import type { ActionInteraction } from '../../../bot/command.ts';
 import { createStartInterviewButton } from '../../../bot/links.ts';
 import {
   type Button,
@@ -25,7 +24,7 @@ import {
 } from '../../../content/problems/index.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { askAboutReservedAnswer, isAnswerReserved, revealListedDesignInChat } from '../../design/index.ts';
-import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type MockPress, mockInterviewActions } from '../actions.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import { LEVEL_NAMES } from '../rules/agenda.ts';
 import type { InterviewContext } from '../services.ts';
@@ -70,13 +69,13 @@ export async function showProblemList({ store, learner }: InterviewContext): Pro
 }
 
 export const revealInterviewAnswer = async (
-  { args }: ActionInteraction<InterviewIdArgs>,
+  { args }: MockPress<'reference'>,
   context: InterviewContext,
 ): Promise<Reply> =>
   revealAnswerPage(requireInterviewProblem(await loadInterview(args.interviewId, context)), context);
 
 export const revealAnswerSection = (
-  { args, selectedValues }: ActionInteraction<MockInterviewActionArgs<'section'>>,
+  { args, selectedValues }: MockPress<'section'>,
   context: InterviewContext,
 ): Promise<Reply> =>
   revealAnswerPage(requireProblem(args.problemId), context, {

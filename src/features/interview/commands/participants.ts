@@ -1,14 +1,12 @@
 /** Handles joining and leaving an interview that people conduct. */
 
-import { hash } from 'node:crypto';
 import { listUserIds } from '../../../bot/access.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
-import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
+import type { InterviewIdArgs, MockPress } from '../actions.ts';
 import { countInterviewerSeats, loadTeamInterview } from '../card/design-card.ts';
 import { confirmJoin, syncRoundCard } from '../card/sync.ts';
-import { postInInterviewThread } from '../card/thread.ts';
+import { hashRequest, postInInterviewThread } from '../card/thread.ts';
 import { recordJoin } from '../flows/attendance.ts';
 import { offerFeedbackForm } from '../flows/feedback.ts';
 import { getFormat, isInterviewOver } from '../rules/design.ts';
@@ -16,13 +14,13 @@ import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
 import { createButtonFactory } from '../views/design.ts';
-import { buildMentionBlocks } from '../views/names.ts';
+import { buildMentionBlocks, formatBoldName } from '../views/names.ts';
 import { playMove } from './design-moves.ts';
 
 const MAX_OBSERVERS = 20;
 
 export async function handleJoinInterview(
-  interaction: ActionInteraction<MockInterviewActionArgs<'join'>>,
+  interaction: MockPress<'join'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(interaction.args.interviewId, context);
@@ -74,12 +72,8 @@ async function freeSeatsOfDeparted(
 }
 
 /** Frees the requester's seat. An interviewer's ticks stay, and they are asked for their feedback. */
-export async function leaveInterview(
-  { args }: ActionInteraction<InterviewIdArgs>,
-  context: InterviewContext,
-): Promise<Reply> {
+export async function leaveInterview(record: InterviewRecord, context: InterviewContext): Promise<Reply> {
   const { store, learner } = context;
-  const record = await loadInterview(args.interviewId, context);
   if (isInterviewOver(record.state)) throw new UserError('This interview is over.');
   const { id, candidate, interviewers } = await loadTeamInterview(
     record,
@@ -91,12 +85,12 @@ export async function leaveInterview(
   if (own) {
     const blocks = [
       ...(await buildMentionBlocks([candidate], record.channelRef, context)),
-      text(`**${escapeDisplayName(own.name)}** has left the interview, so someone else can take their seat.`),
+      text(`${formatBoldName(own)} has left the interview, so someone else can take their seat.`),
       ...(interviewers.length === 1
         ? [buttons({ ...createButtonFactory(id)('alone', 'Continue alone'), role: 'chat-only' })]
         : []),
     ];
-    const dedupeKey = `left-${hash('sha256', context.eventKey).slice(0, 12)}`;
+    const dedupeKey = `left-${hashRequest(context)}`;
     await postInInterviewThread(record, { blocks, dedupeKey }, context);
     await store.interviews.saveFormerInterviewer(id, learner.id, context.now());
   } else await store.interviews.removeParticipant(id, learner.id);

@@ -5,7 +5,7 @@ import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
 import { isGuest } from '../../../chat/guest-sessions.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
-import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
+import type { InterviewIdArgs, MockPress } from '../actions.ts';
 import type { DebriefRef, FocusSource } from '../api.ts';
 import { createExpiredError, loadLobby, NOT_CANDIDATE_TEXT } from '../lobby/change.ts';
 import { getCardAudience } from '../rules/card-posts.ts';
@@ -22,7 +22,6 @@ import {
   getRoundRole,
   loadInterview,
   loadRound,
-  type RoundInteraction,
 } from '../store/rounds.ts';
 
 /** Every member of the web app can read all of it, except for direct messages and private threads. A guest can't. */
@@ -91,15 +90,9 @@ const debriefPolicy = createRolePolicy(interviewCandidatePolicy.audienceDescript
 );
 
 /** The id comes from the selected value if the debrief was chosen from a list. */
-export const getDebriefInterviewId = ({
-  selectedValues,
-  args,
-}: ActionInteraction<MockInterviewActionArgs<'card'>>): number =>
+export const getDebriefInterviewId = ({ selectedValues, args }: MockPress<'card'>): number =>
   Number(selectedValues[0] ?? args.interviewId);
-export const debriefOwnerPolicy: AuthorizationPolicy<
-  InterviewServices,
-  ActionInteraction<MockInterviewActionArgs<'card'>>
-> = {
+export const debriefOwnerPolicy: AuthorizationPolicy<InterviewServices, MockPress<'card'>> = {
   audienceDescription: interviewCandidatePolicy.audienceDescription,
   check: (interaction, context) =>
     debriefPolicy.check({ args: { interviewId: getDebriefInterviewId(interaction) } }, context),
@@ -185,6 +178,15 @@ export const interviewCuePolicy = createRolePolicy(interviewTickPolicy.audienceD
   role === 'observer' ? 'Only the interviewers ask the questions.' : denyNonParticipant(role),
 );
 
+interface RoundInteraction {
+  readonly args: { readonly roundId?: number };
+  readonly selectedValues?: readonly string[];
+}
+
+/** Returns the round that a button names, or else the one that was chosen in a select. */
+const getRoundId = ({ args, selectedValues }: RoundInteraction): number =>
+  args.roundId ?? Number(selectedValues?.[0]);
+
 /**
  * @param isShared Whether the action involves the other person. It then requires current access to the channel,
  *   whereas a candidate who has left the channel keeps their own self-assessment.
@@ -196,7 +198,7 @@ const createRoundPolicy = (
 ): AuthorizationPolicy<InterviewServices, RoundInteraction> => ({
   audienceDescription,
   async check(interaction, context) {
-    const round = await loadRound(interaction, context);
+    const round = await loadRound(getRoundId(interaction), context);
     const role = getRoundRole(round, context);
     if (!role || !roles.includes(role))
       throw new UserError(
@@ -219,7 +221,7 @@ export const roundPartnerPolicy = createRoundPolicy('the candidate’s partner',
 export const storyFeedbackPolicy: typeof roundPartnerPolicy = {
   ...roundPartnerPolicy,
   async check(interaction, context) {
-    const round = await loadRound(interaction, context);
+    const round = await loadRound(getRoundId(interaction), context);
     if (round.formerPartner?.learner === context.learner.id) {
       // The candidate may have gone on in a direct message, which nobody else can read.
       if (!round.channelRef.isDirect) await assertCanReadChannel(round.channelRef, context);
@@ -282,7 +284,7 @@ export const debriefCandidatePolicy: AuthorizationPolicy<InterviewServices, Debr
   audienceDescription: 'the candidate',
   check: (args, context) =>
     'roundId' in args
-      ? selfAssessmentPolicy.check({ args, selectedValues: [] }, context)
+      ? selfAssessmentPolicy.check({ args }, context)
       : interviewCandidatePolicy.check({ args }, context),
 };
 

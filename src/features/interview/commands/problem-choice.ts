@@ -19,6 +19,7 @@ import { LEVEL_NAMES } from '../rules/agenda.ts';
 import type { RoundSetup } from '../rules/lobby.ts';
 import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
 import type { InterviewServices } from '../services.ts';
+import { createQuestionField } from '../views/controls.ts';
 import { createOwnQuestion } from '../views/general-problems.ts';
 import { lobbyCandidatePolicy } from './policies.ts';
 
@@ -105,14 +106,10 @@ export const problemChoiceHandlers: ActionHandlers<
       title: 'Use my question',
       submit: 'Use it',
       fields: [
-        {
-          kind: 'paragraph',
-          name: 'question',
-          label: 'Your question',
-          hint: 'Word it as an interviewer would. Anyone who can see the card can read it.',
-          required: true,
-          maxLength: MAX_OWN_QUESTION_LENGTH,
-        },
+        createQuestionField(
+          MAX_OWN_QUESTION_LENGTH,
+          'Word it as an interviewer would. Anyone who can see the card can read it.',
+        ),
       ],
     }),
     run: pickProblem,

@@ -1,8 +1,6 @@
 /** Implements `/mock stories` and its buttons. Every reply is private, apart from a move in a practice round. */
 
-import { hash } from 'node:crypto';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
-import type { ActionArgs } from '../../../bot/action-id.ts';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import {
   type ActionInteraction,
@@ -23,8 +21,9 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { MY_STORIES_BUTTON, storyActions } from '../actions.ts';
+import { type MockPress, MY_STORIES_BUTTON, storyActions } from '../actions.ts';
 import type { StoryContent, TellingRef } from '../api.ts';
+import { assignThread, hashRequest } from '../card/thread.ts';
 import { openPrivatePlace, postPrivateOpening } from '../flows/private-place.ts';
 import {
   cacheStoryForForm,
@@ -38,7 +37,7 @@ import {
   writeStory,
 } from '../flows/saved-stories.ts';
 import { saveNewRound } from '../flows/start-behavioral.ts';
-import { formatThreadSubject, getCurrentStory, hasHandledEvent, isRoundOver } from '../rules/behavioral.ts';
+import { getCurrentStory, hasHandledEvent, isRoundOver } from '../rules/behavioral.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadRound } from '../store/rounds.ts';
@@ -69,12 +68,11 @@ export async function practiceStory(storyId: number, context: InterviewContext):
 
   const greeting = {
     blocks: [text('Your practice round starts here.'), buttons(MY_STORIES_BUTTON)],
-    dedupeKey: `practice-${hash('sha256', eventKey).slice(0, 12)}`,
+    dedupeKey: `practice-${hashRequest(context)}`,
   };
   const channelRef = await openPrivatePlace(greeting, context);
   const { round, notice } = await saveNewRound({ savedStory }, { ...context, channelRef });
-  const subject = formatThreadSubject(round.id);
-  await store.threads.assign(channelRef, { command: 'mock', subject, learner: learner.id, at: now() });
+  await assignThread(round, channelRef, context);
   const title = text(`Your story: **${escapeDisplayName(savedStory.title)}**`);
   await postPrivateOpening(round, context, [...notice, title]);
   return round;
@@ -93,9 +91,6 @@ async function tellSavedStory(round: BehavioralRound, context: InterviewContext)
   );
 }
 
-type Press<Name extends keyof typeof storyActions> = ActionInteraction<
-  ActionArgs<(typeof storyActions)[Name]>
->;
 type StoryPress = ActionInteraction<{ readonly storyId?: number | undefined }>;
 
 const loadChosenStory = ({ args, selectedValues }: StoryPress, context: InterviewContext) =>
@@ -106,7 +101,7 @@ const authorPolicy: AuthorizationPolicy<InterviewServices, StoryPress> = {
   check: loadChosenStory,
 };
 
-function getChosenTelling({ args, selectedValues: [value] }: Press<'story-save'>): TellingRef {
+function getChosenTelling({ args, selectedValues: [value] }: MockPress<'story-save'>): TellingRef {
   const [roundId = 0, page = 0] = value?.split('.').map(Number) ?? [args.roundId, args.page];
   return { roundId, page };
 }
@@ -128,7 +123,7 @@ async function offerStory(story: StoryRecord, context: InterviewContext, part = 
 const confirmSaved = async (story: StoryRecord, context: InterviewContext, part = 0): Promise<Reply> =>
   privateReply(text('Saved to My stories.'), ...(await offerStory(story, context, part)));
 
-async function handleEdit(press: Press<'story-edit'>, context: InterviewContext): Promise<Reply> {
+async function handleEdit(press: MockPress<'story-edit'>, context: InterviewContext): Promise<Reply> {
   const { part, revision } = press.args;
   const story = await loadChosenStory(press, context);
   if (context.chatEvent.kind !== 'submit') {
@@ -210,6 +205,6 @@ export const storyHandlers: ActionHandlers<typeof storyActions, InterviewService
   'story-tell': {
     policy: roundAnswerPolicy,
     ackMode: 'reply',
-    run: async (press, context) => tellSavedStory(await loadRound(press, context), context),
+    run: async (press, context) => tellSavedStory(await loadRound(press.args.roundId, context), context),
   },
 };

@@ -1,14 +1,13 @@
 /** Shows the prep sheet in private. Opening it counts as seeing the problem. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import { buttons, footnote, heading, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
-import type { MockInterviewActionArgs } from '../actions.ts';
+import type { MockPress } from '../actions.ts';
 import type { SheetPage } from '../api.ts';
-import { MAX_REMEMBERED_INTERVIEWS } from '../flows/start-design.ts';
+import { loadDeepDives } from '../flows/start-design.ts';
 import { drawPartnersTurn, loadLobby, lockLobby } from '../lobby/change.ts';
-import { chooseDeepDives } from '../rules/agenda.ts';
 import { createInterviewState } from '../rules/design.ts';
 import type { Lobby } from '../rules/lobby.ts';
 import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
@@ -55,11 +54,7 @@ export async function revealLobbySheet(id: number, context: InterviewContext): P
   const problem = !setup.isUndecided && findInterviewProblem(setup);
   if (!problem) throw new UserError('The prep sheet opens once the candidate has chosen a problem.');
   await revealModelAnswer(problem, context);
-  const earlier = await context.store.interviews.listByLearner(learner, MAX_REMEMBERED_INTERVIEWS);
-  const deepDives = chooseDeepDives(
-    problem,
-    earlier.map(({ state }) => state),
-  );
+  const deepDives = await loadDeepDives(problem, learner, context);
   const planned = createInterviewState(
     { problem: problem.id, level, deepDives, interviewer: { kind: 'pair', cardPosts: {} } },
     context.now(),
@@ -90,11 +85,11 @@ function showPage(pages: readonly SheetPage[], requested: number, source: SheetS
 }
 
 export const revealLobbySheetPage = async (
-  { args: { lobbyId, page } }: ActionInteraction<MockInterviewActionArgs<'lobby-sheet'>>,
+  { args: { lobbyId, page } }: MockPress<'lobby-sheet'>,
   context: InterviewContext,
 ): Promise<Reply> => showPage(await revealLobbySheet(lobbyId, context), page, { lobbyId });
 
 export const revealInterviewSheetPage = async (
-  { args: { interviewId, page } }: ActionInteraction<MockInterviewActionArgs<'sheet'>>,
+  { args: { interviewId, page } }: MockPress<'sheet'>,
   context: InterviewContext,
 ): Promise<Reply> => showPage(await revealInterviewSheet(interviewId, context), page, { interviewId });

@@ -1,9 +1,10 @@
-/** "Sketch, then read" in chat: the task, the notes and the comparison. */
+/** "Sketch, then read" in chat: the task, the notes, the comparison, and the ticks that finish it. */
 
 import { InvalidInputError, truncateAtWord } from '@quorum/util';
+import { upperFirst } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
-import { createBrowserButtons } from '../../../bot/links.ts';
+import { createBrowserButtons, createContinueButton } from '../../../bot/links.ts';
 import {
   buttons,
   type ChatUser,
@@ -21,19 +22,25 @@ import { getProblemCatalog, type Problem } from '../../../content/problems/index
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { askAboutReservedAnswer, buildJudgeText, isAnswerReserved } from '../../design/index.ts';
-import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type MockPress, mockInterviewActions } from '../actions.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import type { InterviewContext } from '../services.ts';
 import { buildDrawingBlocks, createTestButtons } from '../views/drawing.ts';
 import { importSketchNotes, loadDraftDrawing } from '../whiteboard/drawing.ts';
 import { listDesignFigures } from '../whiteboard/model-figures.ts';
-import { assertCanReadAnswer, describeSketchTask, revealModelAnswer } from '../whiteboard/sketch.ts';
+import {
+  assertCanReadAnswer,
+  describeSketchTask,
+  finishSketch,
+  listSketchPoints,
+  revealModelAnswer,
+} from '../whiteboard/sketch.ts';
 import { listAnswerPages } from './model-answer.ts';
 
 /** Notes from a browser can be far longer than a message. */
 const MAX_SHOWN_NOTES_LENGTH = 1500;
 
-export async function buildNotesBlocks(
+async function buildNotesBlocks(
   { id }: Problem,
   { store, learner }: InterviewContext,
 ): Promise<MessageBlock[]> {
@@ -83,7 +90,7 @@ function buildTaskButtons(problemId: string, hasNotes: boolean, context: Intervi
 
 /** There is no form until the saved notes are in memory, because an empty one would replace them. */
 export function buildNotesForm(
-  { args: { problemId } }: ActionInteraction<MockInterviewActionArgs<'notes'>>,
+  { args: { problemId } }: MockPress<'notes'>,
   _services: unknown,
   user: ChatUser,
 ): Form | undefined {
@@ -107,10 +114,7 @@ export function buildNotesForm(
   );
 }
 
-export async function saveNotes(
-  interaction: ActionInteraction<MockInterviewActionArgs<'noted'>>,
-  context: InterviewContext,
-): Promise<Reply> {
+export async function saveNotes(interaction: MockPress<'noted'>, context: InterviewContext): Promise<Reply> {
   const { id } = requireProblem(interaction.args.problemId);
   const notes = getFormFieldValue(interaction, 'notes');
   if (!notes.trim()) return offerSketchTask(interaction, context);
@@ -148,7 +152,7 @@ async function importAndDrawNotes(
 
 /** The diagrams follow each other, because side by side they would be too small to read on a phone. */
 export async function revealSketchComparison(
-  { args }: ActionInteraction<MockInterviewActionArgs<'compare-sketch'>>,
+  { args }: MockPress<'compare-sketch'>,
   context: InterviewContext,
 ): Promise<Reply> {
   const problem = requireProblem(args.problemId);
@@ -181,5 +185,103 @@ export async function revealSketchComparison(
         : []),
       ...createTestButtons(mockInterviewActions['test-sketch'].id({ problemId }), drawing, problem),
     ),
+  );
+}
+
+/** Lists the ticks of a finished sketch, without any point that has since left the rubric. */
+async function findEarlierTicks(problem: Problem, { store, learner }: InterviewContext) {
+  const sketch = (await store.sketches.listByLearner(learner.id)).find((one) => one.problem === problem.id);
+  return sketch && listSketchPoints(problem).flatMap(({ id }) => (sketch.pointIds.includes(id) ? id : []));
+}
+
+const formatScore = (problem: Problem, pointIds: readonly string[]): string =>
+  `${pointIds.length} of ${listSketchPoints(problem).length}`;
+
+/** The points' IDs are too long for a button. */
+const encodeTicks = (problem: Problem, pointIds: readonly string[]): string =>
+  listSketchPoints(problem)
+    .map(({ id }) => Number(pointIds.includes(id)))
+    .join('');
+
+export async function revealSketchPoints(
+  { args }: MockPress<'sketch-points'>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const problem = requireProblem(args.problemId);
+  const problemId = problem.id;
+  await revealModelAnswer(problem, context);
+  const points = listSketchPoints(problem);
+  const earlier = await findEarlierTicks(problem, context);
+  const result =
+    earlier &&
+    `Last time, you had ${formatScore(problem, earlier)} key points${earlier.length > 0 ? ', marked ✓' : ''}. Tick again only for a new attempt.`;
+  return privateReply(
+    heading(`Check your sketch: ${problem.title}`),
+    ...(await buildNotesBlocks(problem, context)),
+    ...(result ? [text(result)] : []),
+    text(
+      points
+        .map((point, i) => `${i + 1}. ${earlier?.includes(point.id) ? '✓ ' : ''}${point.text}`)
+        .join('\n'),
+    ),
+    {
+      kind: 'select',
+      action: mockInterviewActions.sketched.id({ problemId }),
+      placeholder: 'Tick the points that you had',
+      max: points.length,
+      options: points.map(({ id, term }, i) => ({ value: id, label: `${i + 1}. ${upperFirst(term)}` })),
+    },
+    buttons({ action: mockInterviewActions.sketched.id({ problemId, tag: 'none' }), label: 'None of these' }),
+  );
+}
+
+export const tickSketchPoints = (
+  { args, selectedValues }: MockPress<'sketched'>,
+  context: InterviewContext,
+): Promise<Reply> => finishOrAsk(requireProblem(args.problemId), selectedValues, undefined, context);
+
+export function replaceSketchTicks(
+  { args: { problemId, ticks, earlier } }: MockPress<'resketched'>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const problem = requireProblem(problemId);
+  const tickedIds = listSketchPoints(problem).flatMap(({ id }, i) => (ticks[i] === '1' ? id : []));
+  return finishOrAsk(problem, tickedIds, earlier, context);
+}
+
+/**
+ * A menu stays in the chat for good, so it asks before it takes away a tick.
+ *
+ * @param confirmed The encoded ticks that the learner has agreed to replace.
+ */
+async function finishOrAsk(
+  problem: Problem,
+  tickedIds: readonly string[],
+  confirmed: string | undefined,
+  context: InterviewContext,
+): Promise<Reply> {
+  const problemId = problem.id;
+  const earlierIds = (await findEarlierTicks(problem, context)) ?? [];
+  const [ticks, earlier] = [encodeTicks(problem, tickedIds), encodeTicks(problem, earlierIds)];
+  if (earlier !== confirmed && earlierIds.some((id) => !tickedIds.includes(id)))
+    return privateReply(
+      text(
+        `**Replace your result for ${problem.title}?** You had ${formatScore(problem, earlierIds)} key points, and this attempt has ${tickedIds.length}.`,
+      ),
+      buttons(
+        {
+          action: mockInterviewActions.resketched.id({ problemId, ticks, earlier }),
+          label: 'Replace my result',
+          style: 'danger',
+        },
+        { action: mockInterviewActions['sketch-points'].id({ problemId }), label: 'Keep my result' },
+      ),
+    );
+  const { pointIds, notice = '' } = await finishSketch(problem, tickedIds, context);
+  return privateReply(
+    text(
+      `**Sketched and read: ${problem.title}.** You had ${formatScore(problem, pointIds)} key points. ${notice}`.trim(),
+    ),
+    buttons(createContinueButton(), { action: mockInterviewActions.answers.id(), label: 'Model answers' }),
   );
 }

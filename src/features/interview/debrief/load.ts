@@ -16,6 +16,7 @@ import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { formatFocusResults } from '../views/focus.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../views/general-problems.ts';
+import { getProblemTitle } from '../views/names.ts';
 import { isCompleted } from '../views/outcome.ts';
 import { findAskNotice, isModelReviewDue } from './model.ts';
 import { chooseNextStep, chooseStoryStep, suggestInterview } from './next-step.ts';
@@ -62,7 +63,7 @@ type Findings = Pick<Debrief, 'nextStep'> & Partial<Debrief>;
 function formatTitle({ design, stories }: DebriefParts): string {
   return compact([
     stories && nameRound(stories.state).title,
-    design && (findInterviewProblem(design.state)?.title ?? design.state.problem),
+    design && getProblemTitle(design.state),
     LEVEL_NAMES[(design ? design.state : stories.state).level],
   ]).join(', ');
 }

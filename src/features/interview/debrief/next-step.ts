@@ -3,7 +3,6 @@
 import { createRunConfig } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
 import { uniq } from 'es-toolkit';
-import type { ActionInteraction } from '../../../bot/command.ts';
 import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import type { Reply } from '../../../chat/index.ts';
 import { findTopic, type LearningResourceRef, type Problem } from '../../../content/problems/index.ts';
@@ -12,7 +11,7 @@ import { breakLinks, type DesignSubmission } from '../../design/index.ts';
 import { formatDeepDiveCardId } from '../../practice/index.ts';
 import { saveAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
-import { type MockInterviewActionArgs, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
+import { type MockPress, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
 import type { DebriefLink, DebriefRow, NextStep, Opinion } from '../api.ts';
 import { getTopicTitle } from '../rules/agenda.ts';
 import { getModelReview, isTeamInterview, wasDiscussed } from '../rules/design.ts';
@@ -210,7 +209,7 @@ function createResourceLink(
 }
 
 export const runRecommendedScenario = (
-  { args }: ActionInteraction<MockInterviewActionArgs<'run'>>,
+  { args }: MockPress<'run'>,
   context: InterviewContext,
 ): Promise<Reply> =>
   saveAndShowRun(createRunConfig(context.scenarios.get(args.scenarioId), args.preset), context);

@@ -12,7 +12,7 @@ export type DebriefParts =
 
 /** @throws UserError if the round doesn't exist, or is a design that is still running. */
 export async function loadDebriefParts(ref: DebriefRef, context: InterviewContext): Promise<DebriefParts> {
-  if ('roundId' in ref) return { stories: await loadRound({ args: ref, selectedValues: [] }, context) };
+  if ('roundId' in ref) return { stories: await loadRound(ref.roundId, context) };
   const design = await loadFinishedInterview(ref.interviewId, context);
   const { stories } = design.state;
   return { design, stories: stories && (await context.store.behavioralRounds.get(stories.roundId)) };

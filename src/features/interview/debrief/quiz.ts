@@ -2,14 +2,14 @@
 
 import { createRandomStream, shuffleList } from '@quorum/sim';
 import { sortBy } from 'es-toolkit';
-import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import { hashDraftText } from '../../../bot/form-drafts.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import { breakLinks } from '../../design/index.ts';
-import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type MockPress, mockInterviewActions } from '../actions.ts';
 import type { QuizMove, QuizStep } from '../api.ts';
 import { probeDesignJob } from '../jobs.ts';
 import { listPointResults } from '../rules/point-results.ts';
@@ -114,10 +114,7 @@ export async function playQuizMove(
   return { result, question };
 }
 
-export async function showQuiz(
-  { args }: ActionInteraction<MockInterviewActionArgs<'quiz'>>,
-  context: InterviewContext,
-): Promise<Reply> {
+export async function showQuiz({ args }: MockPress<'quiz'>, context: InterviewContext): Promise<Reply> {
   const { result, question } = await playQuizMove(args, context);
   const opening = result ? [text(result)] : [];
   if (!question)

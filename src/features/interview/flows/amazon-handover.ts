@@ -2,16 +2,15 @@
 
 import { requireDefined } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import { buildBrowserBlocks } from '../../../bot/links.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { syncRoundCard } from '../card/sync.ts';
-import { assertThreadIsFree, findListeningLimit } from '../card/thread.ts';
-import { AMAZON_ROUND, formatThreadSubject, listToldStories, updateAmazonPart } from '../rules/behavioral.ts';
+import { assertThreadIsFree, assignThread, findListeningLimit, ownsThread } from '../card/thread.ts';
+import { AMAZON_ROUND, listToldStories, updateAmazonPart } from '../rules/behavioral.ts';
 import { isTeamInterview } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { getRoundKey, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
-import { loadDisplayNames } from '../views/names.ts';
+import { loadLearnerNames } from '../views/names.ts';
 import { warmUpMatching } from './read-message.ts';
 import { buildOpeningBlocks, createInterview, requireChosenProblem } from './start-design.ts';
 
@@ -36,8 +35,8 @@ export async function startDesignIfReached(
   const learner = requireDefined(await store.learners.get(round.learner), 'the candidate');
   const context = { ...request, learner, channelRef };
   await assertThreadIsFree(learner.id, context);
-  const seats = partner ? [partner, ...otherInterviewers.map((other) => ({ learner: other }))] : [];
-  const interviewers = (await loadDisplayNames(seats, channelRef, context)).map((one) => one.learner);
+  const seats = partner ? [partner.learner, ...otherInterviewers] : [];
+  const interviewers = (await loadLearnerNames(seats, channelRef, context)).map((one) => one.learner);
   const toldCount = new Set(listToldStories(state).map(({ number }) => number)).size;
   const record = await createInterview(
     requireChosenProblem(state.amazon),
@@ -65,13 +64,7 @@ export async function startDesignIfReached(
       if (role === 'interviewer' && other !== lastPartner.learner && !interviewers.includes(other))
         await store.interviews.saveFormerInterviewer(record.id, other, now());
   // A direct message can have a listener without having a thread.
-  if ((await store.threads.getOwner(channelRef))?.subject === formatThreadSubject(id))
-    await store.threads.assign(channelRef, {
-      command: 'mock',
-      subject: String(record.id),
-      learner: learner.id,
-      at: now(),
-    });
+  if (await ownsThread(round, context)) await assignThread(record, channelRef, context);
   const linked = updateAmazonPart(state, { interviewId: record.id });
   await store.behavioralRounds.update(id, () => ({ state: linked }));
   return { ...round, state: linked };
@@ -87,8 +80,5 @@ export async function publishDesignOpening(
   warmUpMatching(problem, context);
   if (isTeamInterview(record.state)) return syncRoundCard(record, context);
   const limit = await findListeningLimit({ ...context, channelRef: record.channelRef });
-  return [
-    ...buildOpeningBlocks(record, problem, limit, context),
-    ...buildBrowserBlocks(`interviews/${interviewId}`, context),
-  ];
+  return buildOpeningBlocks(record, problem, limit, context);
 }

@@ -9,22 +9,9 @@ import type { InterviewServices } from '../services.ts';
 import type { RoundPart } from '../store/rounds.ts';
 import { getSubject, isDesign, isPartOver, listInterviewers, loadPart } from '../store/rounds.ts';
 import { createButtonFactory } from '../views/design.ts';
-import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
+import { mentionLearners } from '../views/names.ts';
 
 const GONE_TEXT = 'This interview has closed, because its candidate has left.';
-
-async function mentionLearners(
-  learners: readonly number[],
-  { channelRef }: RoundPart,
-  services: InterviewServices,
-) {
-  const people = await loadDisplayNames(
-    learners.map((learner) => ({ learner })),
-    channelRef,
-    services,
-  );
-  return buildMentionBlocks(people, channelRef, services);
-}
 
 /** Takes the controls off a round's card, and tells its interviewers if they are still at work. */
 export async function closeCard(round: RoundPart, services: InterviewServices): Promise<void> {

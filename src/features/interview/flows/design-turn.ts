@@ -155,9 +155,7 @@ export async function saveSlowUpdate(
   const saved = await applyUpdateAndConclude(context, id, event, ({ state: stored }) => {
     const state = rebase(transition.interview, before.state, stored);
     isStale = state === undefined;
-    return state
-      ? { state, lines: toReplyLines(transition.effects, context.now()) }
-      : { state: stored, lines: [] };
+    return state ? { state, lines: toReplyLines(transition.effects, context.now()) } : { state: stored };
   });
   if (!saved) throw createInterviewNotFoundError();
   return isStale

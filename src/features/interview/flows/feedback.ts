@@ -1,10 +1,8 @@
 /** The one form in which an interviewer gives their vote and advice. */
 
-import { hash } from 'node:crypto';
 import { compact } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { cacheLearnerFormText, getFormDraft } from '../../../bot/form-drafts.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   type ChatEvent,
@@ -17,9 +15,9 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
-import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type InterviewIdArgs, type MockPress, mockInterviewActions } from '../actions.ts';
 import { syncRoundCard } from '../card/sync.ts';
-import { postInInterviewThread } from '../card/thread.ts';
+import { hashRequest, postInInterviewThread } from '../card/thread.ts';
 import { type InterviewState, isInterviewOver, isTeamInterview } from '../rules/design.ts';
 import { type InterviewParticipant, isFeedbackClosed, owesFeedback } from '../rules/participants.ts';
 import { describeBar, listPointResults } from '../rules/point-results.ts';
@@ -29,7 +27,7 @@ import { findOwnParticipant, loadInterview, type RoundPart } from '../store/roun
 import { createFeedbackButton } from '../views/design.ts';
 import { buildOpinionBlocks, listFeedbackOpinions } from '../views/feedback.ts';
 import { buildTickTopicSelect } from '../views/guide.ts';
-import { buildMentionBlocks, loadDisplayNames } from '../views/names.ts';
+import { buildMentionBlocks, formatBoldName, loadLearnerNames } from '../views/names.ts';
 import { recordPresence } from './attendance.ts';
 import { concludeIfOver } from './conclude.ts';
 import { addFocusQuestion, cacheFocusQuestion, readFocusResult } from './focus-sharing.ts';
@@ -120,7 +118,7 @@ export const handleFeedbackPrompt = async (
 
 /** Returns undefined if the user is known to owe nothing. If no text was cached lately, the form opens without the ticks. */
 export function buildFeedbackForm(
-  { args }: ActionInteraction<MockInterviewActionArgs<'feedback'>>,
+  { args }: MockPress<'feedback'>,
   _services: unknown,
   user: ChatUser,
   event: ChatEvent,
@@ -207,13 +205,13 @@ export const UNANNOUNCED_NOTE = footnote(
 
 /** Announces the requester's feedback, and nothing of what is in it. Returns false if the bot can't post there. */
 export async function announceFeedback(part: RoundPart, context: InterviewContext): Promise<boolean> {
-  const people = [{ learner: part.learner }, { learner: context.learner.id }];
-  const [candidate, author] = await loadDisplayNames(people, part.channelRef, context);
+  const people = [part.learner, context.learner.id];
+  const [candidate, author] = await loadLearnerNames(people, part.channelRef, context);
   if (!candidate || !author) return false;
   const blocks = [
     ...(await buildMentionBlocks([candidate], part.channelRef, context)),
-    text(`**${escapeDisplayName(author.name)}** left feedback. It is in the candidate’s private debrief.`),
+    text(`${formatBoldName(author)} left feedback. It is in the candidate’s private debrief.`),
   ];
-  const dedupeKey = `feedback-${hash('sha256', context.eventKey).slice(0, 12)}`;
+  const dedupeKey = `feedback-${hashRequest(context)}`;
   return postInInterviewThread(part, { blocks, dedupeKey }, context);
 }

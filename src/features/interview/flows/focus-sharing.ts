@@ -24,7 +24,7 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { DebriefRef, FocusReminder } from '../api.ts';
 import { findModel } from '../language-model/behavioral.ts';
-import { listFocusNotes } from '../language-model/focus.ts';
+import { listFocusNotes } from '../language-model/brief.ts';
 import {
   addFocusReaders,
   FOCUS_RESULT_LABELS,
@@ -48,7 +48,7 @@ import {
 } from '../store/rounds.ts';
 import { loadLatestAdvice } from '../views/advice.ts';
 import { createFocusButton, escapeWords, formatAdvice, formatFocus } from '../views/focus.ts';
-import { loadDisplayNames } from '../views/names.ts';
+import { loadLearnerNames } from '../views/names.ts';
 import { cacheFocusForm } from './focus.ts';
 
 /** The reminder has to be read in a moment. The focus form shows more of the advice. */
@@ -79,8 +79,8 @@ async function nameReaders(
   { channelRef }: RoundPart,
   context: InterviewContext,
 ): Promise<string> {
-  const people = listHumanReaders(readers).map((learner) => ({ learner }));
-  const names = (await loadDisplayNames(people, channelRef, context)).map(({ name }) => escapeWords(name));
+  const people = await loadLearnerNames(listHumanReaders(readers), channelRef, context);
+  const names = people.map(({ name }) => escapeWords(name));
   return joinWithAnd([...names, ...(readers.includes('model') ? ['the language model'] : [])]);
 }
 

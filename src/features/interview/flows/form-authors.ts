@@ -9,8 +9,7 @@ import type { ChatUser } from '../../../chat/index.ts';
 import { type PlatformIdentity, toPlatformIdentity } from '../../../infra/db/index.ts';
 import { FEEDBACK_PERIOD_MS } from '../rules/participants.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { RoundPart } from '../store/rounds.ts';
-import { getPartRef, isDesign } from '../store/rounds.ts';
+import { getPartRef, isDesign, listInterviewers, type RoundPart } from '../store/rounds.ts';
 
 /** A control names either an interview or a behavioral round. */
 export interface RoundIdArgs {
@@ -45,18 +44,16 @@ export async function rememberFormAuthors(part: RoundPart, context: InterviewCon
   const role = part.learner === learner.id ? 'candidate' : 'interviewer';
   if (cache.has(getKey(args)) && !isKnownNotToBe(role, args, user, context)) return;
 
-  const listAccounts = async (people: readonly { readonly learner: number }[]) => {
+  const listAccounts = async (learners: readonly number[]) => {
     const identities: PlatformIdentity[] = [];
-    for (const one of people) identities.push(...(await store.learners.listIdentities(one.learner)));
+    for (const id of learners) identities.push(...(await store.learners.listIdentities(id)));
     return identities.map((identity) => pick(identity, ['platform', 'userIdScope', 'userId']));
   };
   const interviewers = isDesign(part)
-    ? (await store.interviews.listParticipants(part.id, { includesFormer: true })).filter(
-        (one) => one.role === 'interviewer',
-      )
-    : compact([part.partner, part.formerPartner]);
+    ? await listInterviewers(part, context, { includesFormer: true })
+    : compact([part.partner, part.formerPartner]).map((one) => one.learner);
   cache.set(getKey(args), {
-    candidate: await listAccounts([part]),
+    candidate: await listAccounts([part.learner]),
     interviewer: await listAccounts(interviewers),
   });
 }

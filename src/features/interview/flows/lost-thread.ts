@@ -6,6 +6,7 @@ import type { RemovedChannelPredicate } from '../../../bot/command.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
+import { assignThread } from '../card/thread.ts';
 import { nameRound, updateAmazonPart } from '../rules/behavioral.ts';
 import { formatCurrentPrompt } from '../rules/behavioral-machine.ts';
 import { resumeStories } from '../rules/behavioral-timer.ts';
@@ -22,6 +23,7 @@ import {
   listActiveParts,
   loadPart,
   type RoundPart,
+  setPartChannel,
 } from '../store/rounds.ts';
 import { buildRoundButtons, listPartnerControls } from '../views/behavioral.ts';
 import { buildInterviewControls } from '../views/design.ts';
@@ -142,11 +144,9 @@ async function moveToDirect(
   channelRef: ChannelRef,
   services: InterviewServices,
 ): Promise<void> {
-  const { store, now } = services;
   if (!(await canMoveToDirect(part, services))) return;
-  const binding = { command: 'mock', subject: getSubject(part), learner: part.learner, at: now() };
-  await store.threads.assign(channelRef, binding);
-  await (isDesign(part) ? store.interviews : store.behavioralRounds).setChannel(part.id, channelRef);
+  await assignThread(part, channelRef, services);
+  await setPartChannel(part, channelRef, services);
 }
 
 const REMOVAL_TEXT = 'The interview has ended. I was removed from the channel where it was taking place.';
@@ -163,7 +163,7 @@ export async function endRoundsInRemovedChannels(
     if (isDesign(part))
       await applyUpdateAndConclude(services, part.id, 'removed', ({ state }) =>
         isInterviewOver(state)
-          ? { state, lines: [] }
+          ? { state }
           : {
               state: endInterview(state, 'removed', at).interview,
               lines: [{ speaker: 'interviewer', text: REMOVAL_TEXT, at }],

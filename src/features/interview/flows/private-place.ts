@@ -3,8 +3,8 @@
 import { UserError } from '../../../bot/command.ts';
 import { type ChannelRef, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { syncRoundCard } from '../card/sync.ts';
-import { postInInterviewThread } from '../card/thread.ts';
-import { formatThreadSubject, isRoundOver, nameRound } from '../rules/behavioral.ts';
+import { assignThread, ownsThread, postInInterviewThread } from '../card/thread.ts';
+import { isRoundOver, nameRound } from '../rules/behavioral.ts';
 import { describeEnd, formatCurrentPrompt } from '../rules/behavioral-machine.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
@@ -56,7 +56,7 @@ export async function postPrivateOpening(
 /** @throws UserError if the round is over or no direct message can be used. The round then stays where it is. */
 export async function moveRoundToPrivate(before: BehavioralRound, context: InterviewContext): Promise<Reply> {
   const { store, chatEvent, now } = context;
-  const { id, learner, state } = before;
+  const { id, state } = before;
   const isRetry = Boolean(chatEvent.crashedAttemptCount);
   if (isRoundOver(state, now())) throw new UserError(describeEnd(state));
   if (before.channelRef.isDirect && !isRetry) return privateReply(text(MOVED_TEXT));
@@ -73,11 +73,9 @@ export async function moveRoundToPrivate(before: BehavioralRound, context: Inter
       { blocks: [text(LEFT_TEXT)], dedupeKey: `private-${id}-left` },
       context,
     );
-  const subject = formatThreadSubject(id);
   const { round } = await store.transaction(async () => {
-    if ((await store.threads.getOwner(before.channelRef))?.subject === subject)
-      await store.threads.release(before.channelRef);
-    await store.threads.assign(channelRef, { command: 'mock', subject, learner, at: now() });
+    if (await ownsThread(before, context)) await store.threads.release(before.channelRef);
+    await assignThread(before, channelRef, context);
     await store.behavioralRounds.setChannel(id, channelRef);
     return saveMove(id, { type: 'solo' }, context);
   });

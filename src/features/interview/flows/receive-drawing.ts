@@ -100,7 +100,7 @@ async function addToWhiteboard(
     // This locks the interview, which may have ended while the file was being read.
     await store.interviews.applyUpdate(id, 'drawing', ({ state }) => {
       assertCanMove(state, 'message');
-      return { state: { ...state, clock: recordActivity(state.clock, now()) }, lines: [] };
+      return { state: { ...state, clock: recordActivity(state.clock, now()) } };
     });
     const previous = getDrawing((await store.interviews.getDrawingRecord(id)).imported);
     const { drawing, imported } = await importIntoDraft(

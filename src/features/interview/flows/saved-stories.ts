@@ -1,6 +1,5 @@
 /** Reads and changes a member's saved stories, for both chat and the browser. */
 
-import { hash } from 'node:crypto';
 import { formatThousands, normalizeText } from '@quorum/util';
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
@@ -8,9 +7,10 @@ import { cacheLearnerFormText, clearFormDrafts, getFormDraft } from '../../../bo
 import type { ChatUser } from '../../../chat/index.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import type { SavedStory, StoryContent, StoryInventory, TellingRef } from '../api.ts';
+import { hashRequest, ownsThread } from '../card/thread.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import { getRoundKey, getSubject } from '../store/rounds.ts';
+import { getRoundKey } from '../store/rounds.ts';
 import type { StoryRecord } from '../store/saved-stories.ts';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../views/saved-stories.ts';
 import {
@@ -64,16 +64,13 @@ function parseContent(input: StoryContent): StoryContent {
   return { title, text, principles };
 }
 
-/** A revision is named after its request, which lets a retry recognize its own work. */
-const nameRevision = ({ eventKey }: InterviewContext): string => hash('sha256', eventKey).slice(0, 12);
-
 async function addStory(
   content: StoryContent,
   origin: string,
   context: InterviewContext,
 ): Promise<StoryRecord> {
   const { store, learner, now } = context;
-  const row = { ...content, origin, learner: learner.id, revision: nameRevision(context), at: now() };
+  const row = { ...content, origin, learner: learner.id, revision: hashRequest(context), at: now() };
   const story = await store.savedStories.create(row, MAX_STORIES);
   if (!story) throw new UserError(`You can keep up to ${MAX_STORIES} stories. Delete one to make room.`);
   return story;
@@ -82,7 +79,7 @@ async function addStory(
 /** @throws UserError if the content is incomplete or too long, or if there is no room. */
 export async function writeStory(input: StoryContent, context: InterviewContext): Promise<StoryRecord> {
   assertSenderCan('use-saved-stories', context);
-  return addStory(parseContent(input), `request ${nameRevision(context)}`, context);
+  return addStory(parseContent(input), `request ${hashRequest(context)}`, context);
 }
 
 /** Finds the story that was saved from a telling, or that the telling practiced. */
@@ -98,7 +95,8 @@ export async function saveTelling(ref: TellingRef, context: InterviewContext): P
 
 /** @throws UserError if the content is incomplete or too long, or if the story has changed since `edited.revision`. */
 export async function editStory(edited: SavedStory, context: InterviewContext): Promise<StoryRecord> {
-  const revision = nameRevision(context);
+  // A revision is named after its request, which lets a retry recognize its own work.
+  const revision = hashRequest(context);
   await context.store.savedStories.update(edited.id, edited.revision, { ...parseContent(edited), revision });
   const story = await loadOwnStory(edited.id, context);
   await cacheStoryForForm(story, context);
@@ -128,8 +126,7 @@ export async function deleteStory(id: number, context: InterviewContext): Promis
     for (const round of rounds) {
       await store.behavioralRounds.delete(round.id);
       await store.attendance.deleteByRound(getRoundKey(round));
-      if ((await store.threads.getOwner(round.channelRef))?.subject === getSubject(round))
-        await store.threads.release(round.channelRef);
+      if (await ownsThread(round, context)) await store.threads.release(round.channelRef);
     }
     await store.savedStories.delete(id);
   });

@@ -3,10 +3,10 @@
 import { getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
-import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
-import { type ChannelRef, type Reply, reply, text } from '../../../chat/index.ts';
+import type { ListeningLimit } from '../../../chat/adapter.ts';
+import { type Reply, reply, text } from '../../../chat/index.ts';
 import type { Principle } from '../../../content/behavioral-questions.ts';
-import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
+import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { SavedStory } from '../api.ts';
 import { createCardThread, syncRoundCard } from '../card/sync.ts';
@@ -17,13 +17,14 @@ import {
   findListeningLimit,
   isSameConversation,
 } from '../card/thread.ts';
-import { getTargetLevel } from '../rules/agenda.ts';
-import { createRound, formatThreadSubject, isRoundOver, nameRound } from '../rules/behavioral.ts';
+import { chooseLevel } from '../rules/agenda.ts';
+import { createRound, isRoundOver, nameRound } from '../rules/behavioral.ts';
 import { searchPrinciples, toPrincipleSlug } from '../rules/behavioral-questions.ts';
 import type { RoundSetup } from '../rules/lobby.ts';
 import type { InterviewContext } from '../services.ts';
 import { buildOpeningBlocks, buildPromptBlocks } from '../views/behavioral.ts';
 import { listPastRounds } from '../views/behavioral-history.ts';
+import { formatRequesterName } from '../views/names.ts';
 import { recordPresence } from './attendance.ts';
 import { closeStories } from './conclude.ts';
 import { offerRunningInterview } from './start-design.ts';
@@ -57,7 +58,7 @@ export async function saveNewRound(options: BehavioralStartOptions, context: Int
   const listeningLimit = await findListeningLimit(context);
   const now = context.now();
   const past = await listPastRounds(context);
-  const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? getTargetLevel(learner);
+  const level = chooseLevel(options.level, learner);
   const pastRounds = past.map(({ state }) => state);
   const modelNotice = partner === undefined ? context.interviewerModel?.notice : undefined;
   const daysUntilInterview = learner.interviewDate
@@ -81,7 +82,7 @@ export async function saveNewRound(options: BehavioralStartOptions, context: Int
       },
       eventKey,
     );
-    await claimThread(created, context, formatThreadSubject(created.id));
+    await claimThread(created, context);
     if (partner !== undefined) await store.behavioralRounds.addPartner(created.id, partner, now);
     await recordPresence((await store.behavioralRounds.get(created.id)) ?? created, context);
     for (const { id } of await store.behavioralRounds.listActive(learner.id))
@@ -103,30 +104,19 @@ export async function startBehavioralRound(
   context: InterviewContext,
 ): Promise<Reply> {
   const { round, notice } = await saveNewRound(options, context);
-  const { state } = round;
-  const { cardPosts, listeningLimit } = state;
-  const thread = {
-    title: nameRound(state).title,
-    subject: formatThreadSubject(round.id),
-    saveChannel: (opened: ChannelRef) => context.store.behavioralRounds.setChannel(round.id, opened),
-  };
+  const { cardPosts, listeningLimit } = round.state;
+  const { title, withArticle } = nameRound(round.state);
+  const buildOpening = (limit: ListeningLimit | undefined) => [
+    ...buildOpeningBlocks(round, limit),
+    ...buildPromptBlocks(round, context),
+  ];
   return {
-    ...reply(text(`**${formatRequesterName(context)}** started ${nameRound(state).withArticle}.`), ...notice),
+    ...reply(text(`${formatRequesterName(context)} started ${withArticle}.`), ...notice),
     thread: cardPosts
-      ? await createCardThread(round, thread, context)
-      : createInterviewThread(context, {
-          ...thread,
-          listeningLimit,
-          buildOpening: (limit) => [
-            ...buildOpeningBlocks(round, limit),
-            ...buildPromptBlocks(round, context),
-          ],
-        }),
+      ? await createCardThread(round, title, context)
+      : createInterviewThread(round, { title, listeningLimit, buildOpening }, context),
   };
 }
-
-const formatRequesterName = ({ learner }: InterviewContext): string =>
-  escapeDisplayName(disambiguateName(learner));
 
 /** @throws UserError unless the query matches exactly one principle. */
 export function requirePrinciple(query: string): Principle {

@@ -4,9 +4,7 @@ import { MINUTE_MS } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
-import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
-  type ChannelRef,
   footnote,
   heading,
   type MessageBlock,
@@ -20,7 +18,6 @@ import type { Problem } from '../../../content/problems/index.ts';
 import {
   findInterviewProblem,
   getProblemCatalog,
-  INTERVIEW_LEVELS,
   loadRubric,
   PAST_PROJECT_ID,
   type ProblemChoice,
@@ -36,7 +33,7 @@ import {
 } from '../card/thread.ts';
 import {
   chooseDeepDives,
-  getTargetLevel,
+  chooseLevel,
   getTopic,
   type InterviewMinutes,
   LEVEL_NAMES,
@@ -57,13 +54,14 @@ import { formatHowToAnswer } from '../views/controls.ts';
 import { buildInterviewControls, formatInterviewTimeLeft } from '../views/design.ts';
 import { buildDrawingAdvice, type DrawingPlace } from '../views/drawing.ts';
 import { buildGeneralNotices } from '../views/general-problems.ts';
+import { formatRequesterName } from '../views/names.ts';
 import { recordPresence } from './attendance.ts';
 import { drawProblem } from './choose-problem.ts';
 import { warmUpMatching } from './read-message.ts';
 import { offerTeamControls } from './team-status.ts';
 
 /** This bounds the query for what a learner has seen. It is more than an interview a day for a year. */
-export const MAX_REMEMBERED_INTERVIEWS = 500;
+const MAX_REMEMBERED_INTERVIEWS = 500;
 
 export interface StartInterviewOptions {
   readonly problem?: string;
@@ -80,8 +78,8 @@ export async function startInterview(
   request: StartInterviewOptions,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { store, learner } = context;
-  const level = INTERVIEW_LEVELS.find((one) => one === request.level) ?? getTargetLevel(learner);
+  const { learner } = context;
+  const level = chooseLevel(request.level, learner);
   const chosenProblem = requireChosenProblem(
     request.problem
       ? { problem: request.problem, question: request.question }
@@ -94,24 +92,14 @@ export async function startInterview(
   // A repeated request gets the interview of its first attempt, which may have drawn another problem.
   const problem = requireInterviewProblem(record);
   warmUpMatching(problem, context);
-  const thread = {
-    title: problem.title,
-    subject: String(record.id),
-    saveChannel: (opened: ChannelRef) => store.interviews.setChannel(record.id, opened),
-  };
-  const buildOpening = (openingLimit: ListeningLimit | undefined) => [
-    ...buildOpeningBlocks(record, problem, openingLimit, context),
-    ...buildBrowserBlocks(`interviews/${record.id}`, context),
-  ];
+  const { title } = problem;
+  const buildOpening = (limit: ListeningLimit | undefined) =>
+    buildOpeningBlocks(record, problem, limit, context);
   return {
-    ...reply(
-      text(
-        `**${escapeDisplayName(disambiguateName(learner))}** started a mock interview: *${problem.title}*.`,
-      ),
-    ),
+    ...reply(text(`${formatRequesterName(context)} started a mock interview: *${title}*.`)),
     thread: isTeamInterview(record.state)
-      ? await createCardThread(record, thread, context)
-      : createInterviewThread(context, { ...thread, listeningLimit, buildOpening }),
+      ? await createCardThread(record, title, context)
+      : createInterviewThread(record, { title, listeningLimit, buildOpening }, context),
   };
 }
 
@@ -160,15 +148,28 @@ export async function createInterview(
   });
 }
 
+/** Returns the deep dives of a candidate's next interview on a problem. */
+export async function loadDeepDives(
+  problem: Problem,
+  candidate: number,
+  { store }: InterviewContext,
+): Promise<string[]> {
+  const earlier = await store.interviews.listByLearner(candidate, MAX_REMEMBERED_INTERVIEWS);
+  return chooseDeepDives(
+    problem,
+    earlier.map(({ state }) => state),
+  );
+}
+
 /** Creates an interview's first state. */
 async function planInterview(
   problem: Problem,
   options: InterviewPlan,
   context: InterviewContext,
 ): Promise<InterviewState> {
-  const { store, learner, now, interviewerModel } = context;
+  const { learner, now, interviewerModel } = context;
   await loadRubric(problem);
-  const earlier = await store.interviews.listByLearner(learner.id, MAX_REMEMBERED_INTERVIEWS);
+  const deepDives = await loadDeepDives(problem, learner.id, context);
   const { level, interviewers = [], minutes, stories, focus } = options;
   function chooseInterviewer(): Interviewer {
     // People who conduct an interview have not agreed to have it sent to a model.
@@ -192,10 +193,7 @@ async function planInterview(
         }
       : { kind: 'quorum' };
   }
-  const deepDives = chooseDeepDives(
-    problem,
-    earlier.map(({ state }) => state),
-  );
+
   return createInterviewState(
     {
       problem: problem.id,
@@ -218,8 +216,9 @@ export function buildOpeningBlocks(
   record: InterviewRecord,
   problem: Problem,
   limit: ListeningLimit | undefined,
-  { interviewerModel, guestSessions, now }: InterviewContext,
+  context: InterviewContext,
 ): MessageBlock[] {
+  const { interviewerModel, guestSessions, now } = context;
   const directions = problem.general
     ? ' After each answer, tick the points that you made.'
     : ' To get a fact, write a question now. Later, you can press More to ask for one, or for a hint. Press Done when you have no more questions. You’ll get to compare each answer with a strong one.';
@@ -244,6 +243,7 @@ export function buildOpeningBlocks(
     ...(interviewerModel && record.state.interviewer.kind === 'model' ? [text(interviewerModel.notice)] : []),
     markChatOnly(footnote(formatInterviewTimeLeft(record.state, now()))),
     buildInterviewControls(record, problem),
+    ...buildBrowserBlocks(`interviews/${record.id}`, context),
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import { uniqBy } from 'es-toolkit';
 import { splitActionId } from '../../../bot/action-id.ts';
-import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts';
 import {
   buttons,
@@ -14,12 +14,12 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { buildVerdictBlocks, ORIGIN_LABELS } from '../../design/index.ts';
-import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
+import { mockInterviewActions } from '../actions.ts';
 import { describePeople, listJoinButtons, listTeamControls, loadTeamInterview } from '../card/design-card.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { findOwnParticipant, requireInterviewProblem } from '../store/rounds.ts';
 import {
   buildAgendaSelect,
   buildInterviewRatingPrompt,
@@ -94,11 +94,7 @@ export async function offerTeamControls(
     : [text(describePeople(team)), footnote(formatInterviewTimeLeft(state, context.now())), ...agenda, row];
 }
 
-export async function showLatestVerdict(
-  { args }: ActionInteraction<InterviewIdArgs>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const record = await loadInterview(args.interviewId, context);
+export async function showLatestVerdict(record: InterviewRecord, context: InterviewContext): Promise<Reply> {
   if (isVerdictHeld(record.state))
     throw new UserError('The verdict comes after the question about the design.');
   const submission = await findLatestSubmission(record, context);

@@ -14,7 +14,7 @@ import { EXPECTED_SCOPE, findQuestion, MODEL_FOLLOW_UPS } from '../rules/behavio
 import { createFeedback, FEEDBACK_INSTRUCTIONS, notesSchema } from '../rules/story-feedback.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import { addFocus } from './focus.ts';
+import { addFocus } from './brief.ts';
 
 export const FOLLOW_UP_INSTRUCTIONS = `Ask one question per turn, in plain text and at most 60 words, about something that the candidate said. Follow their story, not a checklist.
 Press where the evidence is weakest: what they did themselves when they say "we", why they chose it over the alternatives, how a number was measured, who disagreed, a contradiction, or a mistake that they passed over. If an answer is vague, ask once more, narrowly, and then let it go. Never ask for what they have already told you. If they ask you something, answer briefly first.

@@ -31,11 +31,14 @@ import { addTestOffer, TEST_REQUEST } from '../rules/test-offer.ts';
 import type { InterviewContext } from '../services.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
 import { createTranslationMove, loadTranslationSource } from '../whiteboard/translation.ts';
-import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
-import { addFocus } from './focus.ts';
-import { INTERVIEWER_ACTIONS, writeDebrief } from './tools.ts';
-import { nextQuestion } from './topics.ts';
-import type { InterviewerAction, WorkingCopy } from './working-copy.ts';
+import { addFocus, describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
+import {
+  INTERVIEWER_ACTIONS,
+  type InterviewerAction,
+  nextQuestion,
+  type WorkingCopy,
+  writeDebrief,
+} from './tools.ts';
 
 const MESSAGE_FORMAT =
   'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` and `drawing` are the candidate’s work. Your reply goes to the candidate as it is, so write plain text. Quorum itself shows readbacks and verdicts, and some of the earlier interviewer turns are its own.';

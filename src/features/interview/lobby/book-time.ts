@@ -1,6 +1,6 @@
 /** Proposing and accepting a time. Only the instant is stored, and each person reads it in their own time zone. */
 
-import { type ActionInteraction, getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
+import { getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
 import {
   buildTimezonePrompt,
   formatTimezoneCity,
@@ -16,7 +16,7 @@ import {
   toLocalTimeMs,
 } from '../../../lib/time/index.ts';
 import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
-import { lobbyActions } from '../actions.ts';
+import { lobbyActions, type MockPress } from '../actions.ts';
 import type { Lobby } from '../rules/lobby.ts';
 import { canBookIn } from '../rules/lobby.ts';
 import { canAcceptTime, findPartner, getSide } from '../rules/lobby-pairs.ts';
@@ -24,7 +24,7 @@ import { announce, bookTime, needsProblem } from '../rules/lobby-rules.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { changeLobby, loadLobby, lockOpenLobby } from './change.ts';
 
-type Proposal = ActionInteraction<{ readonly lobbyId: number; readonly timezone: string }>;
+type Proposal = MockPress<'lobby-propose'>;
 
 /** The range starts today, and is as long as a select menu can be on every platform. */
 const SELECTABLE_DAYS = 25;

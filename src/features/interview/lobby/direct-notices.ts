@@ -5,7 +5,6 @@ import { compact } from 'es-toolkit/array';
 import { listUserIds } from '../../../bot/access.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   type ChatUser,
@@ -26,6 +25,7 @@ import type { InterviewServices } from '../services.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { createCalendarFile } from '../views/calendar.ts';
 import { createLobbyButton, loadPeople } from '../views/lobby-card.ts';
+import { formatBoldName } from '../views/names.ts';
 import { createSheetButton } from '../views/prep-sheet.ts';
 import { openLobbyThread } from './post-card.ts';
 
@@ -108,9 +108,7 @@ async function buildNotice(
 ): Promise<MessageBlock[]> {
   const { id: lobbyId, startsAt, channelRef, stage } = lobby;
   const people = await loadPeople(lobby, services);
-  const others = people
-    .filter((one) => one.learner !== learner)
-    .map(({ name }) => `**${escapeDisplayName(name)}**`);
+  const others = people.filter((one) => one.learner !== learner).map(formatBoldName);
   const isSeated = others.length < people.length;
   const isAttending = isSeated && isOpenStage(lobby);
   const subject = compact([

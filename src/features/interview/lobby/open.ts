@@ -32,8 +32,8 @@ import { isLobbyOpen, LOBBY_RETENTION_MS, listPeople, needsProblem } from '../ru
 import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext } from '../services.ts';
 import { getRoundKey, listInterviewers, loadFinishedInterview } from '../store/rounds.ts';
-import { buildLobbyCard, countSeats, formatBoldName, loadPeople } from '../views/lobby-card.ts';
-import { buildMentionBlocks } from '../views/names.ts';
+import { buildLobbyCard, countSeats, loadPeople } from '../views/lobby-card.ts';
+import { buildMentionBlocks, formatBoldName } from '../views/names.ts';
 import { finishTurnIfOver } from './advance.ts';
 import { isInterviewedOn, joinLobby, loadLobby, lockLobby, publishLobbyChanges } from './change.ts';
 import { parseStartOptions, resolveNamedPeople, type StartOptions } from './options.ts';

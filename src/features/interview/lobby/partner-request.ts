@@ -1,6 +1,6 @@
 /** Asks recent players to take the free seat of a card that Interview each other has opened. */
 
-import { DAY_MS, formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, WEEK_MS } from '@quorum/util';
 import { compact, sortBy } from 'es-toolkit';
 import { canBeNotified } from '../../../bot/access.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
@@ -13,12 +13,11 @@ import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewServices } from '../services.ts';
 import { createPartnerRequest, LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { highlightFirst } from '../views/controls.ts';
-import { createLobbyButton, formatBoldName, loadPeople } from '../views/lobby-card.ts';
-import { buildMentionBlocks } from '../views/names.ts';
+import { createLobbyButton, loadPeople } from '../views/lobby-card.ts';
+import { buildMentionBlocks, formatBoldName } from '../views/names.ts';
 import { findAccount } from './direct-notices.ts';
 import { openLobbyThread } from './post-card.ts';
 
-const WEEK_MS = 7 * DAY_MS;
 const MAX_ASKED_MEMBERS = 5;
 /** This bounds the calls to the platform for a card in a channel that few of the players are in. */
 const MAX_MEMBER_LOOKUPS = 20;

@@ -12,11 +12,10 @@ import { highlightFirst } from '../views/controls.ts';
 import {
   createAcceptButton,
   createLobbyButton,
-  formatBoldName,
   type LobbyButtonName,
   loadPeople,
 } from '../views/lobby-card.ts';
-import { buildMentionBlocks } from '../views/names.ts';
+import { buildMentionBlocks, formatBoldName } from '../views/names.ts';
 import { createSheetButton } from '../views/prep-sheet.ts';
 import { openLobbyThread } from './post-card.ts';
 

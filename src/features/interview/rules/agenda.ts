@@ -5,9 +5,10 @@
  */
 
 import { MINUTE_MS, requireDefined } from '@quorum/util';
-import { sortBy, sumBy, union } from 'es-toolkit';
+import { compact, sortBy, sumBy, union } from 'es-toolkit';
 import {
   findTopic,
+  INTERVIEW_LEVELS,
   type InterviewLevel,
   type Problem,
   type RubricPoint,
@@ -147,13 +148,11 @@ export const listHints = ({ points, hint }: Topic): string[] =>
 
 /** A point above the interview's `level` says so, because it can be made but not missed. */
 export const formatPoint = (point: RubricPoint, level: InterviewLevel): string =>
-  [
+  compact([
     point.level > level && `(${LEVEL_NAMES[point.level]} level)`,
     point.text,
     point.alternatives.length > 0 && `Also valid: ${point.alternatives.join(' ')}`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  ]).join(' ');
 
 export const listMisconceptions = ({ rubric }: Problem): string[] =>
   rubric.points.flatMap(({ weight, text }) => (weight === 'misconception' ? text : []));
@@ -175,3 +174,7 @@ export const getTargetLevel = (learner: Pick<Learner, 'preferences'>): Interview
   practicePreferences.of(learner).goal?.level ??
   interviewPreferences.of(learner).interviewLevel ??
   DEFAULT_LEVEL;
+
+/** Returns the level that was asked for if it is a valid one, or else the learner's own. */
+export const chooseLevel = (requested: number | undefined, learner: Learner): InterviewLevel =>
+  INTERVIEW_LEVELS.find((one) => one === requested) ?? getTargetLevel(learner);

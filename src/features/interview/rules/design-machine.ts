@@ -6,6 +6,7 @@
 import { InvalidInputError } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
 import { findInterviewProblem, findTopic } from '../../../content/problems/index.ts';
+import type { PushbackDismissal } from '../api.ts';
 import type { MessageReading } from '../jobs.ts';
 import { getTopic } from './agenda.ts';
 import { extendClock, REFUND_TEXT, recordActivity, refundDowntime, setClockStatus } from './clock.ts';
@@ -18,7 +19,6 @@ import {
   isInterviewOver,
   isLedByQuorum,
   isTeamInterview,
-  type PushbackDismissal,
   type Readback,
   setAwaiting,
 } from './design.ts';

@@ -83,9 +83,6 @@ export interface Step {
   readonly kind: 'question' | 'pushback' | 'self-assessment' | 'topic-choice';
 }
 
-/** Why a pushback needs no answer. */
-export type { PushbackDismissal };
-
 export interface Discussion {
   /** What the candidate wrote on the topic, up to a limit. The transcript has all of it. */
   readonly answer: string;

@@ -5,13 +5,13 @@
 
 import { InvalidInputError } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
+import type { PushbackDismissal } from '../api.ts';
 import { getTopic, listHints } from './agenda.ts';
 import {
   getDiscussion,
   getPosition,
   type InterviewState,
   isLedByQuorum,
-  type PushbackDismissal,
   updateDiscussion,
 } from './design.ts';
 import {

@@ -96,8 +96,8 @@ interface DrawingRecord {
 /** The result of a move. It must depend only on the stored state, so that the transaction can be retried. */
 interface InterviewUpdate {
   readonly state: InterviewState;
-  /** The lines to append to the transcript. */
-  readonly lines: readonly TranscriptLine[];
+  /** The lines to append to the transcript, if any. */
+  readonly lines?: readonly TranscriptLine[];
 }
 
 /** An interviewer who leaves keeps their row, for their feedback. */
@@ -383,7 +383,7 @@ export function createInterviewRepository(database: Database) {
         if (!row) return undefined;
         const interview = toInterview(row);
         if (existingLines.length > 0) return { record: interview, lines: existingLines.map(omitNulls) };
-        const { state, lines } = decide(interview);
+        const { state, lines = [] } = decide(interview);
         const isOver = isInterviewOver(state);
         await update(tx, id, { state, isOver });
         // Every ending passes through here, including those that no request causes.

@@ -2,7 +2,8 @@
 
 import { isRequestFromChannel } from '../../../bot/access.ts';
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
-import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
+import type { ChannelRef } from '../../../chat/index.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
 import type { DebriefRef, FocusSource } from '../api.ts';
 import { formatThreadSubject, isRoundOver, parseThreadSubject } from '../rules/behavioral.ts';
@@ -76,10 +77,17 @@ export async function updatePart(
     return (await store.behavioralRounds.update(part.id, ({ state }) => ({ state: change(state) })))?.round;
   const saved = await store.interviews.applyUpdate(part.id, reason, ({ state }) => ({
     state: change(state),
-    lines: [],
   }));
   return saved?.record;
 }
+
+/** Stores where a part takes place. */
+export const setPartChannel = (
+  part: RoundPart,
+  channelRef: ChannelRef,
+  { store }: InterviewServices,
+): Promise<void> =>
+  (isDesign(part) ? store.interviews : store.behavioralRounds).setChannel(part.id, channelRef);
 
 /** Lists the parts that nothing has ended yet, including stories that have just expired. */
 export const listActiveParts = async ({ store }: InterviewViewServices): Promise<RoundPart[]> => [
@@ -179,22 +187,13 @@ export const findOwnParticipant = async (
     (participant) => participant.learner === learner.id,
   );
 
-export type RoundInteraction = Pick<
-  ActionInteraction<{ readonly roundId?: number | undefined }>,
-  'args' | 'selectedValues'
->;
 /** An `onlooker` is in the round's channel but has not joined it. */
 export type BehavioralRoundRole = 'candidate' | 'partner' | 'onlooker';
 
 export const createRoundNotFoundError = () =>
   new UserError('That round no longer exists. Use `/mock start round=behavioral` to start a new one.');
 
-/** Loads the round that a button names, or else the one that was chosen in a select. */
-export async function loadRound(
-  { args, selectedValues }: RoundInteraction,
-  context: InterviewViewContext,
-): Promise<BehavioralRound> {
-  const id = args.roundId ?? Number(selectedValues[0]);
+export async function loadRound(id: number, context: InterviewViewContext): Promise<BehavioralRound> {
   const round = Number.isSafeInteger(id) ? await context.store.behavioralRounds.get(id) : undefined;
   if (!round) throw createRoundNotFoundError();
   // A practice round can hold its saved story word for word.
@@ -208,7 +207,7 @@ export async function loadLatestPart(
   context: InterviewViewContext,
 ): Promise<RoundPart> {
   if (interviewId !== undefined) return loadInterview(interviewId, context);
-  const stories = await loadRound({ args: { roundId }, selectedValues: [] }, context);
+  const stories = await loadRound(roundId, context);
   return (await loadWholeRound(stories, context)).last;
 }
 

@@ -9,7 +9,7 @@ import { FOCUS_RESULT_LABELS, type FocusResult } from '../rules/focus.ts';
 import type { InterviewViewServices, InterviewViewStore } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { isDesign, isPartOver, type RoundPart } from '../store/rounds.ts';
-import { getInterviewTitle, loadDisplayNames } from './names.ts';
+import { getInterviewTitle, loadLearnerNames } from './names.ts';
 
 export interface AdviceViewServices extends Pick<InterviewViewServices, 'now'> {
   readonly store: Pick<InterviewViewStore, 'interviews' | 'behavioralRounds'>;
@@ -69,8 +69,8 @@ function findModelStoryConclusion({ state }: BehavioralRound): Conclusion | unde
 export async function loadConclusions(part: RoundPart, services: AdviceViewServices) {
   const conclusions = await listConclusions(part, services);
   if (conclusions.length === 0) return [];
-  const authors = conclusions.flatMap(({ learner }) => (learner === undefined ? [] : { learner }));
-  const people = await loadDisplayNames([{ learner: part.learner }, ...authors], part.channelRef, services);
+  const authors = conclusions.flatMap(({ learner }) => learner ?? []);
+  const people = await loadLearnerNames([part.learner, ...authors], part.channelRef, services);
   return conclusions.map((one) => ({
     ...one,
     author: people.find(({ learner }) => learner === one.learner)?.name ?? 'A language model',

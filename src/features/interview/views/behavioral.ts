@@ -2,7 +2,6 @@
 
 import { truncateAtWord } from '@quorum/util';
 import { compact, difference } from 'es-toolkit';
-import type { ActionArgs } from '../../../bot/action-id.ts';
 import { buildBrowserBlocks, createContinueButton } from '../../../bot/links.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import {
@@ -22,7 +21,7 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { Principle } from '../../../content/behavioral-questions.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { behavioralActions, storyActions } from '../actions.ts';
+import { behavioralActions, type MockPress, storyActions } from '../actions.ts';
 import {
   AMAZON_ROUND,
   type BehavioralRoundState,
@@ -45,6 +44,7 @@ import {
   listOpenFollowUps,
 } from '../rules/behavioral-questions.ts';
 import { describeStoryTime } from '../rules/behavioral-timer.ts';
+import { formatList } from '../rules/facts.ts';
 import type { InterviewViewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { type BehavioralRoundRole, getRoundRole } from '../store/rounds.ts';
@@ -56,8 +56,6 @@ export const MAX_STORY_ANSWER_LENGTH = 10_000;
 export const MAX_OPTION_LABEL_LENGTH = 75;
 const MAX_FEEDBACK_LENGTH = 2000;
 const NO_FOLLOW_UPS_TEXT = 'I have no more follow-ups to suggest for this story.';
-
-export const formatList = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 
 const formatPrincipleAdvice = ({ name, listenFor, pitfalls }: Principle): string =>
   `**A strong answer for ${name} includes:**\n${formatList(listenFor)}\n\n**Common pitfalls:**\n${formatList(pitfalls)}`;
@@ -334,7 +332,7 @@ export function buildPartnerGuide(
 }
 
 /** The form repeats the question, because it covers the chat. */
-export function buildAnswerForm(args: ActionArgs<(typeof behavioralActions)['star-answer']>): Form {
+export function buildAnswerForm({ args }: MockPress<'star-answer'>): Form {
   const question = findQuestion(args.questionId);
   const prompt = question && (findFollowUpPrompt(args.followUp, question, args.level) ?? question);
   return {

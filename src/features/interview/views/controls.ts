@@ -2,7 +2,7 @@
 
 import { compact } from 'es-toolkit';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
-import { type Button, buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { type Button, buttons, type FormField, type MessageBlock, text } from '../../../chat/index.ts';
 
 /** Lists the buttons that apply, with the first as the primary one. */
 export const highlightFirst = (...list: readonly (Button | false | undefined)[]): Button[] =>
@@ -35,3 +35,12 @@ export function formatHowToAnswer(limit: ListeningLimit | undefined): string {
     ? `**Mention me in each message**, or press *Answer*. ${limit.reason}`
     : `**Only the Answer button works here**, because I can’t read your messages. ${limit.reason}`;
 }
+
+export const createQuestionField = (maxLength: number, hint?: string): FormField => ({
+  kind: 'paragraph',
+  name: 'question',
+  label: 'Your question',
+  ...(hint && { hint }),
+  required: true,
+  maxLength,
+});

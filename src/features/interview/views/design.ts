@@ -1,6 +1,7 @@
-/** The status line and buttons of an interview. */
+/** The status line and buttons of an interview, and the reminder that repeats them. */
 
 import { capitalize, formatCountWithNoun, MINUTE_MS, stripMarkdown, truncateAtWord } from '@quorum/util';
+import { compact, takeRightWhile } from 'es-toolkit';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import {
   type Button,
@@ -14,6 +15,7 @@ import {
 import type { Problem, Topic } from '../../../content/problems/index.ts';
 import { APPLY_SIZES_LABEL, buildConfirmationButtons, type DesignSubmission } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
+import type { PushbackDismissal } from '../api.ts';
 import { getSectionId, getTopic, SECTIONS } from '../rules/agenda.ts';
 import { isLastTopic, listChecklist } from '../rules/checklist.ts';
 import { getTimeLeft } from '../rules/clock.ts';
@@ -23,13 +25,13 @@ import {
   type InterviewState,
   isLedByQuorum,
   isTeamInterview,
-  type PushbackDismissal,
 } from '../rules/design.ts';
 import type { InterviewControlAction } from '../rules/design-machine.ts';
-import { hasDesignTask, isBriefRevealed } from '../rules/design-transitions.ts';
+import { formatPrompt, hasDesignTask, isBriefRevealed } from '../rules/design-transitions.ts';
 import { canEnterFigures } from '../rules/estimates.ts';
 import { canRequestTest } from '../rules/test-offer.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
+import type { InterviewRecord, TranscriptLine } from '../store/interviews.ts';
+import { requireInterviewProblem } from '../store/rounds.ts';
 
 /** Builds what follows each turn of a solo interview: any choice that is open, the time left and the main controls. */
 export function buildInterviewStatusBlocks(
@@ -147,7 +149,6 @@ type ButtonName =
   | 'leave'
   | 'alone'
   | 'card'
-  | 'colleague'
   | 'whiteboard'
   | 'compare'
   | 'quiz'
@@ -334,4 +335,31 @@ export function buildAgendaSelect(
         label: `${MARKS[status]} ${truncateAtWord(stripMarkdown(title), MAX_TITLE_LENGTH)}`,
       })),
   };
+}
+
+/** A reminder keeps Done within reach, and about this many messages push the buttons off a phone's screen. */
+const MESSAGES_PER_REMINDER = 6;
+
+/** The first message since Quorum last spoke gets a reminder, and so does every sixth one after it. */
+export const isReminderDue = (transcript: readonly TranscriptLine[]): boolean =>
+  takeRightWhile(transcript, ({ speaker }) => speaker === 'candidate').length % MESSAGES_PER_REMINDER === 1;
+
+/** Acknowledges a message and repeats the controls. This is no part of the transcript. */
+export function buildReminder(record: InterviewRecord, now: number): MessageBlock[] {
+  const { state } = record;
+  const problem = requireInterviewProblem(record);
+  const controls = buildInterviewStatusBlocks(record, problem, now);
+  if (getPosition(state).endsWith('.topic-choice')) return [text(formatPrompt(state, problem)), ...controls];
+  if (!getPosition(state).endsWith('.self-assessment'))
+    return [
+      markChatOnly(footnote('I’m listening. Press Done when you’ve finished.')),
+      markChatOnly(footnote('For a hint, a fact or another topic, press More.')),
+      ...controls,
+    ];
+  const sentences = compact([
+    'I kept that with your answer. I can’t judge prose, but any approach that achieves a point counts.',
+    isBriefRevealed(state, problem) && 'To find out whether your design works, write it down for the judge.',
+    formatPrompt(state, problem),
+  ]);
+  return [text(sentences.join(' ')), ...controls];
 }

@@ -2,13 +2,12 @@
 
 import { compact } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
-import type { ActionInteraction } from '../../../bot/command.ts';
 import { getFormDraft } from '../../../bot/form-drafts.ts';
 import type { Button, ChatEvent, ChatUser, Form } from '../../../chat/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { breakLinks } from '../../design/index.ts';
 import { escapeMemberText } from '../../practice/index.ts';
-import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { type MockPress, mockInterviewActions } from '../actions.ts';
 import type { FocusSource, RoundAdvice } from '../api.ts';
 import {
   FOCUS_HINT,
@@ -109,7 +108,7 @@ export const createFocusButton = (learner: Learner, source: FocusSource = {}): B
 
 /** Returns undefined if no text was cached lately. The field is empty, so that a focus is never a copy of private advice. */
 export function buildFocusForm(
-  { args }: ActionInteraction<MockInterviewActionArgs<'focus'>>,
+  { args }: MockPress<'focus'>,
   _services: unknown,
   user: ChatUser,
   event: ChatEvent,

@@ -30,7 +30,7 @@ import {
 import { findNextTopicId, isTopicOpen, listChecklist } from '../rules/checklist.ts';
 import { listCues } from '../rules/cues.ts';
 import { getDiscussion, getPosition, type InterviewState, isInterviewOver } from '../rules/design.ts';
-import { formatList, listKeyFacts } from '../rules/facts.ts';
+import { formatFactSubject, formatList, listKeyFacts } from '../rules/facts.ts';
 import { DISMISSAL_TEXTS } from '../rules/scripted-interviewer.ts';
 import type { InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -134,7 +134,7 @@ export async function loadInterviewerGuide(
     facts: facts.map((fact) => ({
       ...fact,
       kind: 'fact',
-      title: capitalize(fact.id.replaceAll('-', ' ')),
+      title: formatFactSubject(fact.id),
       label: 'Tell them',
     })),
     next: {

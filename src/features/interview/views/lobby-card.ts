@@ -37,7 +37,7 @@ import type { InterviewViewServices } from '../services.ts';
 import { listInterviewers, loadRoundByKey } from '../store/rounds.ts';
 import { highlightFirst } from './controls.ts';
 import { buildGeneralNotices } from './general-problems.ts';
-import { getProblemTitle, loadDisplayNames } from './names.ts';
+import { formatBoldName, getProblemTitle, loadLearnerNames } from './names.ts';
 import { createSheetButton } from './prep-sheet.ts';
 
 export const countSeats = (round: RoundKind): number => (round === 'behavioral' ? 1 : MAX_INTERVIEWERS);
@@ -52,14 +52,7 @@ export const formatLobbyTitle = (setup: RoundSetup): string =>
   setup.round === 'behavioral' ? (setup.principle ?? STORIES_TITLE) : getProblemTitle(setup);
 
 export const loadPeople = (lobby: Lobby, services: InterviewViewServices, learners = listPeople(lobby)) =>
-  loadDisplayNames(
-    learners.map((learner) => ({ learner })),
-    lobby.channelRef,
-    services,
-  );
-
-export const formatBoldName = ({ name }: { readonly name: string }): string =>
-  `**${escapeDisplayName(name)}**`;
+  loadLearnerNames(learners, lobby.channelRef, services);
 
 const formatTitle = (setup: RoundSetup): string => `*${escapeDisplayName(formatLobbyTitle(setup))}*`;
 

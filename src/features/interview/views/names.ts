@@ -1,7 +1,7 @@
 /** Names and mentions the people and the problem of a round. */
 
 import { listUserIds } from '../../../bot/access.ts';
-import { disambiguateNames } from '../../../chat/display-names.ts';
+import { disambiguateName, disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type ChannelRef,
   type MessageBlock,
@@ -11,8 +11,9 @@ import {
 } from '../../../chat/index.ts';
 import { findInterviewProblem, type ProblemChoice } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import type { InterviewViewServices, InterviewViewStore } from '../services.ts';
+import type { InterviewViewContext, InterviewViewServices, InterviewViewStore } from '../services.ts';
 import type { InterviewRecord, SeatFilter } from '../store/interviews.ts';
+import type { RoundPart } from '../store/rounds.ts';
 
 type NameViewServices = { readonly store: Pick<InterviewViewStore, 'interviews'> };
 
@@ -39,6 +40,22 @@ export async function loadDisplayNames<Person extends { readonly learner: number
     ),
   );
 }
+
+/** Works like `loadDisplayNames`, for learner IDs. */
+export function loadLearnerNames(
+  learners: readonly number[],
+  channelRef: ChannelRef,
+  services: NameViewServices,
+) {
+  const people = learners.map((learner) => ({ learner }));
+  return loadDisplayNames(people, channelRef, services);
+}
+
+export const formatBoldName = ({ name }: { readonly name: string }): string =>
+  `**${escapeDisplayName(name)}**`;
+
+export const formatRequesterName = ({ learner }: InterviewViewContext): string =>
+  formatBoldName({ name: disambiguateName(learner) });
 
 /** Returns unambiguous names for the candidate and the other participants. */
 export async function loadInterviewDisplayNames(
@@ -69,3 +86,10 @@ export async function buildMentionBlocks(
   }
   return users.length > 0 ? [markChatOnly(mention(...users))] : [];
 }
+
+export const mentionLearners = async (
+  learners: readonly number[],
+  { channelRef }: RoundPart,
+  services: Pick<InterviewViewServices, 'store'>,
+): Promise<MessageBlock[]> =>
+  buildMentionBlocks(await loadLearnerNames(learners, channelRef, services), channelRef, services);

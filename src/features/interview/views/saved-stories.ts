@@ -16,8 +16,9 @@ import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { storyActions } from '../actions.ts';
 import type { SavedStory, StoryAssessment, StoryInventory, StorySummary } from '../api.ts';
+import { formatList } from '../rules/facts.ts';
 import { toSafeLine } from '../rules/story-feedback.ts';
-import { formatList, MAX_OPTION_LABEL_LENGTH, PRIVATE_READERS_TEXT } from './behavioral.ts';
+import { MAX_OPTION_LABEL_LENGTH, PRIVATE_READERS_TEXT } from './behavioral.ts';
 import { FIRST_STORY_ADVICE, STAR_PROMPT } from './story-wording.ts';
 
 /** A title has to fit in one of Slack's menu options. */

@@ -21,10 +21,10 @@ import {
   formatBrief,
   formatStatus,
   INTERVIEWER_INSTRUCTIONS,
+  listFocusNotes,
 } from '../../language-model/brief.ts';
-import { listFocusNotes } from '../../language-model/focus.ts';
+import type { InterviewerAction, WorkingCopy } from '../../language-model/tools.ts';
 import { INTERVIEWER_ACTIONS, writeDebrief } from '../../language-model/tools.ts';
-import type { InterviewerAction, WorkingCopy } from '../../language-model/working-copy.ts';
 import { isInterviewOver } from '../../rules/design.ts';
 import { endInterview } from '../../rules/design-transitions.ts';
 import { addTestOffer } from '../../rules/test-offer.ts';

@@ -2,16 +2,15 @@
 
 import * as z from 'zod';
 import { UserError } from '../../../../bot/command.ts';
-import { INTERVIEW_LEVELS } from '../../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { saveMove } from '../../flows/behavioral-turn.ts';
 import { drawProblem } from '../../flows/choose-problem.ts';
 import { listAssistantOpening } from '../../flows/focus-sharing.ts';
 import { startBehavioralRound } from '../../flows/start-behavioral.ts';
 import { FOLLOW_UP_INSTRUCTIONS, formatStoryBrief } from '../../language-model/behavioral.ts';
-import { listFocusNotes } from '../../language-model/focus.ts';
+import { listFocusNotes } from '../../language-model/brief.ts';
 import { parseTypedControl } from '../../parsing/typed-controls.ts';
-import { getTargetLevel } from '../../rules/agenda.ts';
+import { chooseLevel } from '../../rules/agenda.ts';
 import {
   type BehavioralRoundState,
   getCurrentStory,
@@ -72,7 +71,7 @@ export const BEHAVIORAL_ACTIONS: Record<string, AssistantAction> = {
         throw new UserError(
           'An interview is in progress. Use resume to continue it, or `/mock end` to end it.',
         );
-      const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? getTargetLevel(learner);
+      const level = chooseLevel(options.level, learner);
       const scope = getWorkspaceScope(context.channelRef);
       const choice = (await resolveAssistantChoice(options, context)) ?? {
         problem: (await drawProblem(learner.id, level, context, { scope })).problem,

@@ -177,12 +177,11 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     policy: {
       audienceDescription: roundRoomPolicy.audienceDescription,
       async check(args, context) {
-        const { channelRef } = await loadRound({ args, selectedValues: [] }, context);
-        await roundRoomPolicy.check({ args, selectedValues: [] }, enterOpenChannel(channelRef, context));
+        const { channelRef } = await loadRound(args.roundId, context);
+        await roundRoomPolicy.check({ args }, enterOpenChannel(channelRef, context));
       },
     },
-    run: async (args, context) =>
-      describeBehavioralRoom(await loadRound({ args, selectedValues: [] }, context), context),
+    run: async (args, context) => describeBehavioralRoom(await loadRound(args.roundId, context), context),
   },
   'mock/sheet': {
     input: interviewInput,

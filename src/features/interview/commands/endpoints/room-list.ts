@@ -2,11 +2,10 @@
 
 import { omit } from 'es-toolkit/object';
 import { canReadChannel } from '../../../../bot/access.ts';
-import { INTERVIEW_LEVELS } from '../../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import type { InterviewApi, InterviewInvitation, InterviewSummary } from '../../api.ts';
 import { drawProblem } from '../../flows/choose-problem.ts';
-import { getSectionId, getTargetLevel, SECTIONS } from '../../rules/agenda.ts';
+import { chooseLevel, getSectionId, SECTIONS } from '../../rules/agenda.ts';
 import { formatBehavioralRoomId, isRoundOver, parseThreadSubject } from '../../rules/behavioral.ts';
 import { getTimeLeft } from '../../rules/clock.ts';
 import { getFormat, isInterviewOver, isTeamInterview } from '../../rules/design.ts';
@@ -103,7 +102,7 @@ export async function chooseOwnProblem(
   input: InterviewApi['mock/choose-problem']['input'],
   context: InterviewContext,
 ) {
-  const level = INTERVIEW_LEVELS.find((one) => one === input.level) ?? getTargetLevel(context.learner);
+  const level = chooseLevel(input.level, context.learner);
   const scope = getWorkspaceScope(context.channelRef);
   const { problem } = await drawProblem(context.learner.id, level, context, { scope });
   return { problem };

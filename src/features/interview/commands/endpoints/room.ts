@@ -1,5 +1,6 @@
 /** Serves the interview room, which browsers poll. Everything comes from the database, so any process can answer. */
 
+import { pick } from 'es-toolkit';
 import { isGuest } from '../../../../chat/guest-sessions.ts';
 import { toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
@@ -94,14 +95,7 @@ async function describeSubmission(
   context: InterviewContext,
 ): Promise<RoomSubmission | undefined> {
   const kept = !isVerdictHeld(record.state) && (await findLatestSubmission(record, context));
-  if (!kept) return undefined;
-  return {
-    id: kept.id,
-    text: kept.text,
-    verdict: kept.verdict,
-    origin: kept.origin,
-    isDisputed: kept.isDisputed,
-  };
+  return kept ? pick(kept, ['id', 'text', 'verdict', 'origin', 'isDisputed']) : undefined;
 }
 
 async function describeVenue(part: RoundPart, context: InterviewContext): Promise<InterviewVenue> {
