@@ -32,7 +32,7 @@ export interface DecodedInteraction {
   readonly files: DiscordAttachments;
 }
 
-const THREAD_TYPES: readonly ChannelType[] = [
+export const THREAD_TYPES: readonly ChannelType[] = [
   ChannelType.AnnouncementThread,
   ChannelType.PublicThread,
   ChannelType.PrivateThread,
@@ -266,7 +266,7 @@ export async function decodeDiscordMessage(
       platform: 'discord',
       workspaceId: guild ?? raw.channel_id,
       id: raw.author.id,
-      name: raw.member?.nick ?? raw.author.global_name ?? raw.author.username,
+      name: getDisplayName(raw.author, raw.member),
       ...getManagerFlagsFromPermissions(
         guild ? await guildContext.getPermissions(guild, raw.author.id, raw.member?.roles ?? []) : undefined,
       ),

@@ -28,6 +28,7 @@ import { createGuildCache } from './guilds.ts';
 import type { DiscordAdapterOptions } from './index.ts';
 import { DISCORD_ERROR_CODES } from './limits.ts';
 import { findReasonCannotPost, getInviteUrl, REQUIRED_PERMISSIONS } from './permissions.ts';
+import { getCommandsRoute } from './register.ts';
 import { createDiscordRestClients } from './rest-clients.ts';
 
 type DiscordDoctorOptions = Pick<DiscordAdapterOptions, 'token' | 'apiUrl' | 'guildId' | 'shards' | 'log'>;
@@ -84,10 +85,7 @@ async function* checkSessionLimit(
 
 async function* checkCommands(rest: REST, application: string, guild: string | undefined): HealthCheck {
   try {
-    const route = guild
-      ? Routes.applicationGuildCommands(application, guild)
-      : Routes.applicationCommands(application);
-    const { length } = (await rest.get(route)) as unknown[];
+    const { length } = (await rest.get(getCommandsRoute(application, guild))) as unknown[];
     yield length > 0
       ? createHealthOkResult(`${length} commands are registered.`)
       : createHealthWarningResult(

@@ -7,15 +7,13 @@ import {
   type APIGuild,
   type APIGuildMember,
   type APIThreadChannel,
-  type ChannelType,
-  Constants,
   GatewayDispatchEvents as Event,
   type GatewayDispatchPayload,
   PermissionFlagsBits,
 } from 'discord.js';
 import { LRUCache } from 'lru-cache';
 import type { DiscordApi } from './api.ts';
-import { type GuildInfoProvider, getManagerFlagsFromPermissions } from './decode.ts';
+import { type GuildInfoProvider, getManagerFlagsFromPermissions, THREAD_TYPES } from './decode.ts';
 
 interface CachedGuild {
   readonly ownerId: string;
@@ -39,7 +37,6 @@ export interface GuildCache extends GuildInfoProvider {
 /** The limit for both caches. It uses `maxSize` because `max` would allocate all of the memory up front. */
 const CACHE_OPTIONS = { maxSize: 25_000, sizeCalculation: () => 1 };
 
-const THREAD_TYPES: readonly ChannelType[] = Constants.ThreadChannelTypes;
 export const isThreadChannel = (channel: APIChannel): channel is APIThreadChannel =>
   THREAD_TYPES.includes(channel.type);
 

@@ -116,6 +116,9 @@ function encodeOption(option: CommandOptionSpec): APIApplicationCommandBasicOpti
   return body as APIApplicationCommandBasicOption;
 }
 
+export const getCommandsRoute = (application: string, guild: string | undefined): `/${string}` =>
+  guild ? Routes.applicationGuildCommands(application, guild) : Routes.applicationCommands(application);
+
 /**
  * Registers the commands if they differ from those that Discord has. A bulk overwrite preserves the ids of
  * commands whose names are unchanged, along with the settings that server owners made for them.
@@ -132,9 +135,7 @@ export async function registerDiscordCommands(
   specs: readonly CommandSpec[],
   log: AppLogger,
 ): Promise<readonly APIApplicationCommand[]> {
-  const route = guild
-    ? Routes.applicationGuildCommands(application, guild)
-    : Routes.applicationCommands(application);
+  const route = getCommandsRoute(application, guild);
   const installs = guild ? undefined : await fetchInstallTypes(rest);
   if (installs && !installs.includes(ApplicationIntegrationType.UserInstall))
     log.info(

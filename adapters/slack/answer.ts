@@ -1,14 +1,7 @@
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AppLogger, PostedMessage } from '../../src/chat/adapter.ts';
-import {
-  type AckMode,
-  type ChannelRef,
-  footnote,
-  type MessageBlock,
-  type Reply,
-  text,
-} from '../../src/chat/index.ts';
+import { type AckMode, footnote, type MessageBlock, type Reply, text } from '../../src/chat/index.ts';
 import { sendOrSimplify } from '../../src/chat/refusal.ts';
 import { getCurrentWorkClaim } from '../../src/chat/request-context.ts';
 import {
@@ -205,6 +198,20 @@ export function createSlackResponder(services: {
   const createReroute = (delivery: DecodedSlackPayload) => (piece: SlackMessage) =>
     postEphemeral(delivery, piece, 0);
 
+  const postInConversation = (
+    delivery: DecodedSlackPayload,
+    reply: Reply,
+    beforeSend?: SlackBusyIndicator['beforeSend'],
+  ) => {
+    const { id, crashedAttemptCount, channelRef } = delivery.event;
+    return messenger.post(channelRef, reply, {
+      id,
+      crashedAttemptCount,
+      beforeSend,
+      reroute: createReroute(delivery),
+    });
+  };
+
   const postDirectMessage = (delivery: DecodedSlackPayload, reply: Reply) => {
     const { event } = delivery;
     const replyTo = {
@@ -233,16 +240,9 @@ export function createSlackResponder(services: {
     reply: Reply,
     beforeSend?: SlackBusyIndicator['beforeSend'],
   ): Promise<void> => {
-    const { event } = delivery;
-    const { id, crashedAttemptCount } = event;
-    if (event.channelRef.isDirect) {
+    if (delivery.event.channelRef.isDirect) {
       try {
-        await messenger.post(event.channelRef, reply, {
-          id,
-          crashedAttemptCount,
-          beforeSend,
-          reroute: createReroute(delivery),
-        });
+        await postInConversation(delivery, reply, beforeSend);
         return;
       } catch (error) {
         // For example, the command was typed in a conversation between two users, which the bot is not part of.
@@ -266,18 +266,12 @@ export function createSlackResponder(services: {
 
   const sendPublicly = async (
     delivery: DecodedSlackPayload,
-    channelRef: ChannelRef,
     reply: Reply,
     beforeSend: SlackBusyIndicator['beforeSend'],
   ) => {
+    const { channelRef } = delivery.event;
     try {
-      const { id, crashedAttemptCount } = delivery.event;
-      await messenger.post(channelRef, reply, {
-        id,
-        crashedAttemptCount,
-        beforeSend,
-        reroute: createReroute(delivery),
-      });
+      await postInConversation(delivery, reply, beforeSend);
     } catch (error) {
       const code = getSlackErrorCode(error);
       if (code === undefined || !CANNOT_POST_ERRORS.test(code)) throw error;
@@ -367,7 +361,7 @@ export function createSlackResponder(services: {
       }
       if (reply.private || (ackMode.type === 'reply' && ackMode.private))
         return sendPrivately(delivery, reply, () => status.end(false));
-      return sendPublicly(delivery, event.channelRef, reply, status.beforeSend);
+      return sendPublicly(delivery, reply, status.beforeSend);
     },
   };
 }

@@ -1,3 +1,4 @@
+import { tryParseJson } from '@quorum/util';
 import type {
   BlockAction,
   BlockElementAction,
@@ -92,19 +93,8 @@ export function decodeSlackMention(
   workspaceId: string,
   botUserId: string,
 ): DecodedSlackPayload | undefined {
-  if (event.user === undefined) return undefined;
-  const thread = event.thread_ts !== event.ts ? event.thread_ts : undefined;
-  return {
-    event: {
-      kind: 'message',
-      id: getMessageEventId(event.channel, event.ts),
-      channelRef: createChannelRef(workspaceId, event.channel, thread),
-      user: createUser({ workspaceId, userId: event.user }),
-      text: decodeMessageText(event.text, botUserId),
-      ...(hasAttachment(event) && { ignoredContent: 'attachment' }),
-    },
-    surface: decodeMessageFiles(event),
-  };
+  const { user } = event;
+  return user === undefined ? undefined : decodeMessage({ ...event, user }, workspaceId, botUserId, false);
 }
 
 /**
@@ -118,14 +108,23 @@ export function decodeSlackDmOrThreadMessage(
 ): DecodedSlackPayload | undefined {
   if (event.subtype === 'message_changed') return decodeEdit(event, workspaceId, botUserId);
   if (!isWrittenByUser(event, botUserId)) return undefined;
-  const thread = getParentThread(event);
   const overheard = event.channel_type !== 'im';
-  if (overheard && (thread === undefined || event.text?.includes(`<@${botUserId}`))) return undefined;
+  if (overheard && (getParentThread(event) === undefined || event.text?.includes(`<@${botUserId}`)))
+    return undefined;
+  return decodeMessage(event, workspaceId, botUserId, overheard);
+}
+
+function decodeMessage(
+  event: UserMessage | (Mention & { user: string }),
+  workspaceId: string,
+  botUserId: string,
+  overheard: boolean,
+): DecodedSlackPayload {
   return {
     event: {
       kind: 'message',
       id: getMessageEventId(event.channel, event.ts),
-      channelRef: createChannelRef(workspaceId, event.channel, thread),
+      channelRef: createChannelRef(workspaceId, event.channel, getParentThread(event)),
       user: createUser({ workspaceId, userId: event.user }),
       text: decodeMessageText(event.text ?? '', botUserId),
       ...(overheard && { overheard }),
@@ -152,7 +151,8 @@ const isWrittenByUser = (message: AnyMessage, botUserId: string): message is Use
   !('bot_id' in message && message.bot_id);
 
 /** A thread's root message names itself as the thread, but it belongs to the channel. */
-const getParentThread = ({ thread_ts: thread, ts }: UserMessage) => (thread === ts ? undefined : thread);
+const getParentThread = ({ thread_ts: thread, ts }: UserMessage | Mention) =>
+  thread === ts ? undefined : thread;
 
 /** Slack delivers a forwarded message in `attachments`, and anything that was uploaded in `files`. */
 const hasAttachment = (message: {
@@ -374,12 +374,8 @@ function getInputValue(value: Input): string | readonly string[] {
 }
 
 function parseFormOrigin(metadata: string): SlackModalOrigin | undefined {
-  try {
-    const origin: unknown = JSON.parse(metadata);
-    return typeof origin === 'object' && origin !== null && 'channel' in origin
-      ? (origin as SlackModalOrigin)
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  const origin = tryParseJson(metadata);
+  return typeof origin === 'object' && origin !== null && 'channel' in origin
+    ? (origin as SlackModalOrigin)
+    : undefined;
 }

@@ -162,9 +162,7 @@ export function replaceSlackStatusLine(currentBlocks: readonly SlackBlock[], lin
 
 export function replaceImagesWithAltText(message: SlackMessage): SlackMessage {
   const blocks = message.blocks.flatMap((block): SlackMessage['blocks'] =>
-    block.type === 'image'
-      ? splitMrkdwn(escapeMrkdwn(block.alt_text), SLACK_LIMITS.section).map(createSlackSectionBlock)
-      : [block],
+    block.type === 'image' ? splitIntoSections(escapeMrkdwn(block.alt_text)) : [block],
   );
   return { text: message.text, blocks: blocks.slice(0, SLACK_LIMITS.blocks) };
 }
@@ -221,6 +219,9 @@ export function createSlackSectionBlock(text: string): types.SectionBlock {
   return { type: 'section', text: { type: 'mrkdwn', text, verbatim: true }, expand: true };
 }
 
+const splitIntoSections = (mrkdwn: string): types.SectionBlock[] =>
+  splitMrkdwn(mrkdwn, SLACK_LIMITS.section).map(createSlackSectionBlock);
+
 function contextBlock(text: string): types.ContextBlock {
   return { type: 'context', elements: [{ type: 'mrkdwn', text, verbatim: true }] };
 }
@@ -236,7 +237,7 @@ function encodeSlackHeading(text: string): SlackBlock[] {
   if (text.trim() === '') return [];
   return text.length <= SLACK_LIMITS.header
     ? [{ type: 'header', text: { type: 'plain_text', text } }]
-    : splitMrkdwn(escapeMrkdwn(text), SLACK_LIMITS.section).map(createSlackSectionBlock);
+    : splitIntoSections(escapeMrkdwn(text));
 }
 
 /** A table that is too large for Slack becomes lines of text. */
@@ -248,7 +249,7 @@ function encodeTable(block: TableBlock): SlackBlock[] {
     block.columns.length > SLACK_LIMITS.tableColumns ||
     lines.length > SLACK_LIMITS.messageText
   )
-    return splitMrkdwn(lines, SLACK_LIMITS.section).map(createSlackSectionBlock);
+    return splitIntoSections(lines);
   return [
     {
       type: 'table',
@@ -260,10 +261,8 @@ function encodeTable(block: TableBlock): SlackBlock[] {
 }
 
 function encodeImage(image: ImageBlock, fileId: string | undefined): SlackBlock[] {
-  if (fileId === undefined) {
-    const text = `*${escapeMrkdwn(image.title ?? 'Image')}*\n${escapeMrkdwn(image.alt)}`;
-    return splitMrkdwn(text, SLACK_LIMITS.section).map(createSlackSectionBlock);
-  }
+  if (fileId === undefined)
+    return splitIntoSections(`*${escapeMrkdwn(image.title ?? 'Image')}*\n${escapeMrkdwn(image.alt)}`);
   return [
     {
       type: 'image',

@@ -44,71 +44,60 @@ const READ_FILES_SCOPE = 'files:read';
 
 function encodeField(field: FormField): types.InputBlock {
   const hint = formatFieldHint(field);
-  const input = {
+  return {
     type: 'input',
     block_id: field.name,
     label: createSlackPlainText(field.label, SLACK_LIMITS.label),
     optional: !field.required,
     ...(hint && { hint: createSlackPlainText(hint, SLACK_LIMITS.hint) }),
-  } as const;
+    element: encodeInput(field),
+  };
+}
+
+function encodeInput(field: FormField): types.InputBlock['element'] {
   switch (field.kind) {
     case 'line':
     case 'paragraph':
       return {
-        ...input,
-        element: {
-          type: 'plain_text_input',
-          action_id: field.name,
-          multiline: field.kind === 'paragraph',
-          // A lower limit would cut pasted text. The bot checks the field's own limit.
-          max_length: SLACK_LIMITS.input,
-          ...(field.value && { initial_value: field.value }),
-        },
+        type: 'plain_text_input',
+        action_id: field.name,
+        multiline: field.kind === 'paragraph',
+        // A lower limit would cut pasted text. The bot checks the field's own limit.
+        max_length: SLACK_LIMITS.input,
+        ...(field.value && { initial_value: field.value }),
       };
     case 'one': {
       const chosen = field.options.find((o) => field.value?.includes(o.value));
       return {
-        ...input,
-        element: {
-          type: 'static_select',
-          action_id: field.name,
-          ...encodeSelectOptions(field.options),
-          ...(chosen && { initial_option: encodeSlackOption(chosen) }),
-        },
+        type: 'static_select',
+        action_id: field.name,
+        ...encodeSelectOptions(field.options),
+        ...(chosen && { initial_option: encodeSlackOption(chosen) }),
       };
     }
     case 'several': {
       const chosen = field.options.filter((o) => field.value?.includes(o.value));
       return {
-        ...input,
-        element: {
-          type: 'multi_static_select',
-          action_id: field.name,
-          ...encodeSelectOptions(field.options),
-          ...(chosen.length > 0 && { initial_options: chosen.map(encodeSlackOption) }),
-        },
+        type: 'multi_static_select',
+        action_id: field.name,
+        ...encodeSelectOptions(field.options),
+        ...(chosen.length > 0 && { initial_options: chosen.map(encodeSlackOption) }),
       };
     }
     case 'people':
-      return {
-        ...input,
-        element: { type: 'multi_users_select', action_id: field.name, max_selected_items: field.maxSelected },
-      };
+      return { type: 'multi_users_select', action_id: field.name, max_selected_items: field.maxSelected };
     case 'channel':
       return {
-        ...input,
-        element: {
-          type: 'conversations_select',
-          action_id: field.name,
-          filter: { include: ['public', 'private'] },
-          ...(field.value && { initial_conversation: field.value }),
-        },
+        type: 'conversations_select',
+        action_id: field.name,
+        filter: { include: ['public', 'private'] },
+        ...(field.value && { initial_conversation: field.value }),
       };
     case 'role':
       throw new Error(`Slack has no picker for user groups: ${field.name}`);
     // `filetypes` is not set, because it supports only the types that Slack knows and not our custom
     // extensions.
     case 'file':
-      return { ...input, element: { type: 'file_input', action_id: field.name, max_files: 1 } };
+      return { type: 'file_input', action_id: field.name, max_files: 1 };
   }
 }

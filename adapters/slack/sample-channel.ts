@@ -3,7 +3,7 @@ import { webApi } from '@slack/bolt';
 import type { AppLogger } from '../../src/chat/adapter.ts';
 import type { SampleChannel } from '../../src/chat/diagnostics.ts';
 import type { ChannelRef } from '../../src/chat/index.ts';
-import { createBoltLogger, createSlackApiClients, getSlackErrorCode, type SlackApiClients } from './api.ts';
+import { createBoltLogger, createSlackApiClients, type SlackApiClients } from './api.ts';
 import type { SlackDoctorOptions } from './doctor.ts';
 import { encodeSlackBlocks } from './encode.ts';
 import { createSlackMessenger } from './messenger.ts';
@@ -30,13 +30,11 @@ export async function openSlackSampleChannel(
   const { client } = clients;
   const botIdentity = await authenticateSlackBot(clients.singleAttemptClient);
   const { workspaceId, userId: botUserId } = botIdentity;
+  const channelRef: ChannelRef = { platform: 'slack', workspaceId, channel };
 
   const deletions: SampleChannel['deletions'] = [];
   /** The messenger itself deletes a message that it replaces. */
-  const deleteMessage = (ts: string) =>
-    client.chat.delete({ channel, ts }).catch((error: unknown) => {
-      if (getSlackErrorCode(error) !== 'message_not_found') throw error;
-    });
+  const deleteMessage = (messageId: string): Promise<void> => messenger.delete({ channelRef, messageId });
   /** Sharing a file posts a message, whose id Slack doesn't return. */
   const deleteShare = async (file: string, thread: string) => {
     const { messages = [] } = await client.conversations.replies({ channel, ts: thread });
@@ -75,7 +73,6 @@ export async function openSlackSampleChannel(
     log,
     now: Date.now,
   });
-  const channelRef: ChannelRef = { platform: 'slack', workspaceId, channel };
   const reason = await messenger.checkCanPost(channelRef);
   if (reason) throw new Error(`Could not open channel ${channel}: ${reason}`);
   return {

@@ -12,7 +12,7 @@ import {
 import { flushSync } from 'react-dom';
 import type { ConversationRef } from '../../adapters/web/wire.ts';
 import { CHAT_DRAWING_FILES } from '../../src/drawings/formats.ts';
-import { getErrorText } from '../components/ErrorMessage.tsx';
+import { showErrorToast } from '../components/ErrorMessage.tsx';
 import { useDraft } from '../lib/drafts.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useSession } from '../lib/session.ts';
@@ -126,7 +126,7 @@ export function Composer({
     const option = findFileOption(opening || text);
     if (!option) explainUnusedFile(first);
     else if (!option.accepts) setFile(first);
-    else readAttachment(files, option.accepts).then(setFile, (error) => showToast(getErrorText(error)));
+    else readAttachment(files, option.accepts).then(setFile, showErrorToast);
     input.current?.focus();
   }
 

@@ -2,13 +2,12 @@ import './conversation.css';
 import { ArrowDown, WifiOff } from 'lucide-react';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ConversationRef, SignedForm, WebChatMessage } from '../../adapters/web/wire.ts';
-import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
-import { Loading } from '../components/Page.tsx';
-import { showToast } from '../lib/toasts.ts';
+import { showErrorToast } from '../components/ErrorMessage.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { useFileDrop } from './attachments.tsx';
 import { Composer, type ComposerHandle, type SendAction } from './Composer.tsx';
 import { Confirmation, findConfirmButton } from './Confirmation.tsx';
-import { openConversations, reconnectNow } from './event-stream.ts';
+import { reconnectNow } from './event-stream.ts';
 import { FormDialog } from './FormDialog.tsx';
 import { Message } from './Message.tsx';
 import { type MessageActions, MessageActionsContext } from './MessageBlock.tsx';
@@ -17,7 +16,7 @@ import { PendingMessages } from './PendingMessages.tsx';
 import { getConversationKey, useChatStore } from './store.ts';
 import type { Attachments } from './unsent-messages.ts';
 import { useAutoScroll } from './useAutoScroll.ts';
-import { loadHistory, useMessages } from './useMessages.ts';
+import { loadHistory, useMarkAsOpen, useMessages } from './useMessages.ts';
 
 interface ConversationProps {
   readonly conversation: ConversationRef;
@@ -76,11 +75,7 @@ function ConversationView({
   const dropProps = useFileDrop((files) => composer.current?.attach(files));
   const [form, setForm] = useState<SignedForm>();
 
-  const key = getConversationKey(conversation);
-  useEffect(() => {
-    openConversations.add(key);
-    return () => void openConversations.delete(key);
-  }, [key]);
+  useMarkAsOpen(conversation);
 
   // Screen readers announce new messages, but must stay silent while a page of history is added.
   const [renderedHistory, setRenderedHistory] = useState<typeof history>();
@@ -106,7 +101,7 @@ function ConversationView({
   }));
   const shownMessages = (filterMessages?.(messages) ?? messages).filter((one) => !findConfirmButton(one));
   const loadEarlier = () =>
-    scroll.keepPosition(() => loadHistory(conversation, history?.oldestSeq)).catch(showError);
+    scroll.keepPosition(() => loadHistory(conversation, history?.oldestSeq)).catch(showErrorToast);
 
   return (
     <div className={isTranscript ? 'conversation transcript' : 'conversation'} {...dropProps}>
@@ -115,7 +110,7 @@ function ConversationView({
         <div className="scroller" tabIndex={-1} {...scroll.scrollerProps}>
           <div>
             {header}
-            {!history && (error ? <ErrorMessage error={error} /> : <Loading />)}
+            {!history && <LoadingOrError error={error} />}
             {Boolean(history?.oldestSeq) && (
               <button type="button" className="load-earlier" onClick={loadEarlier}>
                 Load earlier messages
@@ -167,8 +162,6 @@ function ConversationView({
     </div>
   );
 }
-
-const showError = (error: unknown) => showToast(getErrorText(error));
 
 /** The live region is always rendered, because screen readers announce only changes to an existing one. */
 function OfflineBanner() {

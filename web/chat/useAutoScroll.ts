@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { WebChatMessage } from '../../adapters/web/wire.ts';
+import { listButtons } from './MessageBlock.tsx';
 import { isReplyToOwnEvent } from './outbox.ts';
 
 const START = Symbol('start');
@@ -8,10 +9,8 @@ const END = Symbol('end');
 const END_TOLERANCE_PX = 24;
 const MARGIN_PX = 8;
 
-const listMoveActions = ({ blocks }: WebChatMessage): string[] =>
-  blocks
-    .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
-    .flatMap(({ role, action }) => (role === 'move' ? action : []));
+const listMoveActions = (message: WebChatMessage): string[] =>
+  listButtons(message).flatMap(({ role, action }) => (role === 'move' ? action : []));
 
 interface ScrollOptions {
   /** True if something below the messages matters more than they do. */

@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { ConversationRef, MessageHistoryResponse } from '../../adapters/web/wire.ts';
 import { ApiResponseError, requestJsonWithRetry } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
-import { startEventStream } from './event-stream.ts';
+import { openConversations, startEventStream } from './event-stream.ts';
 import {
   getConversationKey,
   isSameConversation,
@@ -30,6 +30,15 @@ export function useMessages(conversation: ConversationRef) {
   const messages = useChatStore(useShallow((state) => listMessages(state, conversation)));
   const history = useChatStore((state) => state.histories[key]);
   return { messages, history, error };
+}
+
+/** While the caller is mounted, the conversation's new messages count as seen. */
+export function useMarkAsOpen(conversation: ConversationRef): void {
+  const key = getConversationKey(conversation);
+  useEffect(() => {
+    openConversations.add(key);
+    return () => void openConversations.delete(key);
+  }, [key]);
 }
 
 /** Loads the page of messages before the sequence number `before`. Without it, the latest page replaces what is known. */

@@ -6,7 +6,7 @@ import { isTransientError } from '../lib/http.ts';
 import type { SyncedDraft } from '../lib/synced-drafts.ts';
 import { showToast } from '../lib/toasts.ts';
 import { ConfirmDialog } from './ConfirmDialog.tsx';
-import { ErrorMessage, getErrorText } from './ErrorMessage.tsx';
+import { ErrorMessage, getErrorText, showErrorToast } from './ErrorMessage.tsx';
 import { LocalTime } from './RichText.tsx';
 
 export const announceBrowserSave = (isStored: boolean): void =>
@@ -57,7 +57,7 @@ export function DraftNotices({ draft }: { readonly draft: SyncedDraft }) {
         <ConfirmDialog
           title="Delete the other version?"
           confirmLabel="Delete version"
-          onConfirm={() => draft.deleteVersion(deleting).catch((failure) => showToast(getErrorText(failure)))}
+          onConfirm={() => draft.deleteVersion(deleting).catch(showErrorToast)}
           onClose={() => setDeleting(undefined)}
         >
           The version that you see now stays. This can’t be undone.

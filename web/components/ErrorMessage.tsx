@@ -1,5 +1,6 @@
 import { CircleAlert } from 'lucide-react';
 import { isTransientError } from '../lib/http.ts';
+import { showToast } from '../lib/toasts.ts';
 import { InlineCode } from './InlineCode.tsx';
 
 interface ErrorMessageProps {
@@ -27,3 +28,5 @@ export function ErrorMessage({ error, onRetry }: ErrorMessageProps) {
 
 export const getErrorText = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
+
+export const showErrorToast = (error: unknown): void => showToast(getErrorText(error));

@@ -13,7 +13,7 @@ import { ConfirmDialog } from './ConfirmDialog.tsx';
 import { Dialog } from './Dialog.tsx';
 import { ErrorMessage } from './ErrorMessage.tsx';
 import { IconButton } from './IconButton.tsx';
-import { Loading } from './Page.tsx';
+import { LoadingOrError } from './Page.tsx';
 import { LocalTime } from './RichText.tsx';
 
 const accountApi = createApiClient<AccountApi>();
@@ -59,8 +59,7 @@ function DraftList() {
     savePendingDrafts(userId);
     await flushDrafts();
   }
-  if (!query.data)
-    return query.error ? <ErrorMessage error={query.error} onRetry={() => query.mutate()} /> : <Loading />;
+  if (!query.data) return <LoadingOrError error={query.error} onRetry={() => query.mutate()} />;
   const { drafts } = query.data;
   return (
     <div className="stack">

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from 'react';
+import { type ComponentProps, type ReactNode, useEffect } from 'react';
 import { Redirect, type RedirectProps } from 'wouter';
 import { ErrorMessage } from './ErrorMessage.tsx';
 
@@ -42,6 +42,11 @@ export function Loading() {
       Loading…
     </p>
   );
+}
+
+/** Stands in for a part of a page that has no data yet. */
+export function LoadingOrError(props: ComponentProps<typeof ErrorMessage>) {
+  return props.error ? <ErrorMessage {...props} /> : <Loading />;
 }
 
 /** Stands in for a whole page whose query has no data yet, or has failed. */

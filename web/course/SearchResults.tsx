@@ -3,16 +3,15 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import type { LessonSearchResult } from '../../src/features/course/api.ts';
 import { courseApi, getLessonPath } from '../api/course.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { Figure } from './Figure.tsx';
 
 /** Shows the answer if one is clear, and the titles of the others, which open in place. */
 export default function SearchResults({ question }: { readonly question: string }) {
   const { data, error, mutate } = courseApi.useQuery('learn/search', { question }, LOAD_ONCE);
-  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data) return <LoadingOrError error={error} onRetry={() => mutate()} />;
   const best = data.isClear ? data.results[0] : undefined;
   const others = data.results.filter((result) => result !== best);
   return (

@@ -5,32 +5,26 @@ import { examApi } from '../api/exam.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useDraft } from '../lib/drafts.ts';
+import { usePendingAction } from '../lib/pending-action.ts';
 
 /** Shows the learner's certificate, or asks for the name to put on it. */
 export function Certificate({ onRevoked }: { onRevoked(): void }) {
   const query = examApi.useQuery('assess/certificate', {}, ALWAYS_RELOAD);
   const [name = '', setName] = useDraft('exam/certificate-name');
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<unknown>();
-  if (!query.data)
-    return query.error ? <ErrorMessage error={query.error} onRetry={() => query.mutate()} /> : <Loading />;
+  const update = (request: () => Promise<{ certificate?: IssuedCertificate }>) =>
+    request().then((result) => query.mutate(result, { revalidate: false }));
+  const { run, isBusy = false, error } = usePendingAction(update);
+  if (!query.data) return <LoadingOrError error={query.error} onRetry={() => query.mutate()} />;
 
-  async function update(request: () => Promise<{ certificate?: IssuedCertificate }>) {
-    if (isBusy) return;
-    setBusy(true);
-    setError(undefined);
-    await request().then((result) => query.mutate(result, { revalidate: false }), setError);
-    setBusy(false);
-  }
   function issue(event: FormEvent) {
     event.preventDefault();
-    void update(() => examApi.call('assess/issue-certificate', { name }));
+    void run(() => examApi.call('assess/issue-certificate', { name }));
   }
   const revoke = (code: string) =>
-    update(() => examApi.call('assess/revoke-certificate', { code })).then(onRevoked);
+    run(() => examApi.call('assess/revoke-certificate', { code })).then(onRevoked);
 
   const { certificate } = query.data;
   return (

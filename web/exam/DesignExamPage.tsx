@@ -20,6 +20,7 @@ import { JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSaveShortcut } from '../lib/keyboard.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
+import { usePendingAction } from '../lib/pending-action.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 
 type DesignExamTask = NonNullable<DesignExam['task']>;
@@ -58,22 +59,15 @@ interface IntroductionProps extends Pick<DesignExam, 'notice'> {
 }
 
 function Introduction({ source, notice, onStarted }: IntroductionProps) {
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState<unknown>();
-  async function start() {
-    if (isBusy) return;
-    setBusy(true);
-    setError(undefined);
-    await examApi.callSlow('assess/begin-design', {}).then(onStarted, setError);
-    setBusy(false);
-  }
+  const start = () => examApi.callSlow('assess/begin-design', {}).then(onStarted);
+  const { run, isBusy = false, error } = usePendingAction<void>(start);
   return (
     <Page title="Design exam" className="exam-page">
       {notice && <p className="callout info">{notice}</p>}
       <section className="card stack">
         <Markdown source={source} />
         <div className="toolbar">
-          <button type="button" className="primary" aria-disabled={isBusy} onClick={start}>
+          <button type="button" className="primary" aria-disabled={isBusy} onClick={() => run()}>
             {isBusy ? 'Starting…' : 'Start design exam'}
           </button>
           <Link href="/exam" className="button ghost">

@@ -2,10 +2,9 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import type { KnowledgeExam } from '../../src/features/exam/api.ts';
 import { examApi } from '../api/exam.ts';
-import { getErrorText } from '../components/ErrorMessage.tsx';
+import { showErrorToast } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
-import { showToast } from '../lib/toasts.ts';
 
 type Report = NonNullable<KnowledgeExam['report']>;
 
@@ -21,10 +20,7 @@ export function ExamResult({
 }: Report & { readonly isMainAction: boolean }) {
   const [rating, setRating] = useState<number>();
   const rate = (stars: number) =>
-    examApi.call('assess/rate', { attemptId, stars }).then(
-      () => setRating(stars),
-      (error) => showToast(getErrorText(error)),
-    );
+    examApi.call('assess/rate', { attemptId, stars }).then(() => setRating(stars), showErrorToast);
   const otherLessons = lessons.slice(SHOWN_LESSON_COUNT);
   return (
     <section className="card stack">

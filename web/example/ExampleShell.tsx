@@ -15,7 +15,7 @@ import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError, requestJson } from '../lib/http.ts';
 import { usePendingAction } from '../lib/pending-action.ts';
 import { useSession } from '../lib/session.ts';
-import { listStoredKeys, writeStoredText } from '../lib/storage.ts';
+import { deleteUserTexts } from '../lib/storage.ts';
 import { useTheme } from '../lib/theme.ts';
 import { Shell } from '../shell/Shell.tsx';
 import { InterviewChoices } from './InterviewChoices.tsx';
@@ -98,8 +98,7 @@ export default function ExampleShell() {
 async function closeExample(status: ExampleStatus | undefined): Promise<void> {
   await postToExample('close');
   useOutbox.setState({ entries: [] });
-  for (const key of listStoredKeys(''))
-    if (status?.memberIds.some((id) => key.includes(id))) writeStoredText(key, undefined);
+  for (const id of status?.memberIds ?? []) deleteUserTexts(id);
 }
 
 /** Types the command for a member who opens the channel for the first time, which also shows them how it is done. */

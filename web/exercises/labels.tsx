@@ -17,13 +17,13 @@ export function ExerciseDifficulty({ exercise }: { readonly exercise: ExerciseSu
 }
 
 export const STATUSES = {
-  new: { label: 'Not started', tone: '', Icon: Circle },
+  'not-started': { label: 'Not started', tone: '', Icon: Circle },
   attempted: { label: 'Attempted', tone: 'warning', Icon: CircleDotDashed },
   solved: { label: 'Solved', tone: 'success', Icon: CircleCheck },
 } as const;
 
 export function getStatus({ best }: ExerciseSummary): keyof typeof STATUSES {
-  if (!best) return 'new';
+  if (!best) return 'not-started';
   return best.verdict === 'pass' ? 'solved' : 'attempted';
 }
 

@@ -1,9 +1,7 @@
 import type { ExerciseDetails } from '../../src/features/exercises/api.ts';
 import { exerciseApi } from '../api/exercises.ts';
+import { LOAD_ONCE } from '../lib/api.ts';
 import type { SavedSubmissionResult } from './useSubmission.ts';
-
-/** A replay occupies the grader, and always gives the same result. */
-const LOAD_ONCE = { revalidateIfStale: false, revalidateOnFocus: false, revalidateOnReconnect: false };
 
 /**
  * Loads the failing run of the given attempt, or else of the last submission. Returns undefined if that has no failing
@@ -26,6 +24,7 @@ export function useFailingRun(
     !attemptId && result && verdict === 'error' && problem?.run
       ? { ...result.solution, ...problem.run }
       : null;
+  // A replay occupies the grader, and always gives the same result.
   const attemptQuery = exerciseApi.useQuery(
     'exercise/replay-attempt',
     attemptId ? { attemptId } : null,

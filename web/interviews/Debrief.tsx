@@ -7,7 +7,7 @@ import type { Debrief as DebriefData, DebriefRef } from '../../src/features/inte
 import { interviewApi } from '../api/interviews.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { ALWAYS_RELOAD, LOAD_ONCE, pollEvery } from '../lib/api.ts';
 import { downloadFile } from '../lib/download.ts';
@@ -31,7 +31,7 @@ export function Debrief({ round, children }: DebriefProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: A region that scrolls must be reachable by keyboard.
     <section className="debrief" aria-label="Debrief" tabIndex={0}>
-      {!data && (error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />)}
+      {!data && <LoadingOrError error={error} onRetry={() => mutate()} />}
       {data && (
         <>
           {data.awaiting === 'model' ? (

@@ -2,9 +2,8 @@ import { useState } from 'react';
 import type { QuizMove } from '../../src/features/interview/api.ts';
 import { interviewApi } from '../api/interviews.ts';
 import { Dialog } from '../components/Dialog.tsx';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 
 /** Asks the rubric's checks, and what-ifs about the candidate's own design. `/quiz` has neither, and nothing is recorded. */
 export function DebriefQuiz({ interviewId }: { readonly interviewId: number }) {
@@ -19,7 +18,7 @@ export function DebriefQuiz({ interviewId }: { readonly interviewId: number }) {
       {move && (
         <Dialog title="Optional quiz" onClose={() => setMove(null)}>
           <div className="stack" aria-live="polite">
-            {!data && (error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />)}
+            {!data && <LoadingOrError error={error} onRetry={() => mutate()} />}
             {data?.result && (
               <div className="callout">
                 <Markdown source={data.result} />

@@ -6,7 +6,7 @@ import { interviewApi } from '../api/interviews.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { SaveStoryButton } from '../stories/SaveStoryButton.tsx';
 
@@ -119,7 +119,7 @@ function Comparison({ exchanges, references }: Pick<Row, 'exchanges' | 'referenc
 
 function ColleagueTrace({ interviewId }: { readonly interviewId: number }) {
   const { data, error, mutate } = interviewApi.useQuery('mock/colleague-trace', { interviewId }, LOAD_ONCE);
-  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data) return <LoadingOrError error={error} onRetry={() => mutate()} />;
   const { text, diagram } = data;
   return (
     <>

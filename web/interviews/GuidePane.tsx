@@ -5,9 +5,9 @@ import { useState } from 'react';
 import type { GuideCue, InterviewerGuide, InterviewRoom } from '../../src/features/interview/api.ts';
 import { interviewApi } from '../api/interviews.ts';
 import { ActionButton } from '../chat/MessageBlock.tsx';
-import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
+import { getErrorText, showErrorToast } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { showToast } from '../lib/toasts.ts';
 import { MoveButton } from './MoveButton.tsx';
@@ -30,7 +30,7 @@ export function GuidePane({
     error,
     mutate,
   } = interviewApi.useQuery('mock/guide', { interviewId, topic: chosenTopic }, pollEvery(pollIntervalMs));
-  if (!guide) return error ? <ErrorMessage error={error} /> : <Loading />;
+  if (!guide) return <LoadingOrError error={error} />;
   const {
     topic,
     title,
@@ -53,7 +53,7 @@ export function GuidePane({
         ...guide,
         points: points.map((point, i) => (i === index ? { ...point, isHeard, isMissed: false } : point)),
       } satisfies InterviewerGuide,
-    }).catch((reason) => showToast(getErrorText(reason)));
+    }).catch(showErrorToast);
   const [asked, cues] = partition(script, ({ kind, isPosted }) => kind === 'question' && isPosted);
   const dismissals = script.find(({ kind }) => kind === 'pushback')?.dismissals;
   const missedCount = points.filter(({ isMissed }) => isMissed).length;

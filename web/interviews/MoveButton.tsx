@@ -3,9 +3,8 @@ import type { InterviewApi } from '../../src/features/interview/api.ts';
 import { interviewApi } from '../api/interviews.ts';
 import { ActionButton, MessageActionsContext } from '../chat/MessageBlock.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
-import { getErrorText } from '../components/ErrorMessage.tsx';
+import { showErrorToast } from '../components/ErrorMessage.tsx';
 import { flushDrafts } from '../lib/draft-sync.ts';
-import { showToast } from '../lib/toasts.ts';
 import { END_COMMAND } from './messages.ts';
 
 type Move = InterviewApi['mock/move']['input'];
@@ -14,7 +13,7 @@ type Move = InterviewApi['mock/move']['input'];
 const sendMove = (move: Move) =>
   flushDrafts()
     .then(() => interviewApi.call('mock/move', move))
-    .catch((error) => showToast(getErrorText(error)));
+    .catch(showErrorToast);
 
 interface MoveButtonProps {
   readonly move: Move;

@@ -1,8 +1,7 @@
 import { useState } from 'react';
 import { interviewApi } from '../api/interviews.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 
 /** The sheet loads only once it is unfolded, because that counts as seeing the problem. */
 export function PrepSheet(source: { readonly interviewId: number } | { readonly lobbyId: number }) {
@@ -14,7 +13,7 @@ export function PrepSheet(source: { readonly interviewId: number } | { readonly 
   return (
     <details className="prep-sheet" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Prep sheet</summary>
-      {isOpen && !data && (error ? <ErrorMessage error={error} /> : <Loading />)}
+      {isOpen && !data && <LoadingOrError error={error} />}
       {data?.pages.map(({ title, paragraphs }) => (
         <section key={title}>
           <h3>{title}</h3>

@@ -1,12 +1,12 @@
 import { AUDIT_NOTES, describeAuditScope, describeBreakingChange } from '@quorum/judge/report';
 import type { ProblemAudit } from '@quorum/judge/verdict';
 import { capitalize, formatCountWithNoun } from '@quorum/util';
-import { useState } from 'react';
 import useSWR from 'swr';
 import type { DesignSubmission } from '../../src/features/design/api.ts';
 import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
+import { usePendingAction } from '../lib/pending-action.ts';
 import { type EditorBinding, Finding, Steps } from './VerdictView.tsx';
 
 const LABEL = 'Audit the problem';
@@ -19,32 +19,24 @@ interface AuditPanelProps extends EditorBinding {
 export function AuditPanel({ submission: { problem, id }, ...editor }: AuditPanelProps) {
   // Nothing stores an audit, so the cache keeps it while the user looks at the problem's text.
   const { data, mutate } = useSWR<{ audit: ProblemAudit }>([LABEL, problem, id], null);
-  const [isRunning, setIsRunning] = useState(false);
-  const [error, setError] = useState<unknown>();
-  async function start() {
-    if (isRunning) return;
-    setError(undefined);
-    setIsRunning(true);
-    await mutate(designApi.callSlow('design/audit-problem', { id: problem }), { revalidate: false }).catch(
-      setError,
-    );
-    setIsRunning(false);
-  }
+  const start = () =>
+    mutate(designApi.callSlow('design/audit-problem', { id: problem }), { revalidate: false });
+  const { run, isBusy = false, error } = usePendingAction<void>(start);
   return (
     <section className="audit stack" aria-label={LABEL}>
       <div className="toolbar">
-        <button type="button" aria-busy={isRunning} onClick={start}>
+        <button type="button" aria-busy={isBusy} onClick={() => run()}>
           {LABEL}
         </button>
         <span className="hint">
-          {isRunning
+          {isBusy
             ? 'This can take half a minute.'
             : 'Weakens this design one change at a time, to show what your rules catch and miss.'}
         </span>
       </div>
       {error !== undefined && <ErrorMessage error={error} />}
       <div className="stack" aria-live="polite">
-        {isRunning ? <progress aria-label="Checking" /> : data && <Audit {...editor} audit={data.audit} />}
+        {isBusy ? <progress aria-label="Checking" /> : data && <Audit {...editor} audit={data.audit} />}
       </div>
     </section>
   );

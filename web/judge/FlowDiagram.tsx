@@ -2,12 +2,14 @@ import type { Brief, FlowDesign } from '@quorum/judge/notation';
 import { useMemo } from 'react';
 import type { DesignSource } from '../design/clipboard.ts';
 import { type CanvasEdit, DesignCanvas } from '../design/DesignCanvas.tsx';
-import { MAX_DIAGRAM_SIZE } from '../design/diagram-size.ts';
 import type { DesignOutline } from '../design/layout.ts';
 import { canFitReadably, measureRoom } from '../design/viewport.ts';
 import { useElementSize } from '../lib/element-size.ts';
 import type { ArrangementBinding } from '../lib/synced-drafts.ts';
 import { cropToStep, type DiagramFocus, outlineFlowDesign } from './outline.ts';
+
+/** A larger diagram could freeze the page. The time to lay out and draw one depends only on its size. */
+const MAX_DIAGRAM_SIZE = { components: 40, calls: 60 };
 
 interface FlowDiagramProps {
   readonly brief: Brief;

@@ -45,10 +45,15 @@ export function deleteStoredTexts(prefix: string): void {
   for (const key of listStoredKeys(prefix)) writeStoredText(key, undefined);
 }
 
-/** Deletes every value whose key has a user's id in it, and stores no more of those. */
+/** Deletes every value whose key has a user's id in it. */
+export function deleteUserTexts(id: string): void {
+  for (const key of listStoredKeys('')) if (key.includes(id)) writeStoredText(key, undefined);
+}
+
+/** Like `deleteUserTexts`, but also stores no more of those values. */
 export function forgetUser(id: string): void {
   forgottenUserIds.add(id);
-  for (const key of listStoredKeys('')) if (key.includes(id)) writeStoredText(key, undefined);
+  deleteUserTexts(id);
 }
 
 /** Gives one user's values to another. Where both have one, each keeps its own. */

@@ -5,8 +5,7 @@ import { memo, useState } from 'react';
 import { parseArticleToRichText } from '../../adapters/web/rich-text.ts';
 import reference from '../../docs/reference/problem-format.md';
 import { designApi } from '../api/design.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { RichText, WithoutLinks } from '../components/RichText.tsx';
 import { BriefSections } from '../judge/BriefSections.tsx';
 
@@ -46,7 +45,7 @@ export const FormatReference = memo(() => (
 export function Templates({ onChoose }: { onChoose(text: string): void }) {
   const { data, error, mutate } = designApi.useQuery('design/templates', {});
   const [chosenId, setChosenId] = useState<string>();
-  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data) return <LoadingOrError error={error} onRetry={() => mutate()} />;
   const chosen = data.templates.find(({ id }) => id === chosenId) ?? data.templates[0];
   if (!chosen) return <p className="problem-text hint">There are no templates.</p>;
   return (

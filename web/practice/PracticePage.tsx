@@ -1,22 +1,17 @@
 /** Lists one kind of practice at a time. The kind, the search and the filters are kept in the URL. */
 import './practice.css';
 import { groupBy } from 'es-toolkit/array';
-import { Circle, CircleCheck, CircleDotDashed, Plus } from 'lucide-react';
+import { Plus } from 'lucide-react';
 import type { ChangeEvent } from 'react';
 import { Link, useSearchParams } from 'wouter';
 import { DIFFICULTIES, DifficultyBadge } from '../components/DifficultyBadge.tsx';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { ListPage, ListRow, ListSection } from '../components/ListPage.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
+import { STATUSES } from '../exercises/labels.tsx';
 import { getEditorPath } from '../own-problems/paths.ts';
 import { PRACTICE_KINDS, type PracticeItem, type PracticeKind, usePracticeItems } from './items.ts';
 
-const STATUSES = {
-  'not-started': { label: 'Not started', Icon: Circle },
-  attempted: { label: 'Attempted', Icon: CircleDotDashed },
-  solved: { label: 'Solved', Icon: CircleCheck },
-};
 const MENUS = { difficulty: DIFFICULTIES, status: STATUSES };
 const KINDS: readonly PracticeKind[] = ['problem', 'puzzle', 'quiz', 'exercise'];
 
@@ -90,9 +85,8 @@ function isMatch(item: PracticeItem, params: URLSearchParams): boolean {
 function Matches({ kind }: { readonly kind: PracticeKind }) {
   const [params] = useSearchParams();
   const { items, pendingQuery } = usePracticeItems(kind);
-  if (pendingQuery?.error)
-    return <ErrorMessage error={pendingQuery.error} onRetry={() => pendingQuery.mutate()} />;
-  if (pendingQuery) return <Loading />;
+  if (pendingQuery)
+    return <LoadingOrError error={pendingQuery.error} onRetry={() => pendingQuery.mutate()} />;
   const matches = items.filter((item) => isMatch(item, params));
   return (
     <>

@@ -20,7 +20,11 @@ import { puzzlesApi } from '../api/puzzles.ts';
 import { quizApi } from '../api/quiz.ts';
 import { getDifficulty as getProblemDifficulty } from '../components/Badges.tsx';
 import type { Difficulty } from '../components/DifficultyBadge.tsx';
-import { formatPassedStages, getDifficulty as getExerciseDifficulty } from '../exercises/labels.tsx';
+import {
+  formatPassedStages,
+  getDifficulty as getExerciseDifficulty,
+  getStatus,
+} from '../exercises/labels.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { getEditorPath } from '../own-problems/paths.ts';
 import { useRecheck } from '../problems/useRecheck.ts';
@@ -164,7 +168,7 @@ function describeExercise(exercise: ExerciseSummary): PracticeItem {
     path: `/exercises/${id}`,
     summary: topic,
     difficulty: getExerciseDifficulty(exercise),
-    status: !best ? 'not-started' : best.verdict === 'pass' ? 'solved' : 'attempted',
+    status: getStatus(exercise),
     notes: best ? [formatPassedStages(best, stageCount)] : [],
   };
 }

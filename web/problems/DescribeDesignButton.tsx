@@ -21,6 +21,7 @@ import { Loading } from '../components/Page.tsx';
 import { useDraft } from '../lib/drafts.ts';
 import { refuseExcessLength } from '../lib/length-limit.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
+import { usePendingAction } from '../lib/pending-action.ts';
 
 const TranslationReadback = lazy(() => import('./TranslationReadback.tsx'));
 
@@ -37,20 +38,12 @@ export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonP
   const [message = '', setMessage] = useDraft(`description/${problem}/${followUp ?? ''}`);
   const [continues, setContinues] = useState(submissions[0]?.origin === 'translated');
   const [pending, setPending] = useState<PendingTranslation>();
-  const [isBusy, setIsBusy] = useState(false);
-  const [error, setError] = useState<unknown>();
+  const { run, isBusy, error } = usePendingAction((request: () => Promise<void>) => request());
   if (!translationNotice) return null;
 
-  function run(request: () => Promise<void>) {
-    setIsBusy(true);
-    setError(undefined);
-    request()
-      .catch(setError)
-      .finally(() => setIsBusy(false));
-  }
   function describe(event: SubmitEvent) {
     event.preventDefault();
-    run(async () => {
+    void run(async () => {
       setPending(await designApi.callSlow('design/describe', { problem, followUp, message, continues }));
       setMessage(undefined);
       setContinues(true);

@@ -2,8 +2,7 @@ import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { OPEN_RESERVED_ANSWER_LABEL, RESERVED_ANSWER_QUESTION } from '../../src/features/design/browser.ts';
 import { designApi } from '../api/design.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Loading, Page } from '../components/Page.tsx';
+import { LoadingOrError, Page } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 
 interface ReservedAnswerGateProps {
@@ -16,7 +15,7 @@ interface ReservedAnswerGateProps {
 /** Shows an answer at once, or asks first if the user's group is saving the problem for an interview. */
 export function ReservedAnswerGate({ problem, pageTitle, children }: ReservedAnswerGateProps) {
   const { data, error, mutate } = designApi.useQuery('design/reserved', { problem }, ALWAYS_RELOAD);
-  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data) return <LoadingOrError error={error} onRetry={() => mutate()} />;
   if (!data.isReserved) return children;
   const question = (
     <div className="spoiler stack">

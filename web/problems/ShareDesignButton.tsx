@@ -8,10 +8,9 @@ import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
 import { designApi } from '../api/design.ts';
 import { CopyField } from '../components/CopyField.tsx';
 import { Dialog } from '../components/Dialog.tsx';
-import { getErrorText } from '../components/ErrorMessage.tsx';
+import { showErrorToast } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { downloadFile } from '../lib/download.ts';
-import { showToast } from '../lib/toasts.ts';
 import { encodeDesignLink } from './design-link.ts';
 
 interface ShareDesignProps {
@@ -46,10 +45,9 @@ const downloadText = (title: string, extension: string, text: string) =>
 export function ShareDesignButton({ judged, text }: ShareDesignProps) {
   const [offer, setOffer] = useState<ShareOffer>();
   const downloadProblem = () =>
-    designApi.call('design/own-problem', { id: judged.problem }).then(
-      (problem) => downloadText(problem.title, 'problem', problem.text),
-      (error) => showToast(getErrorText(error)),
-    );
+    designApi
+      .call('design/own-problem', { id: judged.problem })
+      .then((problem) => downloadText(problem.title, 'problem', problem.text), showErrorToast);
   return (
     <>
       <IconButton icon={Share2} label="Share" onClick={() => createOffer({ judged, text }).then(setOffer)} />

@@ -9,6 +9,7 @@ import { designApi } from '../api/design.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, Page, PendingPage, RedirectPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { usePendingAction } from '../lib/pending-action.ts';
 import { decodeDesignLink } from './design-link.ts';
 
 /** The page that a design's link opens. Until the user agrees, the design is not shown, parsed or sent anywhere. */
@@ -56,15 +57,8 @@ function Invitation({
   readonly problem: JudgedProblemSummary;
 }) {
   const [result, setResult] = useState<JudgeApi['design/shared']['output']>();
-  const [error, setError] = useState<unknown>();
-  const [isJudging, setIsJudging] = useState(false);
-  async function open() {
-    if (isJudging) return;
-    setError(undefined);
-    setIsJudging(true);
-    await designApi.callSlow('design/shared', design).then(setResult, setError);
-    setIsJudging(false);
-  }
+  const open = () => designApi.callSlow('design/shared', design).then(setResult);
+  const { run, isBusy = false, error } = usePendingAction<void>(open);
 
   const path = `/${getTargetPath(design)}`;
   if (result)
@@ -83,8 +77,8 @@ function Invitation({
       <div className="card stack">
         <p>Your draft and what you have already solved stay as they are.</p>
         <div className="toolbar">
-          <button type="button" className="primary" aria-busy={isJudging} onClick={open}>
-            {isJudging ? 'Judging…' : 'Open and judge it'}
+          <button type="button" className="primary" aria-busy={isBusy} onClick={() => run()}>
+            {isBusy ? 'Judging…' : 'Open and judge it'}
           </button>
         </div>
         {error !== undefined && <ErrorMessage error={error} />}

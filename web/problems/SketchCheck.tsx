@@ -4,10 +4,9 @@ import { upperFirst } from 'es-toolkit/string';
 import { type Ref, useState } from 'react';
 import type { SketchPoint } from '../../src/features/interview/api.ts';
 import { interviewApi } from '../api/interviews.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useJsonDraft } from '../lib/drafts.ts';
@@ -41,7 +40,7 @@ export function SketchCheck({ problem, points, ref }: SketchCheckProps) {
   }
 
   function renderResult() {
-    if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+    if (!data) return <LoadingOrError error={error} onRetry={() => mutate()} />;
     if (saved && !editedIds)
       return (
         <>

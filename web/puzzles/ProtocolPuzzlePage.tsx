@@ -5,16 +5,13 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { Link, useParams } from 'wouter';
 import type { SignedForm, WebChatMessage, WebMessageBlock } from '../../adapters/web/wire.ts';
 import { puzzlesApi } from '../api/puzzles.ts';
-import { openConversations } from '../chat/event-stream.ts';
 import { FormDialog } from '../chat/FormDialog.tsx';
-import { MessageActionsContext, MessageBlock } from '../chat/MessageBlock.tsx';
+import { listButtons, MessageActionsContext, MessageBlock } from '../chat/MessageBlock.tsx';
 import { isReplyToOwnEvent, sendChatMessage, sendControlEvent } from '../chat/outbox.ts';
-import { getConversationKey } from '../chat/store.ts';
-import { useMessages } from '../chat/useMessages.ts';
+import { useMarkAsOpen, useMessages } from '../chat/useMessages.ts';
 import { DifficultyBadge } from '../components/DifficultyBadge.tsx';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
-import { Loading, Page, PendingPage } from '../components/Page.tsx';
+import { LoadingOrError, Page, PendingPage } from '../components/Page.tsx';
 import { useSession } from '../lib/session.ts';
 
 /** The page has its own link in place of the button that lists the puzzles in chat. */
@@ -47,19 +44,14 @@ export default function ProtocolPuzzlePage() {
   );
 }
 
-const listActions = ({ blocks }: WebChatMessage): string[] =>
-  blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons.map(({ action }) => action) : []));
+const listActions = (message: WebChatMessage): string[] => listButtons(message).map(({ action }) => action);
 
 function Game({ id }: { readonly id: string }) {
   const { me } = useSession();
   const conversation = { channel: `@${me.id}` };
   const { messages, history, error } = useMessages(conversation);
   const [form, setForm] = useState<SignedForm>();
-  const key = getConversationKey(conversation);
-  useEffect(() => {
-    openConversations.add(key);
-    return () => void openConversations.delete(key);
-  }, [key]);
+  useMarkAsOpen(conversation);
 
   // A game in progress can step through its run, and a solved one can be tried again.
   const gameAction = new RegExp(`^exercise:(moment|break):${id}(:|$)`);
@@ -86,7 +78,7 @@ function Game({ id }: { readonly id: string }) {
     if (shouldStart) start();
   }, [shouldStart]);
 
-  if (!game && !reply) return error ? <ErrorMessage error={error} /> : <Loading />;
+  if (!game && !reply) return <LoadingOrError error={error} />;
   const isSolved = game && listActions(game).includes(LIST_ACTION);
   const renderBlocks = (message: WebChatMessage, isShown: (block: WebMessageBlock) => boolean) =>
     message.blocks.map(

@@ -12,7 +12,7 @@ import { quizApi } from '../api/quiz.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { Loading, LoadingOrError } from '../components/Page.tsx';
 import { useDraft } from '../lib/drafts.ts';
 import { ApiResponseError } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
@@ -344,7 +344,7 @@ function RunDiagram({ item, isAnswered, onLoad }: RunDiagramProps) {
     revalidateOnFocus: false,
     keepPreviousData: true,
   });
-  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data) return <LoadingOrError error={error} onRetry={() => mutate()} />;
   if (!data.image) return null;
   return (
     <figure className="run-diagram">

@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { quizApi } from '../api/quiz.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { PointsBadge } from '../components/PointsBadge.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { revealTop } from './QuestionCard.tsx';
@@ -19,7 +18,7 @@ interface QuizResultsProps {
 
 export function QuizResults({ sessionId, onOpen, children }: QuizResultsProps) {
   const { data, error, mutate } = quizApi.useQuery('quiz/summary', { sessionId, position: 0 }, ALWAYS_RELOAD);
-  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  if (!data) return <LoadingOrError error={error} onRetry={() => mutate()} />;
   return (
     <section ref={revealTop} className="quiz-results card" aria-label="Results">
       <div role="status">

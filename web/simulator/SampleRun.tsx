@@ -2,8 +2,7 @@ import './player.css';
 import type { Playback } from '@quorum/sim';
 import { useMemo } from 'react';
 import { THEME_PALETTES } from '../../src/infra/render/palette.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Loading } from '../components/Page.tsx';
+import { LoadingOrError } from '../components/Page.tsx';
 import { useMediaQuery } from '../lib/media-query.ts';
 import { useTheme } from '../lib/theme.ts';
 import { Cluster } from './Cluster.tsx';
@@ -18,7 +17,7 @@ import { useSimulation } from './useSimulation.ts';
 export default function SampleRun() {
   const { playback, explanation, error, retry } = useSimulation({ scenario: 'raft', preset: 'leader-crash' });
   if (playback && explanation) return <Player playback={playback} explanation={explanation} />;
-  return error ? <ErrorMessage error={error} onRetry={retry} /> : <Loading />;
+  return <LoadingOrError error={error} onRetry={retry} />;
 }
 
 function Player({ playback, explanation }: { playback: Playback; explanation: Explanation }) {

@@ -15,7 +15,7 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { PlanTask } from '../../src/features/plan/api.ts';
 import { todayApi } from '../api/today.ts';
-import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
+import { ErrorMessage, showErrorToast } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import { showToast } from '../lib/toasts.ts';
 
@@ -110,7 +110,7 @@ export function SkipButton({ task: { key, title }, isSkipped, onChanged }: SkipB
   const save = (shouldSkip: boolean) =>
     todayApi.call('plan/skip', { key, isSkipped: shouldSkip }).then(onChanged);
   // This button is gone once its task is skipped, so it can't show the error.
-  const undo = () => save(false).catch((failure) => showToast(getErrorText(failure)));
+  const undo = () => save(false).catch(showErrorToast);
   const announce = () => showToast(`Skipped “${title}”.`, undo);
   const toggle = () => (isSkipped ? save(false) : save(true).then(announce)).catch(setError);
   return (
