@@ -16,13 +16,15 @@ import {
 } from '../content/questions/index.ts';
 import { loadRecordingLibrary } from '../content/recordings/index.ts';
 import { createAssistantTokens, createGuestSessions } from '../features/account/index.ts';
-import { createSubjectResolver } from '../features/course/index.ts';
+import { createSubjectResolver, getLessonQuiz } from '../features/course/index.ts';
 import {
   createDailyScheduler,
   createReminderTracker,
   type DailyScheduler,
+  findSectionLink,
   followGroupTimezone,
 } from '../features/daily/index.ts';
+import { describeFixVerdict } from '../features/design/index.ts';
 import { type CertificateKeyStore, openCertificateKeyStore } from '../features/exam/index.ts';
 import { buildRoutine } from '../features/help/index.ts';
 import { rankWeakProblems } from '../features/interview/index.ts';
@@ -44,7 +46,6 @@ import { createBot } from '../pipeline/index.ts';
 import { routeEvent } from '../pipeline/route.ts';
 import { loadHomeChannels } from '../pipeline/visibility.ts';
 import { withWelcomeMessage } from '../pipeline/welcome.ts';
-import { questionGuide } from './question-guide.ts';
 import type { AppServices, FeatureServices } from './services.ts';
 import { openStore } from './store/index.ts';
 import type { UpgradeContext } from './store/migrate.ts';
@@ -149,7 +150,7 @@ export async function createAppCore(
     workers,
     grading: createGradingService(gradingLimits, (view) => workers.run(timelineViewRenderJob, view)),
     learning,
-    questionGuide,
+    questionGuide: { getLessonQuiz, findSectionLink, describeFixVerdict },
     subjects: createSubjectResolver({ scenarios, learning }),
     reminders: createReminderTracker(store.learners),
     followGroupTimezone: (member) => followGroupTimezone(member, store),

@@ -57,14 +57,11 @@ export class FairQueue<T> {
   remove(item: T): boolean {
     for (const [groupKey, users] of this.#groups)
       for (const [userKey, items] of users) {
-        if (!items.includes(item)) continue;
+        const index = items.indexOf(item);
+        if (index === -1) continue;
+        items.splice(index, 1);
         this.size--;
-        if (items.length > 1)
-          users.set(
-            userKey,
-            items.filter((other) => other !== item),
-          );
-        else users.delete(userKey);
+        if (items.length === 0) users.delete(userKey);
         if (users.size === 0) this.#groups.delete(groupKey);
         return true;
       }

@@ -8,10 +8,8 @@ import type { ChannelRef, ChatUser, NamedUser } from './index.ts';
 /** The page that a link opens, relative to the web app's root. The link's token is in the URL's fragment. */
 export const SIGN_IN_PAGE = 'open';
 
-const GUEST_ID_PATTERN = /^guest-[0-9a-f]{16}$/;
-
 /** Whether a user id of the web app is a guest's. A guest's rights follow from the id alone. */
-export const isGuestId = (id: string): boolean => GUEST_ID_PATTERN.test(id);
+export const isGuestId = (id: string): boolean => /^guest-[0-9a-f]{16}$/.test(id);
 
 export const isGuest = ({ platform, id }: Pick<ChatUser, 'platform' | 'id'>): boolean =>
   platform === 'page' && isGuestId(id);

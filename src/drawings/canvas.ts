@@ -5,6 +5,7 @@
 
 import { formatThousands, InvalidInputError } from '@quorum/util';
 import { clamp, memoize, minBy } from 'es-toolkit';
+import type { DiagramPoint, DiagramRect } from '../infra/render/architecture/place/diagram.ts';
 import { getCenter } from '../infra/render/drawing/geometry.ts';
 import {
   checkDiagramSize,
@@ -15,7 +16,6 @@ import {
   type ParsedArrow,
   type ParsedDiagram,
   type ParsedNote,
-  type ParsedPoint,
   splitLabelIntoLines,
 } from './parsed-diagram.ts';
 import type { BoxKind } from './vocabulary.ts';
@@ -27,16 +27,11 @@ export interface Canvas {
   readonly pageNames?: readonly string[];
 }
 
-export interface CanvasRect extends ParsedPoint {
-  readonly width: number;
-  readonly height: number;
-}
-
 export interface CanvasShape {
   readonly id: string;
   /** Plain text, which may be empty or have several lines. */
   readonly label: string;
-  readonly rect: CanvasRect;
+  readonly rect: DiagramRect;
   /** It is only text, without an outline. */
   readonly isText: boolean;
   readonly suggestedKind?: BoxKind;
@@ -47,7 +42,7 @@ export interface CanvasShape {
 export interface CanvasConnector {
   readonly id: string;
   /** The points that it runs through. It is empty if the file leaves the route to the editor. */
-  readonly path: readonly ParsedPoint[];
+  readonly path: readonly DiagramPoint[];
   readonly start: ConnectorEnd;
   readonly end: ConnectorEnd;
   readonly label: string;
@@ -56,7 +51,7 @@ export interface CanvasConnector {
 export interface ConnectorEnd {
   /** The id of the element that the end is bound to. */
   readonly boundId?: string;
-  readonly point?: ParsedPoint;
+  readonly point?: DiagramPoint;
   readonly hasHead: boolean;
 }
 
@@ -92,8 +87,8 @@ const getArea = ({ rect }: CanvasShape): number => rect.width * rect.height;
 
 /** Returns the gap between two rectangles, which is 0 if they touch. A point is a rectangle without a size. */
 const measureGap = (
-  a: CanvasRect,
-  { x, y, width = 0, height = 0 }: ParsedPoint & Partial<CanvasRect>,
+  a: DiagramRect,
+  { x, y, width = 0, height = 0 }: DiagramPoint & Partial<DiagramRect>,
 ): number =>
   Math.hypot(
     Math.max(0, a.x - x - width, x - a.x - a.width),
@@ -119,7 +114,7 @@ const listIds = ({ id, partIds = [] }: CanvasShape): string[] => [id, ...partIds
 const orient = ({ start, end }: CanvasConnector) => orientArrow(start, end, start.hasHead, end.hasHead);
 
 /** Returns the gap between a rectangle and the point of a path that is nearest to its center. */
-function measureGapToPath(rect: CanvasRect, path: readonly ParsedPoint[]): number {
+function measureGapToPath(rect: DiagramRect, path: readonly DiagramPoint[]): number {
   const { x, y } = getCenter(rect);
   return path.reduce((gap, to, i) => {
     const from = path[i - 1];
@@ -131,7 +126,7 @@ function measureGapToPath(rect: CanvasRect, path: readonly ParsedPoint[]): numbe
 }
 
 const listTouching = (
-  rect: CanvasRect,
+  rect: DiagramRect,
   connectors: readonly CanvasConnector[],
   maxGap = TOUCH_DISTANCE,
 ): CanvasConnector[] =>
@@ -174,7 +169,7 @@ function snapArrows({ shapes, connectors }: Canvas): CanvasConnector[] {
       (inner) => !inner.isText && isInside(inner, shape) && (inner.label !== '' || shape.label === ''),
     ),
   );
-  const snap = (end: ConnectorEnd, previous: ParsedPoint | undefined): ConnectorEnd => {
+  const snap = (end: ConnectorEnd, previous: DiagramPoint | undefined): ConnectorEnd => {
     const { point, boundId = '' } = end;
     if (!point || ids.has(boundId)) return end;
     const { x, y } = point;

@@ -2,17 +2,16 @@
 import { InvalidInputError } from '@quorum/util';
 import { Inflate } from 'fflate';
 import { type Handler, Parser } from 'htmlparser2';
+import type { DiagramPoint, DiagramRect } from '../infra/render/architecture/place/diagram.ts';
 import {
   type Canvas,
   type CanvasConnector,
-  type CanvasRect,
   type CanvasShape,
   type ConnectorEnd,
   checkElementCount,
   isArrowhead,
 } from './canvas.ts';
 import { DRAWING_EXPANDS_TOO_FAR_MESSAGE, MAX_DRAWING_BYTES } from './formats.ts';
-import type { ParsedPoint } from './parsed-diagram.ts';
 import { type BoxKind, recognizeTerm } from './vocabulary.ts';
 
 type Attributes = Readonly<Record<string, string | undefined>>;
@@ -24,8 +23,8 @@ interface Cell {
   readonly style: ReadonlyMap<string, string>;
   readonly label: string;
   /** It is relative to the parent cell, as are the points. */
-  rect: CanvasRect;
-  readonly points: Map<string | undefined, ParsedPoint>;
+  rect: DiagramRect;
+  readonly points: Map<string | undefined, DiagramPoint>;
 }
 
 interface Page {
@@ -116,7 +115,7 @@ function parseMarkup(markup: string, xmlMode: boolean, handler: Partial<Handler>
 }
 
 const toNumber = (text: string | undefined): number => (Math.abs(Number(text)) < 1e9 ? Number(text) : 0);
-const toPoint = ({ x, y }: Attributes): ParsedPoint => ({ x: toNumber(x), y: toNumber(y) });
+const toPoint = ({ x, y }: Attributes): DiagramPoint => ({ x: toNumber(x), y: toNumber(y) });
 
 /** Returns every page, but reads the cells of only one. */
 function parsePages(xml: string, pageIndex: number): Page[] {
@@ -208,7 +207,7 @@ function convertCells(cells: readonly Cell[]): Canvas {
       ancestors.push(one);
     return ancestors;
   };
-  const toAbsolute = (cell: Cell, point: ParsedPoint): ParsedPoint =>
+  const toAbsolute = (cell: Cell, point: DiagramPoint): DiagramPoint =>
     listAncestors(cell).reduce(({ x, y }, { rect }) => ({ x: x + rect.x, y: y + rect.y }), point);
   // The labels of an arrow and the rows of a table or list are cells too, but not shapes of their own.
   const findOwner = (cell: Cell) =>

@@ -3,16 +3,15 @@
 
 import { InvalidInputError, tryParseJson } from '@quorum/util';
 import * as z from 'zod/mini';
+import type { DiagramPoint, DiagramRect } from '../infra/render/architecture/place/diagram.ts';
 import { getCenter } from '../infra/render/drawing/geometry.ts';
 import {
   type Canvas,
   type CanvasConnector,
-  type CanvasRect,
   type CanvasShape,
   checkElementCount,
   isArrowhead,
 } from './canvas.ts';
-import type { ParsedPoint } from './parsed-diagram.ts';
 
 // Many tools write this format, so a missing or malformed field gets a default.
 const coordinate = z.catch(z.number().check(z.gte(-1e9), z.lte(1e9)), 0);
@@ -137,7 +136,7 @@ function listPoints({ x, y, width, height, points }: Element) {
   return points.length > 0 ? points.map(([dx, dy]) => ({ x: x + dx, y: y + dy })) : corners;
 }
 
-function listRotatedPoints(element: Element): ParsedPoint[] {
+function listRotatedPoints(element: Element): DiagramPoint[] {
   const points = listPoints(element);
   if (element.angle === 0) return points;
   const center = getCenter(measureBounds(points));
@@ -154,7 +153,7 @@ function isOpenLine({ type, points }: Element): boolean {
   return type === 'line' && (points.length < 4 || Math.hypot(endX - startX, endY - startY) > 10);
 }
 
-function measureBounds(points: readonly ParsedPoint[]): CanvasRect {
+function measureBounds(points: readonly DiagramPoint[]): DiagramRect {
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
   for (const { x, y } of points)
     [left, top, right, bottom] = [

@@ -3,6 +3,7 @@
  * notes. Each format has a reader that produces one. `board.ts` turns it into a drawing, and `proposal.ts` into components.
  */
 import { InvalidInputError } from '@quorum/util';
+import type { DiagramPoint } from '../infra/render/architecture/place/diagram.ts';
 import { DRAWING_LIMITS, type DrawingArrow } from '../lib/drawing.ts';
 import type { BoxKind } from './vocabulary.ts';
 
@@ -20,7 +21,7 @@ export interface ParsedDiagram {
 export interface ParsedNote {
   readonly id: string;
   readonly text: string;
-  readonly center?: ParsedPoint;
+  readonly center?: DiagramPoint;
 }
 
 /** Longer free text is a remark, even if it lies on an arrow or an arrow points at it. */
@@ -28,12 +29,6 @@ export const MAX_NAME_LENGTH = 50;
 
 /** A point where lines meet stays as a note with this text, since nothing says which of them continue each other. */
 export const JUNCTION_TEXT = 'Junction';
-
-/** A position in the drawing's own pixels, with y growing downward. */
-export interface ParsedPoint {
-  readonly x: number;
-  readonly y: number;
-}
 
 export interface ParsedBox {
   readonly id: string;
@@ -47,7 +42,8 @@ export interface ParsedBox {
   readonly suggestedKind?: BoxKind;
   /** What the format itself states about the box, as C4 does with `Person` and `System_Ext`. */
   readonly stereotype?: 'person' | 'external';
-  readonly center?: ParsedPoint;
+  /** In the drawing's own pixels, with y growing downward. */
+  readonly center?: DiagramPoint;
   /** The id of the innermost group that contains the box. */
   readonly group?: string;
 }
@@ -55,7 +51,7 @@ export interface ParsedBox {
 export interface ParsedGroup {
   readonly id: string;
   readonly title: string;
-  readonly center?: ParsedPoint;
+  readonly center?: DiagramPoint;
 }
 
 /** Each end is the id of a box, a group or a note. */

@@ -1,17 +1,20 @@
 /** Chooses where the boxes and notes of an imported drawing go. The whiteboard's sizes differ from those in the file. */
 import { Graph, layout } from '@dagrejs/dagre';
 import { clamp, sumBy } from 'es-toolkit';
-import { type DiagramRect, doOverlap } from '../infra/render/architecture/place/diagram.ts';
+import {
+  type DiagramPoint,
+  type DiagramRect,
+  doOverlap,
+} from '../infra/render/architecture/place/diagram.ts';
 import { measureLabelWidth } from '../infra/render/drawing/geometry.ts';
 import { breakIntoLines } from '../infra/render/drawing/layout.ts';
 import { BOX_SIZE, type DrawingArrow, NOTE_WIDTH } from '../lib/drawing.ts';
-import type { ParsedPoint } from './parsed-diagram.ts';
 
 interface Item {
   readonly id: string;
   readonly text: string;
   readonly isNote: boolean;
-  readonly center?: ParsedPoint;
+  readonly center?: DiagramPoint;
 }
 
 /** The least space between two items, and the space that an arrow needs, in pixels. */
@@ -42,7 +45,7 @@ export function placeItems(
   items: readonly Item[],
   arrows: readonly DrawingArrow[],
   direction = 'TB',
-): Map<string, ParsedPoint> {
+): Map<string, DiagramPoint> {
   const centers = items.some(({ center }) => center)
     ? scaleCenters(items, arrows)
     : layOutCenters(items, arrows, direction);
@@ -73,11 +76,11 @@ export function placeItems(
 
 /** Slides a rectangle past whatever it overlaps, in the direction that moves it least. */
 function moveClear(wanted: DiagramRect, obstacles: readonly DiagramRect[]): DiagramRect {
-  const slide = (getPast: (obstacle: DiagramRect) => Partial<ParsedPoint>, rect = wanted): DiagramRect => {
+  const slide = (getPast: (obstacle: DiagramRect) => Partial<DiagramPoint>, rect = wanted): DiagramRect => {
     const obstacle = obstacles.find((one) => doOverlap(rect, one, GAP.least));
     return obstacle ? slide(getPast, { ...rect, ...getPast(obstacle) }) : rect;
   };
-  const measureMove = ({ x, y }: ParsedPoint) => Math.hypot(x - wanted.x, y - wanted.y);
+  const measureMove = ({ x, y }: DiagramPoint) => Math.hypot(x - wanted.x, y - wanted.y);
   return [
     slide(({ y, height }) => ({ y: y + height + GAP.least })),
     slide(({ x, width }) => ({ x: x + width + GAP.least })),
@@ -87,7 +90,7 @@ function moveClear(wanted: DiagramRect, obstacles: readonly DiagramRect[]): Diag
 }
 
 /** Keeps the arrangement, at a scale where most boxes have room for their arrows. A few crowded ones don't decide it. */
-function scaleCenters(items: readonly Item[], arrows: readonly DrawingArrow[]): Map<string, ParsedPoint> {
+function scaleCenters(items: readonly Item[], arrows: readonly DrawingArrow[]): Map<string, DiagramPoint> {
   const located = items.flatMap((item) =>
     item.center ? { ...item, ...item.center, ...estimateSize(item) } : [],
   );
@@ -118,7 +121,7 @@ function layOutCenters(
   items: readonly Item[],
   arrows: readonly DrawingArrow[],
   direction: string,
-): Map<string, ParsedPoint> {
+): Map<string, DiagramPoint> {
   const linkedIds = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const nodes = items.filter(({ id, isNote }) => !isNote || linkedIds.has(id));
   const graph = new Graph().setGraph({ rankdir: direction, ranksep: GAP.arrow, nodesep: 30 });

@@ -4,13 +4,13 @@
  */
 import { COMPONENT_TYPES, type ComponentType } from '@quorum/judge/notation';
 import { pick } from 'es-toolkit';
+import type { DiagramPoint } from '../infra/render/architecture/place/diagram.ts';
 import { classifyBox, splitBoxText } from './boxes.ts';
 import {
   flattenLabel,
   type ParsedArrow,
   type ParsedBox,
   type ParsedDiagram,
-  type ParsedPoint,
   splitLabelIntoLines,
 } from './parsed-diagram.ts';
 import { type Copies, findCopies, findListedCopies } from './replicas.ts';
@@ -26,7 +26,7 @@ export interface ProposedBox {
   /** What it adds to that store, or else what its own label lists. */
   readonly copies?: Copies;
   /** A Mermaid diagram has no positions. */
-  readonly center?: ParsedPoint;
+  readonly center?: DiagramPoint;
 }
 
 /** @param defaultType The type of a box that is no copy, if nothing says what it is. */

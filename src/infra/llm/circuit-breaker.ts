@@ -11,19 +11,17 @@ export function createCircuitBreaker(now: () => number, onFailure: (reason: stri
   let failures = 0;
   let cooldownUntil = 0;
 
-  /** @param retryAfterMs The delay that the server asked for. */
-  function recordFailure(reason: string, retryAfterMs = 0): void {
-    failures++;
-    onFailure(reason);
-    const delayMs = failures >= FAILURE_THRESHOLD ? Math.max(retryAfterMs, COOLDOWN_MS) : retryAfterMs;
-    cooldownUntil = Math.max(cooldownUntil, now() + delayMs);
-  }
-
   return {
     isOpen: (): boolean => now() < cooldownUntil,
     recordSuccess(): void {
       failures = 0;
     },
-    recordFailure,
+    /** @param retryAfterMs The delay that the server asked for. */
+    recordFailure(reason: string, retryAfterMs = 0): void {
+      failures++;
+      onFailure(reason);
+      const delayMs = failures >= FAILURE_THRESHOLD ? Math.max(retryAfterMs, COOLDOWN_MS) : retryAfterMs;
+      cooldownUntil = Math.max(cooldownUntil, now() + delayMs);
+    },
   };
 }

@@ -140,7 +140,7 @@ function createAdaptiveSender(endpoint: LanguageModelEndpoint) {
     let outputLimit = getOutputLimit(endpoint, request);
     for (;;) {
       try {
-        const reply = await generateReply(endpoint, request, { outputLimit, workarounds, signal });
+        const reply = await generateReply(endpoint, request, outputLimit, workarounds, signal);
         knownWorkarounds = workarounds;
         return reply;
       } catch (cause) {
@@ -163,11 +163,9 @@ function createAdaptiveSender(endpoint: LanguageModelEndpoint) {
 async function generateReply(
   endpoint: LanguageModelEndpoint,
   { instructions, messages, tools = [], toolChoice, answerSchema }: ModelRequest,
-  {
-    outputLimit,
-    workarounds,
-    signal,
-  }: { outputLimit: number; workarounds: readonly Workaround[]; signal: AbortSignal },
+  outputLimit: number,
+  workarounds: readonly Workaround[],
+  signal: AbortSignal,
 ): Promise<ModelReply> {
   const { generateText, jsonSchema, wrapLanguageModel } = await import('ai');
   const model = wrapLanguageModel({

@@ -61,8 +61,8 @@ export function createLanguageModelClient(
       const signal = AbortSignal.timeout(timeoutMs);
       for (const isPlain of needsPlainRequest ? [true] : [false, true]) {
         try {
-          const buildRequest = isPlain ? buildPlainRequest : buildStructuredRequest;
-          const reply = await client.send(buildRequest(instructions, data, schema), { learner }, signal);
+          const request = buildRequest(instructions, data, schema, isPlain);
+          const reply = await client.send(request, { learner }, signal);
           if (reply === 'over-budget') return reply;
           const answer = parseLlmJsonReply(reply, schema);
           if (answer === undefined) {
@@ -84,23 +84,13 @@ export function createLanguageModelClient(
   };
 }
 
-const appendSchemaInstructions = (instructions: string, schema: z.ZodType): string =>
-  `${instructions}\n\nAnswer with JSON of this shape and nothing else:\n${JSON.stringify(z.toJSONSchema(schema))}`;
-
-const buildStructuredRequest = (instructions: string, data: unknown, schema: z.ZodType): ModelRequest => ({
-  instructions: appendSchemaInstructions(instructions, schema),
-  messages: [{ role: 'user', content: JSON.stringify(data) }],
-  answerSchema: z.toJSONSchema(schema),
-  maxAnswerTokens: MAX_ANSWER_TOKENS,
-});
-
-/** Puts everything in one message, for models without a system role and servers without schema support. */
-const buildPlainRequest = (instructions: string, data: unknown, schema: z.ZodType): ModelRequest => ({
-  maxAnswerTokens: MAX_ANSWER_TOKENS,
-  messages: [
-    {
-      role: 'user',
-      content: `${appendSchemaInstructions(instructions, schema)}\n\nData:\n${JSON.stringify(data)}`,
-    },
-  ],
-});
+/** A plain request puts everything in one message, for models without a system role and servers without schema support. */
+function buildRequest(task: string, data: unknown, schema: z.ZodType, isPlain: boolean): ModelRequest {
+  const answerSchema = z.toJSONSchema(schema);
+  const instructions = `${task}\n\nAnswer with JSON of this shape and nothing else:\n${JSON.stringify(answerSchema)}`;
+  const json = JSON.stringify(data);
+  const prompt: Omit<ModelRequest, 'maxAnswerTokens'> = isPlain
+    ? { messages: [{ role: 'user', content: `${instructions}\n\nData:\n${json}` }] }
+    : { instructions, messages: [{ role: 'user', content: json }], answerSchema };
+  return { ...prompt, maxAnswerTokens: MAX_ANSWER_TOKENS };
+}

@@ -11,13 +11,8 @@ import {
   type TransactionDependency,
 } from '@quorum/sim/checkers';
 import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
-import {
-  DiagramBuilder,
-  type DiagramLayout,
-  formatLinePath,
-  type PixelRect,
-  roundPx,
-} from './diagram-layout.ts';
+import type { DiagramRect } from './architecture/place/diagram.ts';
+import { DiagramBuilder, type DiagramLayout, formatLinePath, roundPx } from './diagram-layout.ts';
 import type { ColorRole } from './palette.ts';
 import { measureTextWidth, sanitizeLabel, truncateToWidth, wrapText } from './text-metrics.ts';
 import { DIAGRAM_MARGIN_PX, layoutDiagramTitle, TITLE_BOTTOM_PX } from './timeline/captions.ts';
@@ -149,7 +144,7 @@ function listRows({ id, ops, outcome }: Transaction, { evidence }: TransactionAn
 }
 
 /** Places cards clockwise from the top left in two columns. With an odd count, the bottom one is centered. */
-function placeCard(index: number, count: number, top: number, height: number): PixelRect {
+function placeCard(index: number, count: number, top: number, height: number): DiagramRect {
   const isOnRight = index > 0 && index <= Math.ceil(count / 2);
   const row = index === 0 ? 0 : isOnRight ? index - 1 : count - index;
   const isCentered = count % 2 === 1 && row === (count - 1) / 2;
@@ -163,7 +158,7 @@ function placeCard(index: number, count: number, top: number, height: number): P
 
 function layoutCard(
   builder: DiagramBuilder,
-  card: PixelRect,
+  card: DiagramRect,
   transaction: Transaction,
   rows: readonly TransactionCardRow[],
 ): void {
@@ -214,8 +209,8 @@ function layoutCard(
 /** @param offset Moves the arrow to its left, in pixels, so that two opposite arrows don't overlap. */
 function layoutArrow(
   builder: DiagramBuilder,
-  from: PixelRect,
-  to: PixelRect,
+  from: DiagramRect,
+  to: DiagramRect,
   offset: number,
   label: string,
   { paint, dash }: { paint: ColorRole; dash?: number[] },

@@ -1,5 +1,6 @@
 /** The shapes that diagrams are laid out with. */
 
+import type { DiagramRect } from './architecture/place/diagram.ts';
 import type { FontWeight } from './font-family.ts';
 import type { ColorRole } from './palette.ts';
 import { measureTextWidth } from './text-metrics.ts';
@@ -12,7 +13,7 @@ export interface DiagramLayout {
   readonly width: number;
   readonly height: number;
   /** The area in which time runs from left to right. */
-  readonly plot?: PixelRect;
+  readonly plot?: DiagramRect;
   /** Background bands. */
   readonly areas: readonly BoxShape[];
   /** Grid lines and lane lines. */
@@ -31,14 +32,7 @@ export interface DiagramLayout {
   readonly overlayTexts: readonly TextShape[];
 }
 
-export interface PixelRect {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface BoxShape extends PixelRect {
+export interface BoxShape extends DiagramRect {
   /** Omit it to draw only an outline. */
   readonly fill?: ColorRole;
   readonly fillOpacity?: number;
@@ -124,7 +118,7 @@ export class DiagramBuilder {
     return measureTextWidth(text, size, weight);
   }
 
-  build(height: number, plot?: PixelRect): DiagramLayout {
+  build(height: number, plot?: DiagramRect): DiagramLayout {
     const {
       width,
       areas,

@@ -173,10 +173,6 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     return execution.join(requester, onProgress);
   }
 
-  async function close(): Promise<void> {
-    await Promise.all(Object.values(threads).map((thread) => thread.close()));
-  }
-
   return {
     // Types do not cross threads, but `defineJobHandler` has checked the handler against the same job.
     run: <Input, Output>(
@@ -185,7 +181,9 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
       onProgress?: JobProgressListener,
     ) =>
       runOnce(job, addDefaultTheme(job, input, getCurrentChatEvent()?.theme), onProgress) as Promise<Output>,
-    close,
+    async close() {
+      await Promise.all(Object.values(threads).map((thread) => thread.close()));
+    },
   };
 }
 

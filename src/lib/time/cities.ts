@@ -52,11 +52,8 @@ function normalizeName(name: string): string {
   return letters.replace(/[^\p{L}\p{N}]+/gu, ' ').trim();
 }
 
-let cityIndex: ReadonlyMap<string, readonly City[]> | undefined;
-
 /** Returns cities by normalized name, largest first. The two-megabyte file is loaded on first use. */
-function getCityIndex(): ReadonlyMap<string, readonly City[]> {
-  if (cityIndex !== undefined) return cityIndex;
+const getCityIndex = memoize((): ReadonlyMap<string, readonly City[]> => {
   const path = createRequire(import.meta.url).resolve('city-timezones/data/cityMap.json');
   const rows = JSON.parse(readFileSync(path, 'utf8')) as {
     readonly city: string;
@@ -77,9 +74,8 @@ function getCityIndex(): ReadonlyMap<string, readonly City[]> {
     // Most names belong to one city, and `push` would reserve room for 16 more.
     index.set(key, (index.get(key) ?? []).concat(city));
   }
-  cityIndex = index;
   return index;
-}
+});
 
 /** A city smaller than this fraction of its largest namesake is not matched by name alone. */
 const MIN_POPULATION_RATIO = 0.1;

@@ -8,6 +8,7 @@
  */
 
 import { DAY_MS, findClosestMatch, HOUR_MS, MINUTE_MS, WEEK_MS } from '@quorum/util';
+import { memoize, once, uniqBy } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 import { type City, findCitiesByName, findCitiesByPrefix, listLargeCityNames } from './cities.ts';
 
@@ -22,35 +23,24 @@ export const toLocalTimeMs = (timezone: string, at: number): number =>
 export const getLocalMinuteOfDay = (timezone: string, at: number): number =>
   Math.floor(toLocalTimeMs(timezone, at) / MINUTE_MS) % 1440;
 
-const weeklyOffsets = new Map<string, Map<number, number>>();
-
 /**
  * Returns the offset east of UTC. No zone changes its clocks twice in a week, so a week that starts and ends
  * with the same offset has it throughout.
  */
 function getUtcOffsetMs(timezone: string, at: number): number {
   const week = Math.floor(at / WEEK_MS);
-  const start = getWeekStartOffsetMs(timezone, week);
-  return start === getWeekStartOffsetMs(timezone, week + 1) ? start : computeUtcOffsetMs(timezone, at);
+  const getWeekStartOffsetMs = getWeeklyOffsetLookup(timezone);
+  const start = getWeekStartOffsetMs(week);
+  return start === getWeekStartOffsetMs(week + 1) ? start : computeUtcOffsetMs(timezone, at);
 }
 
 /**
  * Offsets are cached because a Temporal call takes tens of times as long as a lookup, and matching partners or
  * replaying a review history makes thousands of calls on the main thread.
  */
-function getWeekStartOffsetMs(timezone: string, week: number): number {
-  let cached = weeklyOffsets.get(timezone);
-  if (cached === undefined) {
-    cached = new Map();
-    weeklyOffsets.set(timezone, cached);
-  }
-  let offset = cached.get(week);
-  if (offset === undefined) {
-    offset = computeUtcOffsetMs(timezone, week * WEEK_MS);
-    cached.set(week, offset);
-  }
-  return offset;
-}
+const getWeeklyOffsetLookup = memoize((timezone: string) =>
+  memoize((week: number): number => computeUtcOffsetMs(timezone, week * WEEK_MS)),
+);
 
 function computeUtcOffsetMs(timezone: string, at: number): number {
   const instant = Temporal.Instant.fromEpochMilliseconds(Math.floor(at));
@@ -141,12 +131,10 @@ const ZONE_ABBREVIATIONS: Readonly<Record<string, string>> = {
   wet: 'Europe/Lisbon',
 };
 
-let cachedZones: readonly string[] | undefined;
 /** Lists every time zone that a user can choose. */
-export function listTimeZones(): readonly string[] {
-  cachedZones ??= [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone').map(toCurrentZoneName)])].sort();
-  return cachedZones;
-}
+export const listTimeZones = once((): readonly string[] =>
+  [...new Set(['UTC', ...Intl.supportedValuesOf('timeZone').map(toCurrentZoneName)])].sort(),
+);
 
 const getZoneCity = (zone: string) => zone.slice(zone.lastIndexOf('/') + 1);
 
@@ -178,12 +166,8 @@ const toCityTimeZone = ({ name, region, timezone }: City): CityTimeZone[] => {
 };
 
 /** Finds the cities with this name, one per time zone, largest first. */
-export function findCityTimeZones(input: string): readonly CityTimeZone[] {
-  const byZone = new Map<string, CityTimeZone>();
-  for (const city of findCitiesByName(input).flatMap(toCityTimeZone))
-    if (!byZone.has(city.timezone)) byZone.set(city.timezone, city);
-  return [...byZone.values()];
-}
+export const findCityTimeZones = (input: string): readonly CityTimeZone[] =>
+  uniqBy(findCitiesByName(input).flatMap(toCityTimeZone), ({ timezone }) => timezone);
 
 /**
  * Resolves a zone, city or country name to an IANA zone. Returns `undefined` if it is unknown or ambiguous.
@@ -236,7 +220,5 @@ export function listTimeZoneCompletions(input: string, limit = 25): { label: str
       })),
     ...toOptions(listTimeZones().filter((zone) => zone.toLowerCase().includes(word))),
   ];
-  return options
-    .filter(({ value }, i) => options.findIndex((option) => option.value === value) === i)
-    .slice(0, limit);
+  return uniqBy(options, ({ value }) => value).slice(0, limit);
 }

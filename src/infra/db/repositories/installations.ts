@@ -3,7 +3,7 @@ import type { SlackInstallation, SlackInstallationStore } from '../../../chat/in
 import { type Database, defineTables, equalsPlaceholder, fetchFirstRow, prepareQuery } from '../sql/index.ts';
 
 export const slackInstallationTables = defineTables(({ table, integer, text }) => ({
-  /** The Slack workspaces that have installed the bot. `Installation` documents the columns. */
+  /** The Slack workspaces that have installed the bot. `SlackInstallation` documents the columns. */
   installations: table('installations', {
     workspaceId: text().primaryKey(),
     token: text().notNull(),

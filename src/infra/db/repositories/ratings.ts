@@ -1,36 +1,25 @@
 import { desc, eq } from 'drizzle-orm';
-import { type Database, defineTables } from '../sql/index.ts';
+import { type Database, defineTables, type RowOf } from '../sql/index.ts';
 import { defineLearnerForeignKey } from './learners.ts';
-
-/** A learner's star rating of an activity. */
-export interface FeedbackRating {
-  readonly learner: number;
-  readonly kind: 'exam' | 'interview' | 'exercise' | 'review';
-  /** Identifies the rated activity. Rating it again replaces the earlier rating. */
-  readonly activityId: string;
-  /** A description of the activity that contains no personal data. */
-  readonly description: string;
-  /** The workspace, as returned by `getWorkspaceScope`. */
-  readonly scope: string;
-  /** From 1 to 5. */
-  readonly stars: number;
-  /** The time of the rating, in epoch milliseconds. */
-  readonly at: number;
-}
 
 export const ratingTables = defineTables((schema) => {
   const { table, integer, text, primaryKey, index } = schema;
 
-  /** The stars that learners gave to an exam, interview, exercise or review. `Rating` documents the columns. */
+  /** The stars that learners gave to an exam, interview, exercise or review. */
   const ratings = table(
     'ratings',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
-      kind: text().$type<FeedbackRating['kind']>().notNull(),
+      kind: text().$type<'exam' | 'interview' | 'exercise' | 'review'>().notNull(),
+      /** Identifies the rated activity. Rating it again replaces the earlier rating. */
       activityId: text().notNull(),
+      /** A description of the activity that contains no personal data. */
       description: text().notNull(),
+      /** The workspace, as returned by `getWorkspaceScope`. */
       scope: text().notNull(),
+      /** From 1 to 5. */
       stars: integer().notNull(),
+      /** The time of the rating, in epoch milliseconds. */
       at: integer().notNull(),
     },
     (t) => [primaryKey(t.learner, t.kind, t.activityId), index('ratings_scope').on(t.scope, t.at)],
@@ -38,6 +27,8 @@ export const ratingTables = defineTables((schema) => {
 
   return { ratings };
 });
+
+export type FeedbackRating = Readonly<RowOf<typeof ratingTables, 'ratings'>>;
 
 export type RatingRepository = ReturnType<typeof createRatingRepository>;
 

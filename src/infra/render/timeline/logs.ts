@@ -1,6 +1,7 @@
 import type { HighlightedReplicaLogs, ReplicaLogCell } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
-import type { DiagramBuilder, PixelRect } from '../diagram-layout.ts';
+import type { DiagramRect } from '../architecture/place/diagram.ts';
+import type { DiagramBuilder } from '../diagram-layout.ts';
 import { truncateToWidth } from '../text-metrics.ts';
 import type { TimeScale } from './frame.ts';
 import {
@@ -72,7 +73,7 @@ function layoutCell(
   colorIndex: number,
   x: number,
   y: number,
-): PixelRect {
+): DiagramRect {
   const fill = term === undefined ? 'quiet' : getElementOrThrow(ERA_COLORS, colorIndex % ERA_COLORS.length);
   const box = {
     x,

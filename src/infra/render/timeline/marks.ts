@@ -2,13 +2,8 @@
 
 import type { TraceEvent } from '@quorum/sim';
 import { clamp } from 'es-toolkit/math';
-import {
-  type DiagramBuilder,
-  formatCirclePath,
-  formatLinePath,
-  type PixelRect,
-  roundPx,
-} from '../diagram-layout.ts';
+import type { DiagramPoint, DiagramRect } from '../architecture/place/diagram.ts';
+import { type DiagramBuilder, formatCirclePath, formatLinePath, roundPx } from '../diagram-layout.ts';
 import { measureTextWidth } from '../text-metrics.ts';
 import type { RunPlotArea, TimelineBuildContext } from './frame.ts';
 import { type ClientRowsView, type ClientRowView, getClientRowY } from './operations.ts';
@@ -85,11 +80,6 @@ const isOnAxis = (mark: NumberedMarkView) =>
 export const measureAxisMarksHeight = ({ marks = [] }: NumberedMarksView): number =>
   marks.some(isOnAxis) ? SPACING_PX + 6 : 0;
 
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
 /**
  * Draws each number next to a dot at its event. Call it after the lanes and rows are drawn, so that the
  * numbers can avoid their labels. `axisRowTop` is the top of the row for marks without a lane.
@@ -106,14 +96,14 @@ export function layoutMarks(area: RunPlotArea<NumberedMarksView & ClientRowsView
           ? getClientRowY(area, mark.clientRowIndex)
           : axisRowTop - 2,
   }));
-  const labels = builder.texts.map(({ x, y, text, size, weight, align }): PixelRect => {
+  const labels = builder.texts.map(({ x, y, text, size, weight, align }): DiagramRect => {
     const width = measureTextWidth(text, size, weight);
     const offset = { left: 0, center: width / 2, right: width }[align];
     return { x: x - offset, y: y - size / 2, width, height: size };
   });
-  const placed: Point[] = [];
+  const placed: DiagramPoint[] = [];
   marks.forEach(({ mark, ...event }, i) => {
-    const getCost = (center: Point) =>
+    const getCost = (center: DiagramPoint) =>
       getDistance(center, event) +
       60 * labels.filter((label) => isTouching(center, label)).length +
       200 * marks.filter((other) => getDistance(center, other) < RADIUS_PX + 6).length;
@@ -146,7 +136,7 @@ export function layoutMarks(area: RunPlotArea<NumberedMarksView & ClientRowsView
   });
 }
 
-export function layoutMarkNumber(builder: DiagramBuilder, number: number, center: Point): void {
+export function layoutMarkNumber(builder: DiagramBuilder, number: number, center: DiagramPoint): void {
   builder.overlayBoxes.push({
     x: roundPx(center.x - RADIUS_PX),
     y: roundPx(center.y - RADIUS_PX),
@@ -166,15 +156,15 @@ export function layoutMarkNumber(builder: DiagramBuilder, number: number, center
 }
 
 /** Lists possible centers for a number. There are enough of them for every mark to fall on the same event. */
-function listCenters({ x, y }: Point, isAxisMark: boolean): Point[] {
+function listCenters({ x, y }: DiagramPoint, isAxisMark: boolean): DiagramPoint[] {
   const columns = Array.from({ length: 29 }, (_, i) => x + ((i - 14) * SPACING_PX) / 2);
   const rows = isAxisMark ? [y + RADIUS_PX + 8] : [y - 27, y + 27, y];
   return rows.flatMap((row) => columns.map((column) => ({ x: column, y: row })));
 }
 
-const getDistance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
+const getDistance = (a: DiagramPoint, b: DiagramPoint) => Math.hypot(a.x - b.x, a.y - b.y);
 
-const isTouching = (center: Point, box: PixelRect, radius = RADIUS_PX) =>
+const isTouching = (center: DiagramPoint, box: DiagramRect, radius = RADIUS_PX) =>
   getDistance(center, {
     x: clamp(center.x, box.x, box.x + box.width),
     y: clamp(center.y, box.y, box.y + box.height),

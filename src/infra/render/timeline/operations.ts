@@ -3,7 +3,8 @@
 import type { OperationOutcome, OperationValue, TraceEventOfKind } from '@quorum/sim';
 import { formatOperationCall } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
-import { type DiagramBuilder, formatCrossPath, type PixelRect, roundPx } from '../diagram-layout.ts';
+import type { DiagramRect } from '../architecture/place/diagram.ts';
+import { type DiagramBuilder, formatCrossPath, roundPx } from '../diagram-layout.ts';
 import type { ColorRole } from '../palette.ts';
 import {
   findFittingLabel,
@@ -285,7 +286,11 @@ export function layoutExplanation(
   });
 }
 
-export function layoutOperationBar(builder: DiagramBuilder, style: OperationStyle, bounds: PixelRect): void {
+export function layoutOperationBar(
+  builder: DiagramBuilder,
+  style: OperationStyle,
+  bounds: DiagramRect,
+): void {
   builder.boxes.push({
     ...bounds,
     radius: 4,
@@ -354,11 +359,11 @@ function layoutOperation(
   }
 }
 
-export function layoutOutline(builder: DiagramBuilder, bounds: PixelRect): void {
+export function layoutOutline(builder: DiagramBuilder, bounds: DiagramRect): void {
   builder.overlayAreas.push({ ...bounds, radius: 4, stroke: 'step', strokeWidth: 3 });
 }
 
-export function layoutAlertOutline(builder: DiagramBuilder, bounds: PixelRect): void {
+export function layoutAlertOutline(builder: DiagramBuilder, bounds: DiagramRect): void {
   layoutOutline(builder, bounds);
   layoutAlertMarker(builder, bounds.x + bounds.width, bounds.y);
 }

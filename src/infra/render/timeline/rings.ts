@@ -2,6 +2,7 @@
 
 import type { KeyOwnership, KeyOwnershipAtMoment, StateStyle } from '@quorum/sim';
 import { formatPercent, getElementOrThrow } from '@quorum/util';
+import type { DiagramPoint } from '../architecture/place/diagram.ts';
 import { type DiagramBuilder, roundPx } from '../diagram-layout.ts';
 import { DIAGRAM_MARGIN_PX } from './captions.ts';
 import { DIAGRAM_WIDTH_PX } from './frame.ts';
@@ -18,11 +19,6 @@ const MAX_BAR_WIDTH_PX = 130;
 const MIN_LABELED_ARC_SHARE = 0.06;
 /** Colors repeat when there are more nodes than this, but every bar also has its node's name. */
 const NODE_COLORS = ['strong', 'warning', 'good', 'accent', 'secondary', 'faded', 'bad', 'quiet'] as const;
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 export const measureKeyOwnershipHeight = (view: KeyOwnership | undefined): number =>
   view ? TITLE_HEIGHT_PX + RING_SIZE_PX + measureExplanationHeight(view.text) : 0;
@@ -61,7 +57,7 @@ export function layoutRings(builder: DiagramBuilder, rings: KeyOwnership['rings'
 
 function layoutSectors(
   builder: DiagramBuilder,
-  center: Point,
+  center: DiagramPoint,
   sectors: readonly string[],
   getColor: (node: string) => StateStyle,
 ): void {
@@ -79,7 +75,7 @@ function layoutSectors(
 
 function layoutMovedBand(
   builder: DiagramBuilder,
-  center: Point,
+  center: DiagramPoint,
   before: readonly string[],
   after: readonly string[],
 ): void {
@@ -92,7 +88,7 @@ function layoutMovedBand(
 /** Draws one bar per node, starting at `x` and centered vertically on `y`. */
 function layoutLoadBars(
   builder: DiagramBuilder,
-  { x, y }: Point,
+  { x, y }: DiagramPoint,
   loads: KeyOwnershipAtMoment['loads'],
   peakShare: number,
   getColor: (node: string) => StateStyle,
@@ -127,13 +123,13 @@ function groupIntoArcs<T>(sectors: readonly T[]): Map<T, HashRingArc[]> {
   return arcsByValue;
 }
 
-const getPointOnCircle = ({ x, y }: Point, radius: number, turns: number): Point => ({
+const getPointOnCircle = ({ x, y }: DiagramPoint, radius: number, turns: number): DiagramPoint => ({
   x: roundPx(x + radius * Math.sin(2 * Math.PI * turns)),
   y: roundPx(y - radius * Math.cos(2 * Math.PI * turns)),
 });
 
 /** Each arc is drawn in two halves, because a single SVG arc cannot be a full circle. */
-function formatArcsPath(center: Point, radius: number, arcs: readonly HashRingArc[]): string {
+function formatArcsPath(center: DiagramPoint, radius: number, arcs: readonly HashRingArc[]): string {
   const formatPoint = (turns: number) => {
     const { x, y } = getPointOnCircle(center, radius, turns);
     return `${x},${y}`;
