@@ -57,7 +57,7 @@ export {
 } from './rules/behavioral.ts';
 export { EXPECTED_SCOPE } from './rules/behavioral-questions.ts';
 export { interviewPreferences } from './rules/preferences.ts';
-export type { InterviewServices, InterviewUnitSource, InterviewViewStore } from './services.ts';
+export type { InterviewServices, InterviewUnitSource } from './services.ts';
 export { loadLatestAdvice, toExcerpt } from './views/advice.ts';
 export { createFocusButton, formatAdvice, formatFocus } from './views/focus.ts';
 export { buildStoryInventory } from './views/story-inventory.ts';

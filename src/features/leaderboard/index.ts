@@ -24,7 +24,7 @@ export {
 } from './rules/points.ts';
 export { streakPreferences } from './rules/preferences.ts';
 export type { GroupDaysOff, StudyStreak } from './rules/streak.ts';
-export type { LeaderboardServices, LeaderboardStore, LeaderboardViewServices } from './services.ts';
+export type { LeaderboardServices, LeaderboardStore } from './services.ts';
 export type { LeaderboardRepository } from './store/leaderboards.ts';
 export { MAX_FORMER_MEMBERS, takeCurrentMembers } from './views/current-members.ts';
 export { describeStanding, loadRanking } from './views/ranking.ts';

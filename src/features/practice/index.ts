@@ -45,7 +45,6 @@ export type {
   LearningService,
   LessonQuiz,
   PracticeServices,
-  PracticeViewServices,
   QuestionGuide,
   ReviewPuzzleSource,
   StudyPlanAdvisor,

@@ -38,7 +38,7 @@ function listFunctions(module: Module): NamedFunction[] {
   const known = functionsByModule.get(module);
   if (known) return known;
   const functions: NamedFunction[] = [];
-  const visit = (node: any, outer?: NamedFunction): void => {
+  const visit = (node: Node, outer?: NamedFunction): void => {
     const name = getFunctionName(node);
     const owner = name
       ? {
@@ -56,9 +56,10 @@ function listFunctions(module: Module): NamedFunction[] {
     if (node.type === 'MemberExpression')
       owner?.members.add(`${getLastName(node.object)}.${getLastName(node.property)}`);
     if (node.type === 'TaggedTemplateExpression')
-      owner?.members.add(`${getLastName(node.tag)}.${node.quasi.quasis[0].value.raw.trim().split(' ')[0]}`);
+      owner?.members.add(`${getLastName(node.tag)}.${node.quasi.quasis[0]!.value.raw.trim().split(' ')[0]}`);
     for (const key of visitorKeys[node.type] ?? [])
-      for (const child of [node[key]].flat()) if (child) visit(child, owner);
+      for (const child of [node[key as keyof Node] as unknown as Node | null].flat())
+        if (child) visit(child, owner);
   };
   visit(parseSync(module.file, module.text).program);
   functionsByModule.set(module, functions);

@@ -6,7 +6,7 @@ import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, defineSubcommand } from '../../../bot/command.ts';
 import { appendBlocks, type Reply } from '../../../chat/index.ts';
-import { stressActions, toTarget } from '../actions.ts';
+import { type stressActions, toTarget } from '../actions.ts';
 import { saveAsDraft } from '../flows/drafts.ts';
 import { refreshStressTarget } from '../flows/targets.ts';
 import type { DesignContext, DesignServices } from '../services.ts';

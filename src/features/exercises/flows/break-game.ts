@@ -9,7 +9,7 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { describeAward } from '../../leaderboard/index.ts';
 import { recordAchievement, recordPractice } from '../../practice/index.ts';
 import { getSelectedFault } from '../../run-view/index.ts';
-import { exerciseActions } from '../actions.ts';
+import type { exerciseActions } from '../actions.ts';
 import { applyBreakItMove, listAvailableFaultMoves, restoreBreakItGame } from '../rules/break-game.ts';
 import type { ExerciseContext } from '../services.ts';
 import { getOwnVariant, renderBreakItGame, renderSolvedBreakItGame } from '../views/break-game.ts';

@@ -9,7 +9,7 @@ import { getWorkspaceScope, type Learner, type LearnerRepository } from '../../.
 import { type Award, decideAward, type Work } from '../../leaderboard/index.ts';
 import type { SeasonRepository } from '../../season/index.ts';
 import {
-  ACHIEVEMENT_TYPES,
+  type ACHIEVEMENT_TYPES,
   type AnswerGradeAndPoints,
   type NewAnswer,
   type PriorAnswerState,

@@ -12,7 +12,7 @@ import {
   UserError,
 } from '../../../bot/command.ts';
 import { privateReply, reply } from '../../../chat/index.ts';
-import { puzzleActions } from '../actions.ts';
+import type { puzzleActions } from '../actions.ts';
 import { actOnPuzzle, resumePuzzle, resumePuzzleInChat } from '../flows/plays.ts';
 import type { PuzzleServices } from '../services.ts';
 import { buildPuzzleList, requirePuzzle } from '../views/list.ts';
