@@ -71,14 +71,19 @@ export async function findOwnWriteRefusal(
   return askPlatform(learner.id, place, context).catch(() => 'unchecked');
 }
 
-/** Does what `findPublishRefusal` does, for a requester who has asked to share something. It waits for the platform only briefly. */
-export const findOwnPublishRefusal = async (
+const findRequesterRefusal = async (
   place: ChannelRef,
   context: PublishingContext,
 ): Promise<PublishRefusal | undefined> =>
   (await context.store.sharingStops.has(context.learner.id, place))
     ? 'stopped'
-    : findOwnWriteRefusal(place, addPlatformDeadline(context));
+    : findOwnWriteRefusal(place, context);
+
+/** Does what `findPublishRefusal` does, for a requester who has asked to share something. It waits for the platform only briefly. */
+export const findOwnPublishRefusal = (
+  place: ChannelRef,
+  context: PublishingContext,
+): Promise<PublishRefusal | undefined> => findRequesterRefusal(place, addPlatformDeadline(context));
 
 /** Whether moderators have silenced this member, as opposed to keeping a channel read-only for everyone. */
 export const isSilenced = (refusal: PublishRefusal | undefined): refusal is 'muted' | 'timed-out' =>
@@ -104,9 +109,13 @@ export const createRefusalError = (refusal: PublishRefusal): UserError =>
     `I can’t post that for you, because ${REFUSAL_REASONS[refusal]}.${refusal === 'unchecked' ? ' Try again in a minute.' : ''}`,
   );
 
-/** @throws UserError unless `findOwnPublishRefusal` allows it. */
+/**
+ * Guards a request that does nothing but post. It waits out an outage, because the post would have to as well.
+ *
+ * @throws UserError if the bot may not publish for the requester.
+ */
 export async function assertCanPublish(place: ChannelRef, context: PublishingContext): Promise<void> {
-  const refusal = await findOwnPublishRefusal(place, context);
+  const refusal = await findRequesterRefusal(place, context);
   if (refusal) throw createRefusalError(refusal);
 }
 

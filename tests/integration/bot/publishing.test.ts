@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { getListedDesign } from '../../support/app/interviews.ts';
 import { type Member, TestGroup } from '../../support/group/index.ts';
@@ -38,6 +39,13 @@ it('shares nothing for a muted member, and keeps the button for later [AUTH-16]'
   expect(ben.read()).toEqual([]);
   group.chat.writeRefusals.clear();
   await ana.press('Share with channel');
+  expect(ben.read().join()).toContain('Shared by Ana');
+});
+
+it('shares a reply even if the platform is slow to say who may write', { tags: 'slow' }, async () => {
+  await ana.forge({ kind: 'command', name: 'leaderboard', private: true });
+  vi.spyOn(group.chat, 'findWriteRefusal').mockImplementation(() => sleep(3000, undefined));
+  await ana.openDirectMessages().forgePress(ana.findControl('Share with channel').action);
   expect(ben.read().join()).toContain('Shared by Ana');
 });
 
