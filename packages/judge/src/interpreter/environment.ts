@@ -19,6 +19,7 @@ import {
   type Script,
   type Situation,
   type Specification,
+  START_TIME,
   type Value,
 } from '../problem/specification.ts';
 import { getClientFields } from '../problem/values.ts';
@@ -59,6 +60,7 @@ function completeRequest(
     afterRequest: request.afterRequest,
     afterCall: request.afterCall,
     callFields: request.callFields,
+    canSend: request.canSend,
     atSeconds: request.atSeconds,
     waitSeconds: request.waitSeconds,
     isOmitted: request.isOmitted,
@@ -171,15 +173,19 @@ export class Environment {
     if (earlier && isKeyed)
       return { outcome: earlier.isAccepted ? 'repeated' : 'refused', isAccepted: earlier.isAccepted };
 
-    const isDeclined = this.situation.refusedCalls?.[name]?.some(
-      (client) => this.getFields(client)[subjectField] === subject,
-    );
+    const { outageSeconds } = call;
+    const isDeclined =
+      this.situation.refusedCalls?.[name]?.some(
+        (client) => this.getFields(client)[subjectField] === subject,
+      ) &&
+      (!outageSeconds || log.callStartTime < START_TIME + outageSeconds);
     const outcome = isDeclined ? 'refused' : (call.answer?.(log.history, known) ?? 'accepted');
     const isAccepted = outcome !== 'refused';
-    // The third party forgets a refusal that had no key, so it is recorded apart from the call's later attempts.
-    if (!isAccepted && !isKeyed && this.situation.observer)
+    // The third party forgets a refusal that had no key or came in an outage, so it is recorded apart from later attempts.
+    const isForgotten = !isAccepted && (!isKeyed || (isDeclined && outageSeconds));
+    if (isForgotten && this.situation.observer)
       log.recordCall(`${id} refused`, { name, subject, fields: known, isAccepted, count: 1, at });
-    if (outcome === 'ignored' || (!isAccepted && !isKeyed)) return { outcome, isAccepted };
+    if (outcome === 'ignored' || isForgotten) return { outcome, isAccepted };
     const count = Math.min(this.situation.isLong ? Infinity : MAX_CALL_COUNT, (earlier?.count ?? 0) + 1);
     log.recordCall(id, { name, subject, fields: known, isAccepted, count, at });
     return { outcome, isAccepted };

@@ -180,6 +180,8 @@ export interface CallSpecification {
    * effect, like a refund before any charge. The default is `accepted`.
    */
   readonly answer?: (history: History, fields: Fields) => 'accepted' | 'refused' | 'ignored';
+  /** A scenario's `refusedCalls` are an outage, which ends this long after the start. */
+  readonly outageSeconds?: number;
   readonly medianMs: number;
   readonly p99Ms: number;
   /** The CPU time that the caller spends on it. */
@@ -216,6 +218,8 @@ export type Request =
       readonly afterCall?: string;
       /** The values that this call must have. */
       readonly callFields?: Fields;
+      /** The client waits in the same way until this is true. */
+      readonly canSend?: (history: History) => boolean;
       /** For the first request of a script: it is sent only if the reply with this key, from an earlier script, was `ok`. */
       readonly afterRequest?: string;
       /**

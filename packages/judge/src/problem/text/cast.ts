@@ -1,8 +1,9 @@
 /** Gives the clients of a scenario values that fit together. */
-import { intersection, isEqual, pick, uniqBy } from 'es-toolkit';
+import { intersection, isEqual, pick, range, uniqBy } from 'es-toolkit';
 import { copyFields } from '../fields.ts';
 import type { Client, Fields } from '../specification.ts';
 import { type ExampleSet, nameValue, type Operation, type ProblemModel } from './model.ts';
+import type { ExtraRows } from './syntax.ts';
 
 /** Someone who sends requests, with a value for every field. */
 export interface Actor {
@@ -111,8 +112,16 @@ export class Cast {
     );
   }
 
+  /** The values sort between A's and B's, so that a list that is cut short at either end loses one of the two. */
+  #createRows(fields: readonly string[], { count, fields: stated }: ExtraRows, group: number): Fields[] {
+    return range(count).map((number) => ({
+      ...Object.fromEntries(fields.map((field) => [field, nameValue(field, `A${group}${number}`)])),
+      ...pick(stated, fields),
+    }));
+  }
+
   /** Returns the rows that exist from the start. A value that requests overwrite starts as one that they don't write. */
-  createData(): Record<string, readonly Fields[]> {
+  createData(extraRows: readonly ExtraRows[] = []): Record<string, readonly Fields[]> {
     const { model } = this;
     return Object.fromEntries(
       model.list('data').map(({ name, fields, identifier, rows }) => {
@@ -121,7 +130,10 @@ export class Cast {
           ...pick(values, fields),
           ...Object.fromEntries(written.map((field) => [field, model.getOldValue(field, index + 1)])),
         });
-        return [name, rows ?? this.listKeys(identifier).map(createRow)];
+        const extra = extraRows.flatMap((one, index) =>
+          one.table === name ? this.#createRows(fields, one, index) : [],
+        );
+        return [name, [...(rows ?? this.listKeys(identifier).map(createRow)), ...extra]];
       }),
     );
   }

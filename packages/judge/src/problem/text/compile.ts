@@ -13,7 +13,7 @@ import {
   type Traffic,
 } from '../specification.ts';
 import { Cast } from './cast.ts';
-import { isTrueOfCall } from './checker.ts';
+import { isTrueOfCall } from './conditions.ts';
 import type { Operation, ProblemModel } from './model.ts';
 import { DEFAULT_DISTINCT_VALUES } from './parse.ts';
 import { listGivers, sendBack } from './replies.ts';

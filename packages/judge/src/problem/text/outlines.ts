@@ -10,7 +10,14 @@ import { difference, intersection, pick, range, sumBy, takeWhile, uniq } from 'e
 import type { Client, Fields } from '../specification.ts';
 import { type Actor, agreeOn, Cast, identifySend, type Send, type Visit } from './cast.ts';
 import { listFields, type Operation, type ProblemModel } from './model.ts';
-import { type Declaration, isComparison, isCount, ProblemTextError, type Query } from './syntax.ts';
+import {
+  type Declaration,
+  type ExtraRows,
+  isComparison,
+  isCount,
+  ProblemTextError,
+  type Query,
+} from './syntax.ts';
 import { listTimings } from './timings.ts';
 
 /** A scenario without its deadline and its later requests, which `plan.ts` adds. */
@@ -27,6 +34,7 @@ export interface Outline {
   /** A `written` one is sent exactly as it is. A `reader` is another outline with a read added. A `crowd` is long. */
   readonly kind?: 'written' | 'reader' | 'crowd';
   readonly later?: readonly Visit[];
+  readonly extraRows?: readonly ExtraRows[];
   readonly startSeconds?: number;
   readonly endSeconds?: number;
 }
@@ -276,7 +284,7 @@ function* listCrowds(model: ProblemModel): Generator<Outline> {
 
 /** The clients share the rules' keys, unless a request gives other values. */
 function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): Outline {
-  const { name: title, fields, lines, hasFaults, refusedCall, at } = scenario;
+  const { name: title, fields, lines, hasFaults, refusedCall, extraRows, at } = scenario;
   const shared = model.keys.filter((key) => !model.isIdentifying(key)).flat();
   const defaults = new Cast(model);
   for (const client of ['A', 'B', 'C'] as const) defaults.add(client, shared, { fields });
@@ -339,6 +347,7 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
     endSeconds: seconds > race.seconds ? seconds : undefined,
     hasFaults,
     refusedCall,
+    extraRows,
     kind: 'written',
   };
 }

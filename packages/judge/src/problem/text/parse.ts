@@ -16,6 +16,7 @@ const DEFAULT_CALL_MS = 100;
 const MAX_CALL_DAYS = 5;
 const MAX_P99_TO_MEDIAN = 100_000;
 const MAX_REPEATED_REQUESTS = 100;
+const MAX_EXTRA_ROWS = 200;
 const BYTES_PER_UNIT = { bytes: 1, kb: 1e3, mb: 1e6, gb: 1e9 };
 
 /**
@@ -69,12 +70,13 @@ function readRows(reader: ProblemReader, fields: readonly string[]): Fields[] {
   return rows;
 }
 
+const acceptArguments = (reader: ProblemReader): Fields =>
+  Object.fromEntries(reader.isAt('(') ? reader.readListInParentheses(() => readAssignment(reader)) : []);
+
 const readRequests = (reader: ProblemReader): RequestText[] =>
   reader.readJoined('then', () => ({
     operation: reader.readReference('operation'),
-    fields: Object.fromEntries(
-      reader.isAt('(') ? reader.readListInParentheses(() => readAssignment(reader)) : [],
-    ),
+    fields: acceptArguments(reader),
   }));
 
 /** Reads `1 or 2` or `1, 2 or 3`. A figure with a unit, as in `1, 8 bytes`, is the next option. */
@@ -162,7 +164,10 @@ const readOperation = (reader: ProblemReader) =>
     { kind: 'operation', name: reader.readName(), fields: readSignature(reader), description: '' },
     {
       'identified by': () => ({ identifier: readFields(reader) }),
-      'only after': () => ({ predecessor: reader.readReference('operation') }),
+      only: () =>
+        (reader.acceptOneOf(['after', 'if']) ?? reader.failUnexpected()) === 'after'
+          ? { predecessor: reader.readReference('operation') }
+          : { sendingCondition: readCondition(reader) },
       'in response to': () => ({ awaitedCall: reader.readReference('call') }),
       changes: () => ({ changedFields: readFields(reader) }),
       'can refuse with': () => ({ refusals: reader.readJoined('or', () => reader.readName()) }),
@@ -187,7 +192,10 @@ function readCall(reader: ProblemReader): Parsed<'call'> {
       'at most': () => ({ limitPerSecond: reader.readRate() }),
       idempotent: () => ({ deduplicates: 'always' }),
       'accepts an idempotency key': () => ({ deduplicates: 'by key' }),
-      'can be refused': () => ({ canBeRefused: true }),
+      'can be refused': () => ({
+        canBeRefused: true,
+        ...(reader.accept('for up to') && { outageSeconds: reader.readSeconds() }),
+      }),
       'refused if': () => ({ refusedIf: readCondition(reader) }),
       'does nothing if': () => ({ ignoredIf: readCondition(reader) }),
       gives: () => ({ returns: reader.readJoined('and', () => reader.readName('a field')) }),
@@ -243,9 +251,14 @@ function readScenario(reader: ProblemReader) {
   }
   return readOptions<Parsed<'scenario'>>(
     reader,
-    { kind: 'scenario', name: reader.readSentence(), fields: {}, hasFaults: true, lines: [] },
+    { kind: 'scenario', name: reader.readSentence(), fields: {}, hasFaults: true, extraRows: [], lines: [] },
     {
-      with: ({ fields }) => ({ fields: { ...fields, ...readAssignments(reader) } }),
+      with({ fields, extraRows }) {
+        if (reader.peek()?.kind !== 'number') return { fields: { ...fields, ...readAssignments(reader) } };
+        const count = Math.floor(reader.readFigure(1, MAX_EXTRA_ROWS));
+        const table = reader.readReference('data');
+        return { extraRows: [...extraRows, { table, count, fields: acceptArguments(reader) }] };
+      },
       refusing: () => ({ refusedCall: reader.readReference('call') }),
       'nothing fails': () => ({ hasFaults: false }),
       repeat: ({ lines }) => readRepeats(reader, lines),
@@ -295,6 +308,12 @@ function readLoad(reader: ProblemReader) {
         const field = reader.readReference('field');
         reader.expect('has');
         return { has: { ...has, [field]: { ...has?.[field], ...readCountOfField(reader) } } };
+      },
+      'followed for': () => ({ withinSeconds: reader.readSeconds() }),
+      'the region sends at most'() {
+        const maxEgressGbps = reader.readFigure(1);
+        reader.expect('gbps');
+        return { maxEgressGbps };
       },
       'ranges cover': () => ({ rangeShare: reader.readShare() }),
       'spikes to'() {

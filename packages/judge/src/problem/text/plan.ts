@@ -1,8 +1,9 @@
 /** Completes an outline: when its clock stops, and which later requests observe the result. */
 import { difference, intersection, isSubset, memoize, pick, range, sortBy, sumBy, uniqBy } from 'es-toolkit';
-import { getReplyKey } from '../history.ts';
+import { getReplyKey, type History } from '../history.ts';
 import type { Client, Fields, Script, ScriptPhase, Situation, Value } from '../specification.ts';
 import { type Actor, agreeOn, Cast, identifySend, type Visit } from './cast.ts';
+import { canSend } from './conditions.ts';
 import { type Row, toList } from './evaluate.ts';
 import { listFields, nameValue, type Operation, type ProblemModel } from './model.ts';
 import { assertAffordable, estimateWork, listRowCounts, type Outline, omitRepeats } from './outlines.ts';
@@ -208,11 +209,15 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
         as,
       });
       previous = key;
+      // A retry has been sent before, whatever has happened since.
+      const isSendable = (history: History) =>
+        history.observations.notes?.[`sent ${key}`] !== undefined || canSend(model, send, requests, history);
       return {
         operation: operation.name,
         as,
         fields: sendBack(pick(values, operation.fields), givers),
         ...model.getAwaitedCall(operation, values),
+        canSend: operation.sendingCondition && memoize(isSendable),
         afterRequest,
         isOmitted,
         ...(index === 0 && phase !== 'clients' && start),
@@ -226,7 +231,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
   const before = addPhase('before', outline.before);
   const clients = addPhase('clients', outline.clients);
   const later = addPhase('later', listLaterVisits(outline, cast, timing));
-  const data = cast.createData();
+  const data = cast.createData(outline.extraRows);
   const isWindow = timing?.isWindow ?? false;
   const listValues = memoize((field: string): Value[] =>
     toList([

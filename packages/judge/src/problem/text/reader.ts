@@ -115,7 +115,9 @@ export class ProblemReader extends TokenReader {
 
   readReference(kind: Reference['kind']): string {
     const { at } = this;
-    const name = this.readName(kind === 'operation' ? 'an operation' : `a ${kind}`);
+    const name = this.readName(
+      kind === 'operation' ? 'an operation' : kind === 'data' ? 'a table' : `a ${kind}`,
+    );
     this.references.push({ kind, name, at });
     return name;
   }

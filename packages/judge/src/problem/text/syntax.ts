@@ -114,7 +114,7 @@ export interface Check {
 
 /** A name that a declaration uses, and that must be declared somewhere. */
 export interface Reference {
-  readonly kind: 'field' | 'operation' | 'call' | 'party';
+  readonly kind: 'field' | 'operation' | 'call' | 'party' | 'data';
   readonly name: string;
   readonly at: Position;
 }
@@ -132,6 +132,13 @@ type StoryLine =
       /** A repeat of a line has new identifiers. A counterexample shows only the last. */
       readonly repeat?: 'omitted' | 'last';
     };
+
+/** Further rows of existing data, which have these values, and made-up ones for their other fields. */
+export interface ExtraRows {
+  readonly table: string;
+  readonly count: number;
+  readonly fields: Fields;
+}
 
 type Mutable<Part> = { -readonly [Key in keyof Part]: Part[Key] };
 
@@ -160,6 +167,8 @@ export interface Bodies {
     gives?: { readonly field: string; readonly maxLength: number };
     /** A client sends it only once this call has taken effect, with the same values. */
     awaitedCall?: string;
+    /** A client sends it only if this is true of the answered requests and the calls so far. */
+    sendingCondition?: Expression;
     retrySeconds?: number;
   };
   call: Mutable<CallSpecification> & { canBeRefused?: true; refusedIf?: Expression; ignoredIf?: Expression };
@@ -167,7 +176,13 @@ export interface Bodies {
   describe: { sender?: string; template: Template };
   view: { queries: Query[] };
   rule: { holds: Rule['holds']; promiseDays?: number; checks: Check[] };
-  scenario: { fields: Fields; refusedCall?: string; hasFaults: boolean; lines: StoryLine[] };
+  scenario: {
+    fields: Fields;
+    refusedCall?: string;
+    hasFaults: boolean;
+    extraRows: ExtraRows[];
+    lines: StoryLine[];
+  };
   load: Mutable<Omit<Traffic, 'clients'>> & { requests: RequestText[]; given: RequestText[] };
   /** A part of the specification that needs no translation. The lists and the retentions of several add up. */
   setting: { values: Partial<Specification> };

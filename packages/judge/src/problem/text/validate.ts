@@ -280,6 +280,7 @@ export function validateDeclaration(model: ProblemModel, declaration: Declaratio
     field: model.fieldNames,
     operation: [...model.operations.keys()],
     call: [...model.calls.keys()],
+    data: [...model.data.keys()],
     party: model.list('call').flatMap(({ party }) => party ?? []),
   };
   for (const { kind, name, at } of declaration.references) {
@@ -301,6 +302,10 @@ export function validateDeclaration(model: ProblemModel, declaration: Declaratio
         break;
       }
       assertNotReserved('operation', [name], at);
+      if (declaration.sendingCondition)
+        validator.validateCondition(declaration.sendingCondition, [
+          { table: name, columns: declaration.fields, isLatest: true },
+        ]);
       assertNotReserved('refusal', declaration.refusals ?? [], at);
       if (declaration.gives && (!declaration.result || (declaration.returns && !declaration.hasNumber)))
         fail(at, '`gives` needs `returns a value`, `returns a number` or `returns … and a number`.');

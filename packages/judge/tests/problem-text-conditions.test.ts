@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest';
+import { judgeDesign } from '../src/judge.ts';
+import { parseProblem } from '../src/problem/text/index.ts';
+
+function parse(text: string) {
+  const { problem, errors } = parseProblem(text);
+  expect(errors).toEqual([]);
+  return problem!.specification;
+}
+
+const judge = (text: string, flows: string) =>
+  judgeDesign(parse(text), `db: postgres, standby\n${flows}`, { effort: 0.2 }).verdict;
+
+it('sends a request only if its condition holds, and still races those that meet it', () => {
+  const condition = 'only if base <= (select count(*) from save with the same file)';
+  const problem = `field base: tested with 0 or 1 or 2
+operation save (save_id, file, base): identified by save_id, can refuse with conflict, ${condition}
+when nothing fails "One save is based on each version."
+  for each save: not exists (other save with the same file and base)
+  for each refused save: exists (other save with the same file and base)`;
+  const design = `table files in db, key (file)
+on save:
+  insert into files (:file, version = 1) on conflict do update set version = version + 1 where version = :base else return conflict
+  return ok`;
+  expect(judge(problem, design)).toBe('accepted');
+  expect(judge(problem.replace(`, ${condition}`, ''), design)).toBe('rejected');
+  expect(judge(problem, design.replace('version = :base', 'version <= :base + 1 and (:base > 0)'))).toBe(
+    'rejected',
+  );
+});
+
+it('ends an outage, even for a call that is idempotent', () => {
+  const problem = `operation submit (id): identified by id
+call deliver (id): idempotent, can be refused for up to 2 min
+always "Everything is delivered."
+  for each acknowledged submit, in the end: exists (deliver with the same id)`;
+  const design = `on submit:
+  send to work
+  return ok
+on message in work:
+  call deliver else return retry`;
+  expect(judge(problem, design)).toBe('accepted');
+  expect(judge(problem, design.replace(' retry', ''))).toBe('rejected');
+});
+
+it('gives a scenario further rows of data', () => {
+  const { scenarios } = parse(`data follows (reader, author): identified by reader and author
+operation post (author)
+when nothing fails "Posts succeed."
+  for each post: true
+scenario "A crowd."
+  with 20 follows (reader = 'ann')
+  A sends post`);
+  const rows = scenarios.find(({ isWritten }) => isWritten)!.data!.follows!;
+  expect(new Set(rows.filter(({ reader }) => reader === 'ann').map(({ author }) => author)).size).toBe(20);
+});
+
+it('reads how long a visit is followed, and the bandwidth of the Region', () => {
+  const { traffic } = parse(
+    'operation watch (title)\nload 5/s of watch, followed for 4 s, the Region sends at most 10,000 Gbps',
+  );
+  expect(traffic).toMatchObject([{ withinSeconds: 4, maxEgressGbps: 10_000 }]);
+});
