@@ -6,6 +6,7 @@ import { sortBy } from 'es-toolkit';
 import pg from 'pg';
 import { startPrivatePostgres } from '../database/postgres.ts';
 import { type Difference, omitEachRefusal, type ServerUnderTest } from './compare.ts';
+import { createSlot, enableLogicalDecoding, takeChanges } from './postgres-changes.ts';
 import {
   type ConnectionId,
   declareTable,
@@ -23,6 +24,7 @@ const FEATURES = {
   hasLocks: true,
   hasQueries: true,
   hasReadsInTransactions: true,
+  hasStream: true,
   advancedShare: 1,
 };
 
@@ -170,9 +172,11 @@ function createTable(shape: TableShape): string {
     ...columns.map((one) => `${one} ${types[one]}`),
   ];
   const [table] = parseFlowDesign(declareTable('postgres', shape)).design.tables;
-  return [`CREATE TABLE ${name} (${definitions}, PRIMARY KEY (${key}))`, ...translateUniqueKeys(table!)].join(
-    '; ',
-  );
+  return [
+    `CREATE TABLE ${name} (${definitions}, PRIMARY KEY (${key}))`,
+    `ALTER TABLE ${name} REPLICA IDENTITY FULL`,
+    ...translateUniqueKeys(table!),
+  ].join('; ');
 }
 
 /**
@@ -259,7 +263,7 @@ const EXPLANATIONS = {
   'a delete while an upsert waits': isCausedByDeleteDuringWait,
 };
 
-const { transactions, nulls } = CONTRACTS.postgres;
+const { transactions, nulls, changeStream } = CONTRACTS.postgres;
 
 export const POSTGRES_UNDER_TEST: ServerUnderTest = {
   store: 'postgres',
@@ -269,6 +273,9 @@ export const POSTGRES_UNDER_TEST: ServerUnderTest = {
     'the sum of no values is 0': { nulls: { ...nulls!, isEmptySumNull: false } },
     'a transaction is one step': { transactions: { ...transactions!, isInteractive: false } },
     'an exit keeps the earlier writes': { transactions: { ...transactions!, canRollBack: false } },
+    'a write that changes no value is not in the stream': {
+      changeStream: { ...changeStream!, hasEveryWrite: false },
+    },
     ...omitEachRefusal('postgres', ['lock on an aggregate']),
   },
   explain: (difference) => Object.entries(EXPLANATIONS).find(([, isCause]) => isCause(difference))?.[0],
@@ -283,6 +290,7 @@ export const POSTGRES_UNDER_TEST: ServerUnderTest = {
       for (const connection of connections) await connection.reset();
       // Without a vacuum, every scan would have to pass the rows of all the earlier sequences.
       await observer.query(`${sequence.seed % 100 === 0 ? 'TRUNCATE' : 'DELETE FROM'} ${name}`);
+      await takeChanges(observer, sequence.shape);
       return {
         advance: (id, flow) =>
           connections[id].advance(
@@ -291,13 +299,16 @@ export const POSTGRES_UNDER_TEST: ServerUnderTest = {
             connections.some((one) => one.canHoldLocks),
           ),
         listRows: async () => (await observer.query(`SELECT * FROM ${name} ORDER BY ${key}`)).rows,
+        listChanges: () => takeChanges(observer, sequence.shape),
       };
     }
 
     try {
+      await enableLogicalDecoding(server);
       await observer.connect();
       for (const connection of connections) await connection.open();
       await observer.query(POSTGRES_SHAPES.map(createTable).join('; '));
+      await createSlot(observer);
       const { server_version: version } = (await observer.query('SHOW server_version')).rows[0];
       return await work({ name: `PostgreSQL ${version.split(' ')[0]}`, concurrency: 1, openSession });
     } finally {

@@ -125,7 +125,8 @@ export interface Contract {
   readonly arbitraryOrder?: Clause;
   /** A read of several rows outside a transaction is not a snapshot. */
   readonly tornReads?: Clause;
-  readonly changeStream?: Rule<{ isUnordered?: boolean }>;
+  /** With `hasEveryWrite`, a write is delivered even if it leaves its row as it was. */
+  readonly changeStream?: Rule<{ hasEveryWrite: boolean; isUnordered?: boolean }>;
   /** What one row, partition or index key can hold and run at once. The limits are figures of the catalog. */
   readonly partition?: Rule<{
     locksRows?: boolean;
@@ -172,15 +173,14 @@ const LATE_EXPIRY = {
 const FILTERED_EXPIRY = {
   text: 'A row with a TTL disappears on time here. On the real store, that takes a column with the expiry time, which every read and condition must check until the row has been removed.',
 };
-const CHANGED_ROWS = {
-  text: '`on change` gets each row that was inserted or changed, in order for each key. `on change or delete` also gets each deleted row, as it last was. Neither gets an expiry or a write that changes nothing.',
-};
+const DELETED_ROWS =
+  '`on change or delete` also gets each deleted row, as it last was. Neither gets an expiry.';
 
 export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contract>> = {
   postgres: {
     title: 'PostgreSQL',
     comparison:
-      'Compared with PostgreSQL 15: the rows, errors, waits, deadlocks and aborts of two connections at each isolation level, and what a promoted replica and a synchronous standby keep. The change stream, TTLs and sequences were not run.',
+      'Compared with PostgreSQL 15: the rows, errors, waits, deadlocks and aborts of two connections at each isolation level, the changes that logical decoding reports, and what a promoted replica and a synchronous standby keep. TTLs and sequences were not run.',
     refusals: {
       'short TTL': LATE_EXPIRY,
       'lock on an aggregate': {
@@ -238,7 +238,11 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'A query without `order by` returns its rows in no particular order. The judge tries the order of their keys, and its reverse.',
       url: `${POSTGRES}/queries-order.html`,
     },
-    changeStream: CHANGED_ROWS,
+    changeStream: {
+      hasEveryWrite: true,
+      text: `\`on change\` gets each row that was inserted or updated, in order for each key, even if the update changed no value. A flow that updates its own row therefore needs a condition, or it triggers itself forever. A lock, \`on conflict do nothing\` on an existing row, and a write whose \`where\` fails give no change. ${DELETED_ROWS}`,
+      url: `${POSTGRES}/logicaldecoding-explanation.html`,
+    },
     partition: {
       locksRows: true,
       text: 'The writers of one row take turns, and each holds its lock until it commits.',
@@ -246,7 +250,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     },
     differences: [
       {
-        text: 'Stricter: logical decoding also reports updates that change nothing. A design cannot rely on them, as if its consumer filtered them out. A real consumer that writes to the same table needs that filter, or it can trigger itself forever. A plain `on change` filters out deletes too, and `on change or delete` stands for a table with `REPLICA IDENTITY FULL`.',
+        text: 'A transaction that writes one row several times gives one change, with the result, and none if it deletes a row that it inserted. Logical decoding reports each of those writes. A plain `on change` stands for a consumer that filters out deletes, and `on change or delete` for a table with `REPLICA IDENTITY FULL`.',
         url: `${POSTGRES}/logicaldecoding-explanation.html`,
       },
       {
@@ -374,7 +378,11 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       text: 'A read of several items is not a snapshot, even if it is `consistent`, so it can see half of a transaction. Read the items by their keys in one `transaction:`, or keep the values in one item.',
       url: `${DYNAMODB}/transaction-apis.html`,
     },
-    changeStream: CHANGED_ROWS,
+    changeStream: {
+      hasEveryWrite: false,
+      text: `\`on change\` gets each row that was inserted or changed, in order for each key. A write that changes no value gives no change. ${DELETED_ROWS}`,
+      url: `${DYNAMODB}/Streams.html`,
+    },
     partition: {
       quota: {
         keyName: 'partition key',
@@ -568,7 +576,10 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       isEmptySumNull: false,
       text: 'Adding to a null column leaves it null. The `sum` of no values is 0.',
     },
-    changeStream: CHANGED_ROWS,
+    changeStream: {
+      hasEveryWrite: true,
+      text: `\`on change\` gets each row that was written, in order for each key, even if the write changed no value, because the log records writes without reading their rows. A write whose condition fails gives no change. ${DELETED_ROWS}`,
+    },
     partition: {
       maxGb: 'cassandraPartitionGb',
       text: 'A partition is stored, compacted and repaired as a whole. The usual advice is to stay under 100 MB, and the judge rejects only one that is far larger. `split` divides it into buckets.',
@@ -611,8 +622,9 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       url: `${S3}/DataDurability.html`,
     },
     changeStream: {
+      hasEveryWrite: true,
       isUnordered: true,
-      text: '`on change` gets each object that was created or replaced, and `on change or delete` also each deleted one. Events arrive at least once and in any order, even for one key. `:offset` stands for their `sequencer`. Unlike in S3, writing the same content again sends no event.',
+      text: '`on change` gets each object that was created or replaced, even with the same content, and `on change or delete` also each deleted one. Events arrive at least once and in any order, even for one key. `:offset` stands for their `sequencer`.',
       url: `${S3}/notification-content-structure.html`,
     },
     partition: {

@@ -1,7 +1,7 @@
 /** Tells a flow as numbered steps. What it says about order and atomicity must agree with `interpreter/program.ts`. */
 import { capitalize, formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { lowerFirst, uniq } from 'es-toolkit';
-import { type Contract, getContract, isOrdered } from '../catalog/contracts.ts';
+import { type Contract, findContract, getContract, isOrdered } from '../catalog/contracts.ts';
 import {
   endsFlow,
   endsTransaction,
@@ -52,9 +52,11 @@ const NOTES = {
   message:
     'A message carries every value that its sender knew. The sender doesn’t wait for it to be handled.',
   change:
-    'Every committed insert or change is delivered, even if its writer then crashes, with the values that the row had then. The writer doesn’t wait for that. Deletes, and writes that change nothing, are not delivered.',
+    'Every committed insert or update is delivered, even if its writer then crashes, with the values that the row had then. The writer doesn’t wait for that. Deletes are not delivered.',
   changeOrDelete:
-    'A flow that asks for deletes gets every committed insert, change and delete, even if its writer then crashes. A deleted row comes with its last values. Expired rows, and writes that change nothing, are not delivered.',
+    'A flow that asks for deletes gets every committed insert, update and delete, even if its writer then crashes. A deleted row comes with its last values. Expired rows are not delivered.',
+  everyWrite: 'A write is delivered even if it changes no value.',
+  changedRowsOnly: 'In DynamoDB, a write that changes no value is not delivered.',
   timer:
     'A timer fires once per period, however many instances there are. A run that crashes is not resumed, and one that pauses can overlap the next.',
   routing:
@@ -197,8 +199,12 @@ export class FlowNarrator {
       }
       case 'change': {
         this.#addNote(NOTES.atLeastOnce, line);
-        if (!trigger.isInsertOnly)
+        if (!trigger.isInsertOnly) {
+          const { changeStream } = findContract(this.#design, trigger.table) ?? {};
           this.#addNote(trigger.hasDeletes ? NOTES.changeOrDelete : NOTES.change, line);
+          if (changeStream)
+            this.#addNote(changeStream.hasEveryWrite ? NOTES.everyWrite : NOTES.changedRowsOnly, line);
+        }
         const condition =
           trigger.where &&
           ` and ${describeCondition(trigger.where, { ...this.#triggerScope, hasRow: true })}`;
