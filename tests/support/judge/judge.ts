@@ -78,7 +78,7 @@ export function searchRaces(
       compileProgram(specification, design),
       specification.scenarios,
       createSearchBudget(),
-      isReduced,
+      { isReduced },
     );
     return { outcome: violation ? 'fails' : 'passes', stateCount };
   } catch (error) {

@@ -949,7 +949,19 @@ function describeLateTimers({ machine, before, moves }: Violation): Counterexamp
     line,
     isDecisive: true,
   });
+  const late = moves
+    .flatMap(({ events }) => events)
+    .flatMap((event) => (event.kind === 'time' && event.lateTick) || [])
+    .map(({ flow, seconds }) => {
+      const { text, line } = getElementOrThrow(machine.program.design.flows, flow);
+      const delay = formatSpokenDuration(seconds);
+      return {
+        text: `A timer can tick anywhere in its period. In this run, \`${text}\` ticks ${delay} after it has work to do.`,
+        line,
+      };
+    });
   return [
+    ...late,
     ...missed.map((flow) => describe(flow, 'and by then the row no longer matches')),
     ...machine.listLateTimers(world).map((flow) => describe(flow, 'which is after this check')),
   ];

@@ -18,7 +18,7 @@ export function isWrongAnswer(violation: Violation): boolean {
   if (describeTrigger(violation) !== NO_FAULT) return false;
   return moves.every(({ events }, index) =>
     events.every((event) => {
-      if (event.kind === 'time') return !event.delay;
+      if (event.kind === 'time') return !event.delay && !event.lateTick;
       if (event.kind === 'tick') return !event.isStale;
       if (event.kind === 'statement') return event.note !== 'stale';
       if (event.kind === 'for each row') return !event.isStale;

@@ -183,6 +183,8 @@ export function describeBounds({ verdict, bounds }: Verdict): string | undefined
   if (verdict !== 'accepted' || !bounds) return undefined;
   const {
     scenarios,
+    sampledScenarios,
+    secondUses,
     clients,
     faults,
     pauseSeconds,
@@ -199,6 +201,10 @@ export function describeBounds({ verdict, bounds }: Verdict): string | undefined
   const sentences = [
     `The Races test searched ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}.`,
     `The longest covered ${formatSpokenDuration(horizonSeconds)} of simulated time.`,
+    secondUses &&
+      `It searched ${secondUses.searched < secondUses.total ? `a sample of ${secondUses.searched} out of ` : ''}${secondUses.total} more that start where earlier requests left off.`,
+    sampledScenarios &&
+      `In ${formatCountWithNoun(sampledScenarios, 'scenario')}, there were too many orders of events to try them all, so it tried a sample.`,
     variants.length > 0 && `It also searched with ${joinWithAnd(variants)}.`,
     simulation &&
       `Then it made ${formatCountWithNoun(simulation.runs, 'random run')}, with ${formatCountWithNoun(simulation.requests, 'request')} in all from up to ${formatCountWithNoun(simulation.clients, 'client')}.`,

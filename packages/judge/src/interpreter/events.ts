@@ -21,6 +21,8 @@ export type Event =
       readonly seconds: number;
       /** The timer, by its flow's index, that had work to do at the start, but whose next tick came too late for it. */
       readonly missedTimer?: number;
+      /** A timer that has work to do from the start, and the seconds until its next tick. */
+      readonly lateTick?: { readonly flow: number; readonly seconds: number };
       /** Why work was held up meanwhile, and whether that work was a flow's, replication or both. */
       readonly delay?: {
         readonly cause: DelayCause;

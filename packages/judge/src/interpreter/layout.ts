@@ -124,6 +124,8 @@ export class WorldLayout {
   readonly beforeLastWrite: Part<LastWrite>;
   /** The delays so far, by their cause. */
   readonly delays: Part<Delay>;
+  /** The time of a timer's next tick, by its flow's index, while that tick is late. */
+  readonly lateTicks: Part<number>;
   /** For each ordered lane that has a run in progress, the messages that wait behind it. A run that is `one at a time` also has one. */
   readonly lanes: Part<readonly Run[]>;
   /** The instance that owns each key that has been routed, by its route. */
@@ -155,6 +157,7 @@ export class WorldLayout {
     this.fillLeases = store.addPart();
     this.beforeLastWrite = store.addPart();
     this.delays = store.addPart();
+    this.lateTicks = store.addPart();
     this.lanes = store.addPart();
     this.owners = store.addPart();
     this.counters = store.addPart();

@@ -1,5 +1,6 @@
 /** Runs a design in one fixed order, without faults. This sets a scenario up, observes its result and measures traffic. */
 
+import { uniq } from 'es-toolkit';
 import { SearchLimitError } from '../problem/budget.ts';
 import { START_TIME } from '../problem/specification.ts';
 import { DEFAULT_HORIZON_SECONDS } from '../problem/timing.ts';
@@ -124,6 +125,35 @@ export function findMissedWindow(machine: Machine, state: State): Move | undefin
 }
 
 /**
+ * A timer's phase is unknown, so its next tick can come anywhere in its period. Lists the waits in which it comes at each
+ * deadline in that period, or at its end. This is for a state in which no run is ready.
+ */
+export function listLateTicks(machine: Machine, state: State): Move[] {
+  const { program, clock, layout } = machine;
+  const ticks = machine.listTicks(state).filter((tick) => isUseful(machine, state, tick));
+  // Another timer's work comes first, and leads to a state in which this one is alone.
+  const [flow, another] = uniq(ticks.map((tick) => tick.state.runs.at(-1)?.value.flow));
+  const { trigger } = program.design.flows[flow ?? -1] ?? {};
+  if (flow === undefined || another !== undefined || trigger?.kind !== 'timer') return [];
+  const now = layout.getTime(state.world);
+  const endTime = getEndTime(machine);
+  const hasDeadline = machine.environment.situation.withinSeconds !== undefined;
+  const latest = Math.min(
+    now + trigger.periodSeconds - PERIOD_MARGIN_SECONDS,
+    hasDeadline ? endTime : (now + endTime) / 2,
+  );
+  const times = [...clock.listDeadlines(state).filter((time) => time < latest), latest];
+  return times.flatMap((time) => {
+    const world = machine.changeWorld(state.world, (access) =>
+      access.set(layout.lateTicks, String(flow), time),
+    );
+    const wait = clock.waitUntil({ ...state, world }, Math.min(...times));
+    const lateTick = { flow, seconds: time - now };
+    return wait ? { ...wait, events: wait.events.map((event) => ({ ...event, lateTick })) } : [];
+  });
+}
+
+/**
  * Runs until nothing is left to do by `endTime`.
  *
  * @throws EndlessWorkError if that never happens.
@@ -135,9 +165,13 @@ export const runUntilQuiet = (machine: Machine, start: State, endTime: number): 
     (state) => findUsefulTick(machine, state) ?? machine.clock.waitForDeadline(state, endTime),
   );
 
-/** Lets the design work until a stated time, unless that has come already. */
-function runUntil(machine: Machine, start: State, time: number): Move[] {
-  const moves = runUntilQuiet(machine, start, time);
+/**
+ * Lets the design work until a stated time, unless that has come already.
+ *
+ * @param dueSeconds What comes due in this many last seconds is left undone.
+ */
+export function runUntil(machine: Machine, start: State, time: number, dueSeconds = 0): Move[] {
+  const moves = runUntilQuiet(machine, start, time - dueSeconds);
   const state = getLastState(start, moves);
   return time < machine.layout.getTime(state.world)
     ? moves
@@ -153,7 +187,7 @@ const PROMPT_RETRIES = 3;
  *
  * @param retryEndTime The time until which the script's first retries are waited for.
  */
-function finishScript(machine: Machine, start: State, endTime: number, retryEndTime: number): Move[] {
+export function finishScript(machine: Machine, start: State, endTime: number, retryEndTime: number): Move[] {
   let retryCount = 0;
   function wait(state: State): Move | undefined {
     const sleeper = state.runs.find(({ value }) => value.request && !value.hasReplied && isAsleep(value));
@@ -192,8 +226,8 @@ export function runScripts(
     const endTime = getEndTime(machine, now, ownEnd);
     moves.push(...finishScript(machine, state, phase === 'before' ? now : endTime, endTime));
   }
-  const { startSeconds } = machine.environment.situation;
+  const { startSeconds, dueSeconds } = machine.environment.situation;
   if (phase === 'before' && startSeconds)
-    moves.push(...runUntil(machine, getLastState(start, moves), START_TIME + startSeconds));
+    moves.push(...runUntil(machine, getLastState(start, moves), START_TIME + startSeconds, dueSeconds));
   return moves;
 }

@@ -258,6 +258,8 @@ export interface Situation {
   readonly before?: readonly Script[];
   /** The time at which `clients` begin, in seconds after the start. The default is as soon as `before` is over. */
   readonly startSeconds?: number;
+  /** The work that comes due in this many seconds before that time races with `clients`. */
+  readonly dueSeconds?: number;
   /** Scripts that run at the same time. */
   readonly clients: readonly Script[];
   /**

@@ -1,6 +1,6 @@
 /**
  * The Races test: a breadth-first search of every order in which a scenario's steps can happen, with up to one fault
- * and one pause. A run that has neither can have slow work, one slow clock, one stale poll or one collision. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
+ * and one pause. A run that has neither can have slow work, one late tick, one slow clock, one stale poll or one collision. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
  *
  * It is fast for two reasons. A state is a few integers (`state-set.ts`) that refer to an interned world (`world.ts`) and
  * interned runs. And a step is executed only once for the values that it reads (`access.ts`), so nearly every move is a
@@ -10,6 +10,8 @@
  * - Symmetry: if clients A and B do the same things, a state and its mirror image are one.
  * - Partial order: a step that commutes with all others, such as a reply, is taken at once.
  * - Subsumption: a state is skipped if it was already searched with more faults or pauses to spare.
+ *
+ * Past a fixed number of states, the remaining runs of a scenario are sampled: see `allowance.ts`.
  *
  * A partial-order reduction based on the recorded reads removed only a fifth of the states of the largest searches, too
  * few to pay for itself. Two clients mostly contend for the same rows, and a pause can come almost anywhere.
@@ -26,7 +28,9 @@ import { FormulaError } from '../interpreter/values.ts';
 import type { Flow } from '../notation/syntax.ts';
 import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
 import { type Scenario, START_TIME } from '../problem/specification.ts';
+import { createRandom, draw, type Random } from '../simulation/random.ts';
 import type { SearchBounds } from '../verdict/index.ts';
+import { Allowance, getSamplingWork } from './allowance.ts';
 import {
   FAULT,
   JITTER,
@@ -53,6 +57,9 @@ const STAGES = [
 ];
 
 const BYTES_PER_NODE = 100;
+
+/** A sampled run that is longer than this is left unfinished. */
+const MAX_WALK_MOVES = 500;
 
 /** The parent of the first node. */
 const NO_NODE = -1;
@@ -93,6 +100,11 @@ class ScenarioSearch {
   readonly #isReduced: boolean;
   readonly allowedDisturbances: number;
   spentBytes = 0;
+  /** The states so far, including those of the requests before and after the race. */
+  work = 0;
+  /** The work at which the search stops trying every order. */
+  maxWork = Infinity;
+  isSampled = false;
   #lastRecheckSeconds = 0;
   readonly #states: StateSet;
   readonly #parents = new IntList();
@@ -102,6 +114,7 @@ class ScenarioSearch {
   #edges = new IntList();
   #referee: Referee;
   #disturbances = 0;
+  #current = NO_NODE;
   #before: readonly Move[] = [];
   #firstDeadlockedNode: number | undefined;
 
@@ -110,6 +123,7 @@ class ScenarioSearch {
     this.#scenario = scenario;
     const spend = (bytes: number) => {
       this.spentBytes += bytes;
+      this.work++;
       budget.spend(bytes);
     };
     this.#machine = new Machine(program, scenario, { spend }, (this.allowedDisturbances & FAULT) !== 0);
@@ -150,21 +164,22 @@ class ScenarioSearch {
       this.#referee = new Referee(this.#machine, rules, this.#referee);
     this.#disturbances = disturbances;
     const start = this.#states.size;
-    let current = NO_NODE;
     try {
       if (disturbances === 0) this.#start();
-      const sources = [JITTER, PAUSE, FAULT]
-        .filter((bit) => bit & disturbances)
-        .map((bit) => ({ bit, ...getOrThrow(this.#layers, disturbances & ~bit) }));
+      const sources = this.#listSources();
       let next = start;
       for (
         let depth = 0;
         next < this.#states.size || sources.some((source) => source.start < source.end);
         depth++
       ) {
-        for (; next < this.#states.size && this.#depths.get(next) <= depth; next++) {
-          current = next;
-          const violation = this.#expand(current);
+        if (this.work > this.maxWork) return this.#sample(start);
+        for (
+          ;
+          next < this.#states.size && this.#depths.get(next) <= depth && this.work <= this.maxWork;
+          next++
+        ) {
+          const violation = this.#expand(next);
           if (violation) return violation;
         }
         for (const source of sources)
@@ -181,8 +196,48 @@ class ScenarioSearch {
       if (error instanceof SearchLimitError && !(error instanceof FormulaError))
         error.causes = describeBusiestFlows(this.#machine.program, this.#states);
       if (!(error instanceof EndlessWorkError)) throw error;
-      return this.#judgeUnfinishedWork(current, error);
+      return this.#judgeUnfinishedWork(this.#current, error);
     }
+  }
+
+  /** Lists the layers from which one more disturbance leads into the current one. */
+  #listSources(): { readonly bit: number; start: number; readonly end: number }[] {
+    return [JITTER, PAUSE, FAULT]
+      .filter((bit) => bit & this.#disturbances)
+      .map((bit) => ({ bit, ...getOrThrow(this.#layers, this.#disturbances & ~bit) }));
+  }
+
+  /** Finishes the current layer, whose first node is `start`, with random runs in place of all of them. */
+  #sample(start: number): Violation | undefined {
+    this.isSampled = true;
+    const random = createRandom(this.#disturbances);
+    const sources = this.#listSources().filter((source) => source.start < source.end);
+    const workEnd = this.work + getSamplingWork(this.maxWork);
+    for (; this.work < workEnd; this.work++) {
+      const source = draw(random, sources);
+      // Without a disturbance, a run begins with the first node.
+      let first = this.#disturbances === 0 ? 0 : NO_NODE;
+      if (source) {
+        const parent = source.start + Math.floor(random() * (source.end - source.start));
+        const move = draw(random, this.#listDisturbances(parent, source.bit));
+        if (move) first = this.#add(move.state, parent);
+      }
+      const violation = this.#walk(first, start, random);
+      if (violation) return violation;
+    }
+    this.#layers.set(this.#disturbances, { start, end: this.#states.size });
+    this.#edges = new IntList();
+    return undefined;
+  }
+
+  /** Follows random moves from a node, until the run ends or joins one of an earlier layer. */
+  #walk(first: number, layerStart: number, random: Random): Violation | undefined {
+    for (let node = first, count = 0; node >= layerStart && count < MAX_WALK_MOVES; count++, this.work++) {
+      const violation = this.#expand(node, random);
+      if (violation) return violation;
+      node = this.#edges.get(this.#edges.length - 1);
+    }
+    return undefined;
   }
 
   /** @throws SearchLimitError unless the work repeats or has broken a rule, since it may only be long. */
@@ -222,7 +277,9 @@ class ScenarioSearch {
     this.#edges.push(to);
   }
 
-  #expand(node: number): Violation | undefined {
+  /** @param random With this, it adds only one of the node's moves. */
+  #expand(node: number, random?: Random): Violation | undefined {
+    this.#current = node;
     const machine = this.#machine;
     const state = this.#states.getState(node);
     const broken = this.#referee.check(state, this.#disturbances);
@@ -240,7 +297,10 @@ class ScenarioSearch {
     // A cycle of waits takes at least two transactions that hold locks.
     if (moves[1]?.events[0]?.kind === 'deadlock') this.#firstDeadlockedNode ??= node;
 
-    for (const move of moves) this.#addEdge(node, this.#add(move.state, node));
+    if (random) {
+      const move = draw(random, moves);
+      this.#addEdge(node, move ? this.#add(move.state, node) : NO_NODE);
+    } else for (const move of moves) this.#addEdge(node, this.#add(move.state, node));
     return undefined;
   }
 
@@ -315,7 +375,8 @@ function findTrappedNode({ start, end }: Layer, edges: IntList): number | undefi
 /**
  * Searches all the scenarios of a problem.
  *
- * @param isReduced False turns the reductions off, which is how the tests check them.
+ * @param options.isReduced False turns the reductions off, which is how the tests check them.
+ * @param options.maxWork About how many states it may visit before it samples. By default, it tries every order.
  * @returns The first violation. If there is none, the bounds that were searched and the first deadlock, if any.
  * @throws SearchLimitError from the budget.
  */
@@ -323,12 +384,14 @@ export function searchForViolation(
   program: Program,
   scenarios: readonly Scenario[],
   budget: SearchBudget,
-  isReduced = true,
-): { violation?: Violation; stateCount: number; bounds?: SearchBounds; deadlock?: Deadlock } {
+  { isReduced = true, maxWork = Infinity }: { readonly isReduced?: boolean; readonly maxWork?: number } = {},
+): { violation?: Violation; stateCount: number; work: number; bounds?: SearchBounds; deadlock?: Deadlock } {
   const unfinished = new Map<Scenario, ScenarioSearch>();
   const scenarioBounds: ScenarioBounds[] = [];
   let stateCount = 0;
   let deadlock: Deadlock | undefined;
+  const allowance = new Allowance(maxWork, scenarios);
+  const sampled = new Set<Scenario>();
 
   /** Once a scenario has failed, the others are searched only for a failure with fewer disturbances. */
   function searchStage(group: readonly Scenario[], stage: readonly number[]): Violation | undefined {
@@ -340,6 +403,7 @@ export function searchForViolation(
         layers[0] === 0 ? new ScenarioSearch(program, scenario, budget, isReduced) : unfinished.get(scenario);
       if (!search) continue;
       stateCount -= search.stateCount;
+      search.maxWork = search.work + allowance.take(scenario);
       layers = takeWhile(layers, (disturbances) => {
         try {
           const found = search.search(disturbances);
@@ -352,10 +416,12 @@ export function searchForViolation(
         }
       });
       stateCount += search.stateCount;
+      if (search.isSampled) sampled.add(scenario);
       deadlock ??= limitError ? undefined : search.findDeadlock();
       scenarioBounds.push(search.bounds);
-      if (layers.length === stage.length && !stage.includes(search.lastDisturbances))
-        unfinished.set(scenario, search);
+      const isUnfinished = layers.length === stage.length && !stage.includes(search.lastDisturbances);
+      allowance.record(scenario, search.work, isUnfinished);
+      if (isUnfinished) unfinished.set(scenario, search);
       else {
         unfinished.delete(scenario);
         budget.spend(-search.spentBytes);
@@ -369,19 +435,20 @@ export function searchForViolation(
   for (const group of partition(scenarios, ({ clients }) => clients.length > 0))
     for (const stage of STAGES) {
       const violation = searchStage(group, stage);
-      if (violation) return { violation, stateCount };
+      if (violation) return { violation, stateCount, work: allowance.spent };
     }
   const getLargest = (key: keyof ScenarioBounds) =>
     Math.max(0, ...scenarioBounds.map((bounds) => bounds[key]));
   const bounds = {
     scenarios: scenarios.length,
+    ...(sampled.size > 0 && { sampledScenarios: sampled.size }),
     states: stateCount,
     clients: getLargest('clients'),
     faults: getLargest('faults'),
     pauseSeconds: getLargest('pauseSeconds'),
     horizonSeconds: getLargest('horizonSeconds'),
   };
-  return { stateCount, bounds, deadlock };
+  return { stateCount, work: allowance.spent, bounds, deadlock };
 }
 
 export type Disturbance = 'none' | 'fault' | 'pause';

@@ -17,6 +17,7 @@ import {
   findUsefulTick,
   getEndTime,
   getLastState,
+  listLateTicks,
   runScripts,
 } from '../interpreter/sequential.ts';
 import type { Rule, Scenario } from '../problem/specification.ts';
@@ -25,7 +26,7 @@ import { TIMING } from '../problem/timing.ts';
 /** The disturbances that a run has had, as bits. */
 export const FAULT = 1;
 export const PAUSE = 2;
-/** Slow work, clock skew, a stale poll or a collision of two codes or two timestamps. Every rule must hold under it, since nothing has failed. */
+/** Slow work, a late tick, clock skew, a stale poll or a collision of two codes or two timestamps. Every rule must hold under it, since nothing has failed. */
 export const JITTER = 4;
 
 /** The disturbances under which each kind of rule must hold. */
@@ -108,6 +109,7 @@ export function listDisturbances(
     return [
       ...delays,
       ...(independent ? [] : machine.listStaleTicks(state)),
+      ...(ready.length === 0 ? listLateTicks(machine, state) : []),
       ...listSkews(machine, state, next),
       ...listCollisions(machine, state, next),
       ...listEqualTimestamps(machine, state, next),

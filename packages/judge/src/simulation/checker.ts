@@ -18,7 +18,7 @@ import { type Moment, type Row, type Spend, toList } from '../problem/text/evalu
 import type { ProblemModel } from '../problem/text/model.ts';
 import { addReply } from '../problem/text/replies.ts';
 import { type Check, TIME } from '../problem/text/syntax.ts';
-import { getMarginSeconds } from '../problem/text/timings.ts';
+import { getLateness, getMarginSeconds } from '../problem/text/timings.ts';
 import { countFaults, type RunLog, type SentRequest, type Stamp } from './log.ts';
 
 /** A row that took effect at some time between two stamps. */
@@ -66,8 +66,6 @@ const NEVER: Stamp = { order: Infinity, seconds: Infinity, unpausedSeconds: Infi
 const MAX_EXPLANATIONS = 32;
 
 const isFailure = (result: Tables | Failure): result is Failure => !Array.isArray(result);
-
-const getLateness = (seconds: number) => Math.min(1, getMarginSeconds(seconds));
 
 export class LogChecker {
   readonly #model: ProblemModel;

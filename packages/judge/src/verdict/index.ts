@@ -7,7 +7,7 @@ import type { NotationError } from '../notation/syntax.ts';
 import type { CauseKind } from './bugs.ts';
 
 /** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
-export const JUDGE_VERSION = 11;
+export const JUDGE_VERSION = 12;
 
 /**
  * The tests, in the order in which they run. Races comes before Capacity because repairing a race changes the flows,
@@ -131,6 +131,10 @@ export interface NextQuestion {
 /** The limits of a search. Each is the largest over the problem's scenarios, so some scenarios have less. */
 export interface SearchBounds {
   readonly scenarios: number;
+  /** How many scenarios, or their variants, had too many states to try every order, and were sampled. */
+  readonly sampledScenarios?: number;
+  /** The further scenarios that start where earlier requests left off, and how many of them were searched. */
+  readonly secondUses?: { readonly searched: number; readonly total: number };
   /** The distinct states that were visited, in all scenarios together. */
   readonly states: number;
   /** The clients that send requests concurrently. */

@@ -31,11 +31,12 @@ export interface Outline {
   readonly refusedCall?: string;
   /** Exchanging A and B gives the same outline. */
   readonly isSymmetric?: boolean;
-  /** A `written` one is sent exactly as it is. A `reader` is another outline with a read added. A `crowd` is long. */
-  readonly kind?: 'written' | 'reader' | 'crowd';
+  /** A `written` one is sent exactly as it is. A `reader` is another outline with a read added. A `crowd` is long. A `second use` has times that the design chose. */
+  readonly kind?: 'written' | 'reader' | 'crowd' | 'second use';
   readonly later?: readonly Visit[];
   readonly extraRows?: readonly ExtraRows[];
   readonly startSeconds?: number;
+  readonly dueSeconds?: number;
   readonly endSeconds?: number;
 }
 
@@ -91,14 +92,14 @@ function describeOverlap(fields: readonly string[], a: Actor, b: Actor): string 
 }
 
 /** Lists the ways to change one example of these fields. */
-const listVariations = (model: ProblemModel, fields: readonly string[]): Fields[] =>
+export const listVariations = (model: ProblemModel, fields: readonly string[]): Fields[] =>
   model.exampleSets.flatMap((set) => (intersection(set.fields, fields).length > 0 ? set.rows.slice(1) : []));
 
 /**
  * Returns the first and the second example of every field of a journey that is not part of a key. One write may have to
  * differ from another in several at once, such as a version and a setting, before any read can tell them apart.
  */
-function listContrasts(model: ProblemModel, journey: Journey, key: readonly string[]): Fields[] {
+export function listContrasts(model: ProblemModel, journey: Journey, key: readonly string[]): Fields[] {
   const free = difference(listFields(journey), [
     ...key,
     ...journey.flatMap(({ identifier = [] }) => identifier),
@@ -109,11 +110,11 @@ function listContrasts(model: ProblemModel, journey: Journey, key: readonly stri
   return [0, 1].map((index) => Object.assign({}, ...sets.map(({ rows }) => rows[index])));
 }
 
-const listDataFields = (model: ProblemModel) =>
+export const listDataFields = (model: ProblemModel) =>
   difference(listFields(model.list('data')), listFields(model.list('operation')));
 
 /** Says which numbers exist from the start, such as the stock, and which example is being tried. */
-function describeSetup({ model, actors: [first] }: Cast, variation: Fields = {}): string {
+export function describeSetup({ model, actors: [first] }: Cast, variation: Fields = {}): string {
   const numbers = listDataFields(model).filter((field) => typeof first?.values[field] === 'number');
   return describeValues({
     ...Object.fromEntries(numbers.map((field) => [field, first?.values[field] ?? null])),

@@ -48,6 +48,8 @@ export interface Plan {
   readonly startSeconds: number;
   readonly endSeconds?: number;
   readonly isWindow: boolean;
+  /** The earlier requests came at times that nobody chose for the rules, so their ages can be close to a time in one. */
+  readonly hasArbitraryAges: boolean;
   /** At least this much time has passed once all work has finished. */
   readonly settlingSeconds: number;
   isValueOf(field: string, value: Value): boolean;
@@ -251,6 +253,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
       later,
       readerFields: listReaderFields(outline, requests),
       startSeconds,
+      dueSeconds: outline.dueSeconds,
       withinSeconds: endSeconds,
       isWindow,
       refusedCalls: refusedCall ? { [refusedCall]: ['A'] } : undefined,
@@ -267,6 +270,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     startSeconds,
     endSeconds,
     isWindow,
+    hasArbitraryAges: outline.kind === 'second use',
     settlingSeconds,
     isValueOf: (field, value) => listValues(field).includes(value),
   };

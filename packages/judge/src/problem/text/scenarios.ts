@@ -83,7 +83,13 @@ function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
   });
 }
 
-function createScenario(outline: Outline, timing: Timing | undefined, promiseDays: number): Scenario {
+/** Lists the times at which a scenario's clock can stop. The first is none. */
+export const listDeadlines = (model: ProblemModel): (Timing | undefined)[] => [
+  undefined,
+  ...listTimings(model),
+];
+
+export function createScenario(outline: Outline, timing: Timing | undefined, promiseDays: number): Scenario {
   const days = Math.min(
     ...outline.cast.model.rules.map((rule) => rule.promiseDays ?? promiseDays),
     promiseDays,

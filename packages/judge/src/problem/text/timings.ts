@@ -42,6 +42,9 @@ function listSigns(model: ProblemModel, expression: Expression, query: Query): n
 export const getMarginSeconds = (windowSeconds: number): number =>
   Math.min(60, Math.max(0.25, windowSeconds / 60));
 
+/** Returns how long after a window's end or a deadline it is certainly over. */
+export const getLateness = (seconds: number): number => Math.min(1, getMarginSeconds(seconds));
+
 /** A row that must be absent is tested just before it leaves its window, and one that is an excuse, just after. */
 function listWindowEnds(model: ProblemModel, check: Check, query: Query) {
   const { windowSeconds } = query;
@@ -57,7 +60,7 @@ function listWindowEnds(model: ProblemModel, check: Check, query: Query) {
   return [
     ...(signs.some((sign) => sign <= 0) ? [{ seconds: windowSeconds - margin, isWindow: true }] : []),
     ...(signs.some((sign) => sign >= 0)
-      ? [{ seconds: windowSeconds + Math.min(1, margin), isWindow: false }]
+      ? [{ seconds: windowSeconds + getLateness(windowSeconds), isWindow: false }]
       : []),
   ];
 }

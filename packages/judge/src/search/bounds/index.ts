@@ -13,7 +13,7 @@
  */
 
 import { formatCountWithNoun, formatRoundedCount, joinWithAnd } from '@quorum/util';
-import { groupBy, uniq } from 'es-toolkit';
+import { groupBy, sumBy, uniq } from 'es-toolkit';
 import { compileProgram, type Program } from '../../interpreter/program.ts';
 import type { Lineage } from '../../notation/lineage.ts';
 import type { Statement } from '../../notation/syntax.ts';
@@ -24,6 +24,7 @@ import { type SimulationOptions, simulate } from '../../simulation/index.ts';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import type { CounterexampleStep } from '../../verdict/index.ts';
+import { MAX_WORK } from '../allowance.ts';
 import { searchForViolation, type Violation } from '../index.ts';
 import { listRowBounds, type RowBound, SCALED_ROWS, scaleDown } from './limits.ts';
 import { listUnorderedQueries, reverseQueries } from './order.ts';
@@ -198,12 +199,16 @@ function findFirst(
 /** The variants of a design that has passed the problem's own scenarios. Each method throws SearchLimitError if `shouldStop` returns true. */
 export class Variants {
   stateCount = 0;
+  /** How many of the variants' scenarios were too large to try every order. */
+  sampledCount = 0;
+  readonly #scenarioCount: number;
   readonly #variants: readonly Variant[];
   readonly #lineage: Lineage;
   readonly #shouldStop: (() => boolean) | undefined;
 
   constructor(program: Program, lineage: Lineage, shouldStop?: () => boolean) {
     this.#variants = [...listVariants(program, lineage)];
+    this.#scenarioCount = sumBy(this.#variants, ({ scenarios }) => scenarios.length) || 1;
     this.#lineage = lineage;
     this.#shouldStop = shouldStop;
   }
@@ -213,13 +218,12 @@ export class Variants {
   }
 
   readonly #search: Method = ({ program, scenarios }) => {
-    for (const scenario of scenarios) {
-      // Each search gives its memory back, so each has a budget of its own.
-      const result = searchForViolation(program, [scenario], createSearchBudget(this.#shouldStop));
-      this.stateCount += result.stateCount;
-      if (result.violation) return result.violation;
-    }
-    return undefined;
+    // A variant with one scenario, such as a steady read, needs little of the work.
+    const maxWork = (MAX_WORK.variants * scenarios.length) / this.#scenarioCount;
+    const result = searchForViolation(program, scenarios, createSearchBudget(this.#shouldStop), { maxWork });
+    this.stateCount += result.stateCount;
+    this.sampledCount += result.bounds?.sampledScenarios ?? 0;
+    return result.violation;
   };
 
   /** @throws SearchLimitError if a variant is too large. */

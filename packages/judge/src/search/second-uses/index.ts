@@ -1,0 +1,177 @@
+/**
+ * The races that start where earlier requests left off: on a row that is live, expired, released or used again. A problem's
+ * own scenarios can't list those states, because they depend on the design.
+ *
+ *   requests.ts  What three clients who contend for one key may send.
+ *   stories.ts   Sends those requests in turn, and waits for the design's deadlines, to find the states that it reaches.
+ *   shapes.ts    Tells which of those states and requests are alike.
+ *
+ * Each request that does something new in some state becomes a scenario, and so does each new pair that can interfere.
+ * The search then tries every order of it, together with any work that has just come due.
+ */
+import { SECONDS_PER_DAY } from '@quorum/util';
+import { intersection, range, sortBy } from 'es-toolkit';
+import type { Program } from '../../interpreter/program.ts';
+import { createSearchBudget } from '../../problem/budget.ts';
+import { getPromiseDays, type Scenario } from '../../problem/specification.ts';
+import { Cast } from '../../problem/text/cast.ts';
+import { getModel, type ProblemModel } from '../../problem/text/model.ts';
+import { describeSetup, type Outline } from '../../problem/text/outlines.ts';
+import { createScenario, listDeadlines } from '../../problem/text/scenarios.ts';
+import { TIMING } from '../../problem/timing.ts';
+import { formatSpokenDuration } from '../../units/spoken-duration.ts';
+import type { SearchBounds } from '../../verdict/index.ts';
+import { MAX_WORK } from '../allowance.ts';
+import { searchForViolation, type Violation } from '../index.ts';
+import { canFollow, listSettings, type Setting, type StoryRequest, toVisit } from './requests.ts';
+import { OVERSHOOT_SECONDS, type Step, type Story, StoryExplorer } from './stories.ts';
+
+/** The stories of the first setting, and of each other. */
+const MAX_STORIES = { first: 60, other: 30 };
+const MAX_SCENARIOS = 600;
+
+/** A story leaves most of a promise for the work and the requests that follow it. */
+const PROMISE_SHARE = 1 / 8;
+const MAX_STORY_DAYS = 45;
+
+/** Some requests that are sent at once, after a story. */
+interface SecondUse {
+  readonly setting: Setting;
+  readonly story: Story;
+  readonly requests: readonly StoryRequest[];
+}
+
+function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
+  // No newcomer writes to a period, such as a date, long after the first.
+  if (model.list('field').some(({ isPeriod }) => isPeriod)) return TIMING.retryWindowSeconds / 3;
+  const days = Math.min(promiseDays, ...model.rules.map((rule) => rule.promiseDays ?? promiseDays));
+  return Math.min(MAX_STORY_DAYS, days * PROMISE_SHARE) * SECONDS_PER_DAY;
+}
+
+/** Two requests of one statement each can only take turns, which their own scenarios cover. */
+const canInterfere = (a: Step, b: Step): boolean =>
+  !a.request.isRepeat &&
+  !b.request.isRepeat &&
+  (a.hasWritten || b.hasWritten) &&
+  a.targets.length + b.targets.length > 2 &&
+  intersection(a.targets, b.targets).length > 0 &&
+  canFollow(b.request, [a.request]);
+
+function* listSecondUses(
+  program: Program,
+  model: ProblemModel,
+  { effort, shouldStop }: Options,
+): Generator<SecondUse> {
+  const maxSeconds = getMaxSeconds(model, getPromiseDays(program.specification));
+  const seen = new Set<string>();
+  const isNew = (shape: string) => !seen.has(shape) && seen.add(shape);
+  for (const [index, setting] of listSettings(program, model).entries()) {
+    const explorer = new StoryExplorer(program, setting, maxSeconds, createSearchBudget(shouldStop));
+    for (const [story, steps] of explorer.explore(effort * MAX_STORIES[index === 0 ? 'first' : 'other'])) {
+      // The problem's own scenarios start from nothing.
+      if (story.sent.length === 0) continue;
+      for (const [position, step] of steps.entries()) {
+        const { request, shape } = step;
+        const own = story.sent.filter(
+          (one) => one.request.client === request.client && !model.isRead(one.request.operation.name),
+        );
+        const history = own.map((one) => `${one.request.as} ${one.status}`);
+        if (!model.isRead(request.operation.name) && isNew(`${history} ${shape}`))
+          yield { setting, story, requests: [request] };
+        for (const other of steps.slice(0, position)) {
+          const pair = `${[shape, other.shape].sort()} ${request.client === other.request.client}`;
+          if (canInterfere(other, step) && isNew(pair))
+            yield { setting, story, requests: [other.request, request] };
+        }
+      }
+    }
+  }
+}
+
+function describeStory({ setting, story, requests }: SecondUse, cast: Cast): string {
+  const describe = ({ client, operation, isRepeat }: StoryRequest) =>
+    `${client} sends \`${operation.name}\`${isRepeat ? ' again' : ''}`;
+  const steps = [
+    ...story.sent.map(({ request, seconds }) => ({ text: describe(request), seconds })),
+    { text: requests.map(describe).join(' while '), seconds: story.seconds },
+  ];
+  const sentences = steps.map(({ text, seconds }, index) => {
+    const waited = seconds - (steps[index - 1]?.seconds ?? 0);
+    if (index === 0) return `${text}.`;
+    return waited > 0 ? `After ${formatSpokenDuration(waited)}, ${text}.` : `Then ${text}.`;
+  });
+  const refusal = setting.refusedCall ? ` \`${setting.refusedCall}\` is refused for A.` : '';
+  return `${sentences.join(' ')}${describeSetup(cast)}${refusal}`;
+}
+
+function createOutline(use: SecondUse): Outline {
+  const { setting, story, requests } = use;
+  const senders = [...story.sent.map(({ request }) => request), ...requests].map(({ actor }) => actor);
+  const cast = new Cast(setting.cast.model, intersection(setting.cast.actors, senders));
+  return {
+    kind: 'second use',
+    title: describeStory(use, cast),
+    cast,
+    before: story.sent.map(({ request, seconds }) => ({ ...toVisit(request), atSeconds: seconds })),
+    clients: requests.map(toVisit),
+    startSeconds: story.seconds,
+    dueSeconds: story.dueWork && 3 * OVERSHOOT_SECONDS,
+    refusedCall: setting.refusedCall,
+    hasFaults: false,
+  };
+}
+
+/** Only a fault makes a client repeat a request, so only the rules that hold `always` apply then. */
+function keepApplicableRules(model: ProblemModel, { requests }: SecondUse, scenario: Scenario): Scenario {
+  if (!requests.some(({ isRepeat }) => isRepeat)) return scenario;
+  const names = model.rules.filter(({ holds }) => holds === 'always').map(({ name }) => name);
+  return { ...scenario, rules: scenario.rules.filter(({ requirement }) => names.includes(requirement)) };
+}
+
+/** Returns this many items, spread evenly over the list. */
+const sampleEvenly = <Item>(items: readonly Item[], count: number): readonly Item[] =>
+  items.length <= count
+    ? items
+    : range(count).map((index) => items[Math.floor((index * items.length) / count)] as Item);
+
+interface Options {
+  /** Multiplies the stories, the scenarios and the work. */
+  readonly effort: number;
+  readonly shouldStop?: (searchBytes?: number) => boolean;
+}
+
+/**
+ * Searches the second uses of a design that has passed the problem's own scenarios. A problem in TypeScript has none.
+ *
+ * @throws SearchLimitError if `shouldStop` returns true.
+ */
+export function searchSecondUses(
+  program: Program,
+  options: Options,
+): { violation?: Violation; stateCount?: number; bounds?: SearchBounds['secondUses'] } {
+  const model = getModel(program.specification);
+  if (!model) return {};
+  const { effort, shouldStop } = options;
+  const promiseDays = getPromiseDays(program.specification);
+  const deadlines = listDeadlines(model);
+  const uses = sortBy(
+    [...listSecondUses(program, model, options)],
+    [({ story, requests }) => story.sent.length + requests.length],
+  );
+  const all = uses.flatMap((use) => deadlines.map((timing) => ({ use, timing })));
+  const chosen = sampleEvenly(all, Math.ceil(effort * MAX_SCENARIOS));
+  const scenarios = chosen
+    .map(({ use, timing }) =>
+      keepApplicableRules(model, use, createScenario(createOutline(use), timing, promiseDays)),
+    )
+    .filter(({ rules }) => rules.length > 0);
+  const maxWork = effort * MAX_WORK.secondUses;
+  const { violation, stateCount } = searchForViolation(program, scenarios, createSearchBudget(shouldStop), {
+    maxWork,
+  });
+  return {
+    violation,
+    stateCount,
+    ...(all.length > 0 && { bounds: { searched: chosen.length, total: all.length } }),
+  };
+}

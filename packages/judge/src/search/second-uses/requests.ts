@@ -1,0 +1,142 @@
+/** The requests from which stories are made: each operation, as each of three clients who contend for one key would send it. */
+import { difference, intersection, pick, uniqBy } from 'es-toolkit';
+import type { Program } from '../../interpreter/program.ts';
+import { listStatements } from '../../notation/names.ts';
+import { CLIENTS, getReplyKey, type History } from '../../problem/history.ts';
+import type { Client, Fields, Script, Situation } from '../../problem/specification.ts';
+import { type Actor, agreeOn, Cast, identifySend, type Send, type Visit } from '../../problem/text/cast.ts';
+import { canSend } from '../../problem/text/conditions.ts';
+import { listFields, type Operation, type ProblemModel } from '../../problem/text/model.ts';
+import { listContrasts, listDataFields, listVariations, omitRepeats } from '../../problem/text/outlines.ts';
+import { listGivers, sendBack } from '../../problem/text/replies.ts';
+
+export interface StoryRequest extends Send {
+  readonly actor: Actor;
+  readonly client: Client;
+  /** Its name in its client's script, and the key of its reply. */
+  readonly as: string;
+  readonly key: string;
+  readonly identity: string;
+  /** It is a retry of a request that has succeeded. */
+  readonly isRepeat: boolean;
+}
+
+/** What the clients of some stories have in common, and what they may send. */
+export interface Setting {
+  readonly cast: Cast;
+  readonly requests: readonly StoryRequest[];
+  /** The call that is refused for A. */
+  readonly refusedCall?: string;
+  /** Whether C sends other values than B, and so can do something that B can't. */
+  readonly hasContrast: boolean;
+}
+
+export const toVisit = ({ client, operation, values }: StoryRequest): Visit => ({
+  client,
+  sends: [{ operation, values }],
+});
+
+/** Whether two requests can be in one story. One that only prepares for another, such as opening an auction, is sent once. */
+export const canFollow = (request: StoryRequest, earlier: readonly StoryRequest[]): boolean =>
+  omitRepeats(toVisit(request), earlier.map(toVisit)).sends.length > 0;
+
+/** Whether a request is what another comes `only after`. */
+export const isPredecessor = (model: ProblemModel, earlier: Send, { operation, values }: Send): boolean =>
+  earlier.operation.name === operation.predecessor &&
+  agreeOn(
+    difference(intersection(earlier.operation.fields, operation.fields), model.listChangedFields(operation)),
+    earlier.values,
+    values,
+  );
+
+function listRequests(cast: Cast, actor: Actor, operation: Operation): StoryRequest[] {
+  const { model } = cast;
+  const { client } = actor;
+  const followers = model
+    .list('operation')
+    .filter((one) => model.listJourney(one).slice(0, -1).includes(operation));
+  const [send = { operation, values: actor.values }] = cast.createVisit(actor, [
+    operation,
+    ...followers,
+  ]).sends;
+  return (operation.identifier ? [false, true] : [false]).map((isRepeat) => {
+    const as = `${operation.name}${isRepeat ? ' again' : ''}`;
+    const key = getReplyKey(client, as);
+    return {
+      ...send,
+      actor,
+      client,
+      as,
+      key,
+      identity: operation.identifier ? identifySend(send) : key,
+      isRepeat,
+    };
+  });
+}
+
+function createSetting(
+  model: ProblemModel,
+  key: readonly string[],
+  fields?: Fields,
+  refusedCall?: string,
+): Setting {
+  const cast = new Cast(model);
+  const [, contrast = {}] = listContrasts(model, model.list('operation'), key);
+  for (const client of CLIENTS) cast.add(client, key, { fields: { A: fields, B: {}, C: contrast }[client] });
+  const requests = cast.actors.flatMap((actor) =>
+    model.list('operation').flatMap((operation) => listRequests(cast, actor, operation)),
+  );
+  return { cast, requests, refusedCall, hasContrast: Object.keys(contrast).length > 0 };
+}
+
+/**
+ * The clients first share all the keys, and then each alone. The first of those also comes with each call refused, and
+ * with the next example of what exists from the start, such as two rooms in place of one.
+ */
+export function listSettings({ design }: Program, model: ProblemModel): Setting[] {
+  const contended = model.keys.filter((key) => !model.isIdentifying(key));
+  const keys = uniqBy([model.addDetermined(contended.flat()).sort(), ...contended], String);
+  const [first = [], ...others] = keys.filter((key) => !model.isIdentifying(key));
+  const refusable = model
+    .list('call')
+    .filter(
+      ({ name, canBeRefused }) =>
+        canBeRefused && listStatements(design).some((one) => one.verb === 'call' && one.name === name),
+    );
+  const existing = intersection([...listDataFields(model), ...first], listFields(model.list('data')));
+  return [
+    createSetting(model, first),
+    ...refusable.map(({ name }) => createSetting(model, first, undefined, name)),
+    ...listVariations(model, existing)
+      .slice(0, 1)
+      .map((fields) => createSetting(model, first, fields)),
+    ...others.map((key) => createSetting(model, key)),
+  ];
+}
+
+/** Returns a situation in which each request is a script of its own, so that they can be sent in any order. */
+export function createSituation({ cast, requests, refusedCall }: Setting): Situation {
+  const { model } = cast;
+  const clients = requests.map((request): Script => {
+    const { client, operation, values, as, isRepeat } = request;
+    const isSendable = (history: History) => isRepeat || canSend(model, request, requests, history);
+    return [
+      client,
+      {
+        operation: operation.name,
+        as,
+        fields: sendBack(pick(values, operation.fields), listGivers(model, request, requests)),
+        canSend: operation.sendingCondition && isSendable,
+        ...model.getAwaitedCall(operation, values),
+      },
+    ];
+  });
+  return {
+    fields: cast.actors[0]?.values,
+    data: cast.createData(),
+    clients,
+    refusedCalls: refusedCall ? { [refusedCall]: ['A'] } : undefined,
+    // Third parties remember their refusals only for an observer.
+    observer: { observeRequest() {}, observeCall() {} },
+  };
+}

@@ -1,0 +1,190 @@
+/** Finds the states that a design's rows can reach, by sending requests one at a time and waiting for its own deadlines. */
+import { getElementOrThrow } from '@quorum/util';
+import { Machine } from '../../interpreter/machine.ts';
+import type { Move, State } from '../../interpreter/move.ts';
+import type { Program } from '../../interpreter/program.ts';
+import { EndlessWorkError, finishScript, getLastState, runUntil } from '../../interpreter/sequential.ts';
+import type { SearchBudget } from '../../problem/budget.ts';
+import { type Client, START_TIME } from '../../problem/specification.ts';
+import type { ProblemModel } from '../../problem/text/model.ts';
+import { TIMING } from '../../problem/timing.ts';
+import { canFollow, createSituation, isPredecessor, type Setting, type StoryRequest } from './requests.ts';
+import { type Effect, getEffect, getStateShape } from './shapes.ts';
+
+/** A wait ends this long after its deadline. It is a power of two, so that the times that follow are exact. */
+export const OVERSHOOT_SECONDS = 1 / 32;
+
+/** A story waits at most this often, and each time for one of this many next deadlines. */
+const MAX_WAITS = 2;
+const MAX_DEADLINES = 4;
+
+/** How long a request may take to get its reply. */
+const PATIENCE_SECONDS = 60;
+
+/** A retry comes at least this long before its window ends. */
+const RETRY_MARGIN_SECONDS = 30;
+
+export interface SentRequest {
+  readonly request: StoryRequest;
+  readonly seconds: number;
+  readonly status: string;
+}
+
+export interface Story {
+  readonly sent: readonly SentRequest[];
+  /** All work has finished in this state, apart from what waits for a later time. */
+  readonly state: State;
+  readonly seconds: number;
+  readonly waitCount: number;
+  /** If it ends with a wait: the state before the work that came due at its end, and that work. */
+  readonly dueWork?: { readonly state: State; readonly moves: readonly Move[] };
+}
+
+/** A request that can come next in a story, with what it does there by itself. */
+export interface Step extends Effect {
+  readonly request: StoryRequest;
+  readonly next: Story;
+}
+
+/** The search reports work that never ends, so a story that has any is left out. */
+function unlessEndless<Result>(run: () => Result | undefined): Result | undefined {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof EndlessWorkError) return undefined;
+    throw error;
+  }
+}
+
+export class StoryExplorer {
+  readonly #setting: Setting;
+  readonly #model: ProblemModel;
+  readonly #machine: Machine;
+  readonly #maxSeconds: number;
+
+  /** @param maxSeconds No story lasts longer. */
+  constructor(program: Program, setting: Setting, maxSeconds: number, budget: SearchBudget) {
+    this.#setting = setting;
+    this.#model = setting.cast.model;
+    this.#machine = new Machine(program, createSituation(setting), budget, false);
+    this.#maxSeconds = maxSeconds;
+  }
+
+  #getSeconds({ world }: State): number {
+    return this.#machine.layout.getTime(world) - START_TIME;
+  }
+
+  #canSend({ sent, seconds }: Story, request: StoryRequest): boolean {
+    const { operation, client, isRepeat } = request;
+    if (sent.some((one) => one.request === request) || (sent.length === 0 && client !== 'A')) return false;
+    const succeeded = sent.filter(({ status }) => status === 'ok');
+    if (isRepeat) {
+      const window = (operation.retrySeconds ?? TIMING.retryWindowSeconds) - RETRY_MARGIN_SECONDS;
+      return succeeded.some(
+        (one) =>
+          one.request.identity === request.identity &&
+          one.request.client === client &&
+          seconds - one.seconds < window,
+      );
+    }
+    return (
+      (!operation.predecessor || succeeded.some((one) => isPredecessor(this.#model, one.request, request))) &&
+      canFollow(
+        request,
+        sent.map((one) => one.request),
+      )
+    );
+  }
+
+  #getDueShape({ dueWork }: Story, viewer: Client): Effect | undefined {
+    return dueWork && getEffect(this.#machine, dueWork.state, dueWork.moves, viewer);
+  }
+
+  #send(story: Story, index: number): Step | undefined {
+    const machine = this.#machine;
+    const request = getElementOrThrow(this.#setting.requests, index);
+    const script = getElementOrThrow(machine.environment.listScripts('clients'), index);
+    const now = START_TIME + story.seconds;
+    const moves = finishScript(
+      machine,
+      machine.startScripts(story.state, [script]),
+      now,
+      now + PATIENCE_SECONDS,
+    );
+    const state = getLastState(story.state, moves);
+    const status = machine.getHistory(state.world).observations.replies[request.key]?.status;
+    if (!status) return undefined;
+    const effect = getEffect(machine, story.state, moves, request.client);
+    const due = this.#getDueShape(story, request.client);
+    const sent = [...story.sent, { request, seconds: story.seconds, status }];
+    return {
+      ...effect,
+      shape: `${request.as} ${status} ${effect.shape} ${due?.targets.length ? due.shape : ''}`,
+      request,
+      next: { sent, state, seconds: this.#getSeconds(state), waitCount: story.waitCount },
+    };
+  }
+
+  #listSteps(story: Story): Step[] {
+    return this.#setting.requests.flatMap(
+      (request, index) =>
+        (this.#canSend(story, request) && unlessEndless(() => this.#send(story, index))) || [],
+    );
+  }
+
+  /** Lists the stories that go on until each of the next deadlines. */
+  #listWaits(story: Story): Story[] {
+    if (story.sent.length === 0 || story.dueWork || story.waitCount >= MAX_WAITS) return [];
+    const machine = this.#machine;
+    const waits: Story[] = [];
+    for (let { state } = story; waits.length < MAX_DEADLINES; ) {
+      const deadline = (machine.clock.findNextDeadline(state) ?? Infinity) - START_TIME;
+      const seconds = (Math.ceil(deadline / OVERSHOOT_SECONDS) + 1) * OVERSHOOT_SECONDS;
+      const moves =
+        seconds <= this.#maxSeconds && unlessEndless(() => runUntil(machine, state, START_TIME + seconds));
+      if (!moves) break;
+      const dueWork = { state, moves };
+      state = getLastState(state, moves);
+      waits.push({ ...story, state, seconds, waitCount: story.waitCount + 1, dueWork });
+    }
+    return waits;
+  }
+
+  /** A third client has a history only if its values differ, and a request that fails counts only if it leaves a trace. */
+  #canGoOn(story: Story, { request, next, hasWritten }: Step): boolean {
+    if (request.isRepeat || (request.client === 'C' && !this.#setting.hasContrast)) return false;
+    if (this.#model.isRead(request.operation.name))
+      return getStateShape(this.#machine, next.state) !== getStateShape(this.#machine, story.state);
+    return hasWritten || next.sent.at(-1)?.status === 'ok';
+  }
+
+  #identify({ sent, state }: Story): string {
+    const writes = sent.filter(({ request }) => !this.#model.isRead(request.operation.name));
+    return `${writes.map(({ request, status }) => `${request.key} ${status}`).sort()} ${getStateShape(this.#machine, state)}`;
+  }
+
+  /** Yields up to this many stories that end in different states, each with its next steps. Those that did something new come first. */
+  *explore(maxStories: number): Generator<[Story, Step[]]> {
+    const start = { sent: [], state: this.#machine.initialState, seconds: 0, waitCount: 0 };
+    const [novel, familiar]: [Story[], Story[]] = [[start], []];
+    const identities = new Set<string>();
+    const shapes = new Set<string>();
+    const add = (story: Story, isNovel: boolean) => {
+      const identity = this.#identify(story);
+      if (!identities.has(identity)) (isNovel ? novel : familiar).push(story);
+      identities.add(identity);
+    };
+    for (let count = 0; count < maxStories; count++) {
+      const isNovel = novel.length > 0;
+      const story = novel.shift() ?? familiar.shift();
+      if (!story) return;
+      const steps = this.#listSteps(story);
+      yield [story, steps];
+      for (const waited of this.#listWaits(story)) add(waited, isNovel);
+      for (const step of steps) {
+        if (this.#canGoOn(story, step)) add(step.next, !shapes.has(step.shape));
+        shapes.add(step.shape);
+      }
+    }
+  }
+}
