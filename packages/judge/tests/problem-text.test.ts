@@ -214,6 +214,32 @@ always "A hold lasts ten minutes."
   expect(createBrief(specification).always).toEqual(['A seat is free again after twelve.']);
 });
 
+it("puts a follow-up's formula into the original's rules, for that follow-up alone", () => {
+  const specification = compile(`operation pick (seat): can refuse with closed
+let is_closed = false
+when nothing fails "A seat can be picked while the sale is open."
+  for each refused pick: is_closed
+follow-up closing: "The sale has closed."
+let is_closed = true
+follow-up reopening: "The sale is open again."`);
+  const judgeRefusal = (followUp: number) =>
+    judgeDesign(getFollowUp(specification, followUp) ?? specification, 'on pick:\n  return closed', {
+      effort: EFFORT,
+    }).verdict;
+  expect([0, 1, 2].map(judgeRefusal)).toEqual(['rejected', 'accepted', 'rejected']);
+});
+
+it('does not promise an order that a description calls normal', () => {
+  const describeEntry = (description: string) =>
+    compile(`operation admit (fan)
+operation enter (fan): "${description}", only after admit
+load 1/s of admit then enter`).operations.enter?.description;
+  expect(describeEntry('A fan enters.')).toBe('A fan enters. It comes after a successful `admit`.');
+  expect(describeEntry('A fan enters, normally after `admit`.')).toBe(
+    'A fan enters, normally after `admit`.',
+  );
+});
+
 const withCheck = (condition: string) => `${HOLDS}always "More."\n  for each hold: ${condition}`;
 const repeatLines = (count: number, getLine: (index: number) => string) =>
   range(count).map(getLine).join('\n');

@@ -66,7 +66,9 @@ function compileOperation(operation: Operation): OperationSpecification {
     gives &&
       !description &&
       `Later requests send ${result === 'field' ? 'the highest number' : 'it'} back as \`:${gives.field}\`.`,
-    predecessor && `It comes after a successful \`${predecessor}\`.`,
+    predecessor &&
+      !description.includes(`normally after \`${predecessor}\``) &&
+      `It comes after a successful \`${predecessor}\`.`,
     awaitedCall && `It answers a call of \`${awaitedCall}\`.`,
     identifier && `A retry has the same ${quoteFields(identifier)}${retryWindow}.`,
   ]);

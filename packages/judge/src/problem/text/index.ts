@@ -10,14 +10,14 @@
  *   scenarios.ts, compile.ts                The `Specification` that the judge takes.
  */
 import { formatRoundedCount, listCodeBlocks, normalizeText } from '@quorum/util';
-import { sortBy, uniq, uniqBy } from 'es-toolkit';
+import { sortBy, takeWhile, uniq, uniqBy } from 'es-toolkit';
 import { type Completion, CURSOR_MARK } from '../../notation/complete.ts';
 import { collectError, NotationSyntaxError, type Slot } from '../../notation/token-reader.ts';
 import { MAX_FOLLOW_UPS, type Specification } from '../specification.ts';
 import { compileProblem } from './compile.ts';
 import { ProblemModel } from './model.ts';
 import { readDeclaration } from './parse.ts';
-import { type ProblemReader, splitIntoDeclarations } from './reader.ts';
+import { type ProblemReader, splitIntoDeclarations, splitIntoVersions } from './reader.ts';
 import { type Declaration, type ProblemMessage, ProblemTextError, REPLY } from './syntax.ts';
 import { listWarnings, validateDeclaration, validateStructure } from './validate.ts';
 
@@ -56,8 +56,8 @@ function attempt<Result>(errors: ProblemMessage[], run: () => Result, reader?: P
   }
 }
 
-const readDeclarations = (text: string, errors: ProblemMessage[]): Declaration[] =>
-  splitIntoDeclarations(text).flatMap((reader) => attempt(errors, () => readDeclaration(reader), reader));
+const readDeclarations = (readers: readonly ProblemReader[], errors: ProblemMessage[]): Declaration[] =>
+  readers.flatMap((reader) => attempt(errors, () => readDeclaration(reader), reader));
 
 /** Takes a problem out of its Markdown fence, and leaves it on the same lines. */
 function removeFence(source: string): string {
@@ -67,6 +67,7 @@ function removeFence(source: string): string {
 }
 
 const isSame = (a: Declaration, b: Declaration) => a.kind === b.kind && a.name === b.name;
+const isFollowUp = (one: Declaration) => one.kind === 'follow-up';
 const isHint = (one: Declaration) => one.kind === 'setting' && one.values.hints !== undefined;
 
 /** Each change replaces the declaration of the same name, or is added. Hints are replaced all together. */
@@ -89,19 +90,26 @@ function applyChanges(original: readonly Declaration[], changes: readonly Declar
   return declarations;
 }
 
-/** Returns the model of the original problem, and then that of each follow-up. */
-function createModels(declarations: readonly Declaration[]): ProblemModel[] {
-  const sections: Declaration[][] = [[]];
-  for (const declaration of declarations) {
-    if (declaration.kind === 'follow-up' && sections.push([]) > MAX_FOLLOW_UPS + 1)
-      throw new ProblemTextError(`A problem can have at most ${MAX_FOLLOW_UPS} follow-ups.`, declaration.at);
-    sections.at(-1)?.push(declaration);
+/** Returns the declarations of the original problem, and then for each follow-up, those of the original and its own. */
+function readVersions(text: string, errors: ProblemMessage[]): Declaration[][] {
+  const versions: Declaration[][] = [];
+  for (const readers of splitIntoVersions(text)) {
+    const declarations = readDeclarations(readers, errors);
+    if (versions.push(declarations) <= MAX_FOLLOW_UPS + 1) continue;
+    const at = declarations.find(isFollowUp)?.at;
+    if (at) errors.push({ ...at, message: `A problem can have at most ${MAX_FOLLOW_UPS} follow-ups.` });
+    break;
   }
-  return sections.map((changes, index) => {
-    const model = new ProblemModel(applyChanges(index === 0 ? [] : (sections[0] ?? []), changes));
-    validateStructure(model);
-    return model;
-  });
+  return versions;
+}
+
+function createModel(declarations: readonly Declaration[]): ProblemModel {
+  const original = takeWhile(declarations, (one) => !isFollowUp(one));
+  const model = new ProblemModel(
+    applyChanges(applyChanges([], original), declarations.slice(original.length)),
+  );
+  validateStructure(model);
+  return model;
 }
 
 /** A follow-up repeats the mistakes of its original. */
@@ -125,8 +133,8 @@ export function parseProblem(text: string, { isTrusted = false } = {}): ParsedPr
     const message = `A problem can have at most ${formatRoundedCount(MAX_PROBLEM_CHARS)} characters.`;
     return { errors: [{ line: 1, column: 1, message }], warnings: [] };
   }
-  const declarations = readDeclarations(removeFence(text), errors);
-  const models = errors.length > 0 ? [] : attempt(errors, () => createModels(declarations)).flat();
+  const versions = readVersions(removeFence(text), errors);
+  const models = errors.length > 0 ? [] : attempt(errors, () => versions.map(createModel)).flat();
   for (const model of models) {
     for (const one of model.declarations) attempt(errors, () => validateDeclaration(model, one));
   }
@@ -165,7 +173,9 @@ export function listProblemCompletions(
   const expected = errors[0]?.unexpected;
   if (expected?.token?.value !== CURSOR_MARK) return { from, options: [] };
 
-  const model = new ProblemModel(readDeclarations(text.slice(0, from) + text.slice(offset), []));
+  const model = new ProblemModel(
+    readDeclarations(splitIntoDeclarations(text.slice(0, from) + text.slice(offset)), []),
+  );
   const { fieldNames, operations, calls, data, views } = model;
   const candidates: Partial<Record<Slot, [Completion['kind'], readonly string[]]>> = {
     'a field': ['column', [...fieldNames, ...(expected.slots.includes('a :name') ? [REPLY] : [])]],

@@ -29,9 +29,11 @@ const SECONDS_PER_PERIOD = pickTimeUnits('s second min minute h hour day');
 /** What each `let` so far stands for, and how many tokens that would be if it were written out. */
 type Formulas = Map<string, { readonly expression: Expression; readonly size: number }>;
 
-/** Returns a reader for each declaration, which is a line at the left margin and the indented lines below it. */
-export function splitIntoDeclarations(text: string): ProblemReader[] {
-  const declarations: (Token & Position)[][] = [];
+/** The tokens of a declaration, which is a line at the left margin and the indented lines below it. */
+type Tokens = (Token & Position)[];
+
+function splitIntoTokens(text: string): Tokens[] {
+  const declarations: Tokens[] = [];
   let margin = Infinity;
   for (const [index, source] of text.split('\n').entries())
     for (const match of source.matchAll(TOKEN)) {
@@ -51,8 +53,36 @@ export function splitIntoDeclarations(text: string): ProblemReader[] {
         column: match.index + 1,
       });
     }
+  return declarations;
+}
+
+function createReaders(declarations: readonly Tokens[]): ProblemReader[] {
   const formulas: Formulas = new Map();
   return declarations.map((tokens) => new ProblemReader(tokens, formulas));
+}
+
+/** Returns a reader for each declaration. */
+export const splitIntoDeclarations = (text: string): ProblemReader[] => createReaders(splitIntoTokens(text));
+
+const defineSameFormula = (a: Tokens, b: Tokens): boolean =>
+  a[0]?.value === 'let' && b[0]?.value === 'let' && a[1]?.value === b[1]?.value;
+
+/**
+ * Returns the readers of the original problem, and then for each follow-up, those of the original and its own. A formula
+ * is put in while the text is read, so a follow-up's `let` takes the place of the one that it replaces.
+ */
+export function* splitIntoVersions(text: string): Generator<ProblemReader[]> {
+  const sections: Tokens[][] = [[]];
+  for (const tokens of splitIntoTokens(text)) {
+    if (tokens[0]?.value === 'follow-up') sections.push([]);
+    sections.at(-1)?.push(tokens);
+  }
+  const [original = [], ...followUps] = sections;
+  yield createReaders(original);
+  for (const changes of followUps) {
+    const changed = original.map((one) => changes.find((other) => defineSameFormula(one, other)) ?? one);
+    yield createReaders([...new Set([...changed, ...changes])]);
+  }
 }
 
 export class ProblemReader extends TokenReader {
@@ -62,7 +92,7 @@ export class ProblemReader extends TokenReader {
   #size: number;
   #depth = 0;
 
-  constructor(tokens: (Token & Position)[], formulas: Formulas) {
+  constructor(tokens: Tokens, formulas: Formulas) {
     super({ number: tokens[0]?.line ?? 1, indent: 0, tokens, block: [] });
     this.#positions = tokens;
     this.#formulas = formulas;
