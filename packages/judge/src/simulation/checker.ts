@@ -261,6 +261,7 @@ export class LogChecker {
       },
       isYoungerThan: (row: TimedRow, seconds) =>
         end.seconds - row.start.seconds < seconds - getMarginSeconds(seconds),
+      isAnsweredBefore: (request: TimedRow, call: TimedRow) => request.end.order < call.end.order,
     };
   }
 

@@ -42,6 +42,7 @@ function isTrueAfter(
     isUncertain: () => false,
     isAtLeast: () => true,
     isYoungerThan: () => false,
+    isAnsweredBefore: () => false,
   };
   return new Evaluation(model, moment, () => 0, createWorkLimit()).isTrue(condition, {
     row: current,

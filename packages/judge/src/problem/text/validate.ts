@@ -129,8 +129,7 @@ class QueryValidator {
       fail(at, 'This check sees only what came before its row. Add `, in the end` to see what comes later.');
     const comparesOrder = relation && relation !== 'other' && !anchor?.isLatest;
     const needsOrder = comparesOrder || query.windowSeconds || (order && !order.by);
-    if ((needsOrder && model.hasCalls(table)) || (comparesOrder && model.hasCalls(anchor?.table ?? '')))
-      fail(at, UNORDERED_CALLS);
+    if (needsOrder && model.hasCalls(table)) fail(at, UNORDERED_CALLS);
 
     const row = { table, alias: query.alias, columns, isLatest };
     if (where) this.validateCondition(where, [row, ...outer]);
