@@ -86,9 +86,9 @@ function hasResult({ specification }: Program, statement: Statement, next: State
   );
 }
 
-/** Returns the statements that could affect these calls or the replies of these flows, and the flows that have any. */
-function sliceDesign(program: Program, callNames: Iterable<string>, replyingFlows: ReadonlySet<Flow>) {
-  const targets = new Set<string | undefined>(callNames);
+/** Returns the statements that could affect these calls and tables, or the replies of these flows, and the flows that have any. */
+function sliceDesign(program: Program, names: Iterable<string>, replyingFlows: ReadonlySet<Flow>) {
+  const targets = new Set<string | undefined>(names);
   const statements = new Set<Statement>();
   const flows = new Set(replyingFlows);
   for (let size = -1; size < targets.size; ) {
@@ -163,7 +163,11 @@ export function findRelevantEvents(
       ),
   );
   const needed = listAttempts([...neededRequests, ...disturbances]);
-  const { statements, flows } = sliceDesign(program, callNames, new Set(needed.map(({ flow }) => flow)));
+  const { statements, flows } = sliceDesign(
+    program,
+    [...callNames, ...(finding?.tables ?? [])],
+    new Set(needed.map(({ flow }) => flow)),
+  );
   // A violation that nothing handles keeps the later steps from running.
   for (const { event } of trace)
     if (event.kind === 'statement' && event.violation) statements.add(event.statement);

@@ -309,6 +309,8 @@ export interface Finding {
   readonly happened?: string;
   readonly replyKeys: readonly string[];
   readonly callNames: readonly string[];
+  /** The tables whose rows show it, if no reply or call does. */
+  readonly tables?: readonly string[];
   /** The later requests that come after this many replies add nothing. */
   readonly replyCount?: number;
   /** The allowed lag that counts as over for the failing request, because the design had nothing left to do or wait for. */
@@ -340,6 +342,12 @@ export interface Scenario extends Situation {
   readonly rules: readonly Rule[];
 }
 
+/** Once all work has finished, the tables that store `field` must agree on it for each value of `key`. */
+export interface Copies {
+  readonly field: string;
+  readonly key: string;
+}
+
 export interface Rule {
   /** The requirement, as a complete sentence. Learners see it before they submit. */
   readonly requirement: string;
@@ -356,6 +364,7 @@ export interface Rule {
   readonly promiseDays?: number;
   /** Returns a sentence that says what went wrong, if anything did. It must treat clients A and B alike. */
   readonly findViolation: (history: History, context?: RuleContext) => string | Finding | false | undefined;
+  readonly copies?: Copies;
   /** Whether the history has anything for the rule to check. */
   readonly appliesTo?: (history: History) => boolean;
 }

@@ -9,6 +9,7 @@ import { getLastState, runScripts } from '../interpreter/sequential.ts';
 import type { History } from '../problem/history.ts';
 import type { Finding, Rule } from '../problem/specification.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
+import { findDisagreement } from './copies.ts';
 import { FAULT } from './legal-moves.ts';
 
 export interface BrokenRule {
@@ -100,10 +101,22 @@ export class Referee {
     const last = getLastState(quiet, later);
     const broken = this.check(last, disturbances, 'at the end');
     if (broken) return fail(this.#trim(quiet, later, broken), broken);
+    const disagreement = this.#compareCopies(quiet);
+    if (disagreement) return fail([], disagreement);
     const isStillRetrying =
       this.#machine.environment.situation.withinSeconds === undefined &&
       last.runs.some(({ value }) => isRetrying(value));
     return isStillRetrying ? fail(later) : this.#recheck(quiet, disturbances);
+  }
+
+  /** At a deadline, a copy may still be on its way. */
+  #compareCopies({ world }: State): BrokenRule | undefined {
+    if (this.#machine.environment.situation.withinSeconds !== undefined) return undefined;
+    for (const rule of this.#checks['at the end'].rules) {
+      const finding = rule.copies && findDisagreement(this.#machine, world, rule.copies);
+      if (finding) return { rule, message: finding.message, finding };
+    }
+    return undefined;
   }
 
   /** Leaves out the later requests that begin after the violation is plain. */

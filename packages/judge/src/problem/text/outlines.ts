@@ -304,7 +304,11 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
         const tag = String(++repeatCount).padStart(3, '0');
         const operations = requests.map(({ operation }) => getOrThrow(model.operations, operation));
         const renewed = difference(
-          operations.flatMap(({ identifier = [] }) => identifier),
+          operations.flatMap(({ identifier = [], fields }) => [
+            ...identifier,
+            // A value that belongs to one request can't be used again either.
+            ...fields.filter((field) => model.isIdentifying(model.addDetermined([field]))),
+          ]),
           shared,
         );
         values = { ...values, ...pick(defaults.add(client, shared, { tag }).values, renewed) };

@@ -221,7 +221,11 @@ function readRule(reader: ProblemReader, holds: Rule['holds']): Parsed<'rule'> {
   const promiseDays = reader.accept('holds for') ? reader.readDays() : undefined;
   reader.expect('for each');
   const checks = reader.readJoined('for each', () => readCheck(reader));
-  return { kind: 'rule', name, holds, promiseDays, checks };
+  if (!reader.accept('the copies of')) return { kind: 'rule', name, holds, promiseDays, checks };
+  const field = reader.readReference('field');
+  reader.expect('agree for each');
+  const copies = { field, key: reader.readReference('field') };
+  return { kind: 'rule', name, holds, promiseDays, checks, copies };
 }
 
 /** Reads `12 times every 30 s`, and returns the lines with the repeats of the last one added. */

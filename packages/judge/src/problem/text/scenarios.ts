@@ -61,6 +61,7 @@ function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
       ...requirement,
       holds: STRENGTHS.find((one) => one === requirement.holds || one === strongest) ?? strongest,
       checked: 'at the end',
+      copies: model.rules.find(({ name }) => name === requirement.requirement)?.copies,
       findViolation(history, context = { rules: [atEnd], hasFault: true }) {
         const [broken, finding] = checkRun(history, context) ?? [];
         return broken && obligations.includes(broken) && finding;

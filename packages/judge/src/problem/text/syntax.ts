@@ -175,7 +175,7 @@ export interface Bodies {
   /** How a rejection tells a request, which has a `sender`, or a row of the existing data. */
   describe: { sender?: string; template: Template };
   view: { queries: Query[] };
-  rule: { holds: Rule['holds']; promiseDays?: number; checks: Check[] };
+  rule: { holds: Rule['holds']; promiseDays?: number; checks: Check[]; copies?: Rule['copies'] };
   scenario: {
     fields: Fields;
     refusedCall?: string;
