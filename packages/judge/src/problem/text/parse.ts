@@ -215,10 +215,16 @@ function readCall(reader: ProblemReader): Parsed<'call'> {
   return { ...call, medianMs, p99Ms, party: call.party ?? (call.cpuMs ? undefined : 'provider') };
 }
 
+/** Reads `for 30 days` or `forever`. */
+function readPromiseDays(reader: ProblemReader): number {
+  const word = reader.acceptOneOf(['for', 'forever']) ?? reader.failUnexpected();
+  return word === 'for' ? reader.readDays() : Infinity;
+}
+
 function readRule(reader: ProblemReader, holds: Rule['holds']): Parsed<'rule'> {
   const name = reader.readSentence();
   reader.acceptSql(':', ',');
-  const promiseDays = reader.accept('holds for') ? reader.readDays() : undefined;
+  const promiseDays = reader.accept('holds') ? readPromiseDays(reader) : undefined;
   reader.expect('for each');
   const checks = reader.readJoined('for each', () => readCheck(reader));
   if (!reader.accept('the copies of')) return { kind: 'rule', name, holds, promiseDays, checks };
@@ -402,10 +408,7 @@ const DECLARATIONS: Record<string, (reader: ProblemReader) => Parsed> = {
     reader.expect('for');
     return createSetting(`keep ${field}`, { retentionDays: { [field]: reader.readDays() } });
   },
-  'rules hold'(reader) {
-    const word = reader.acceptOneOf(['for', 'forever']) ?? reader.failUnexpected();
-    return createSetting('rules hold', { promiseDays: word === 'for' ? reader.readDays() : Infinity });
-  },
+  'rules hold': (reader) => createSetting('rules hold', { promiseDays: readPromiseDays(reader) }),
   'database reads at most': (reader) =>
     createSetting('database reads', { maxDatabaseReadsPerSecond: reader.readRate() }),
   examples(reader) {
