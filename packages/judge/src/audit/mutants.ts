@@ -1,6 +1,6 @@
 /**
- * Mutation testing for problems (DeMillo, Lipton & Sayward 1978). A mutant is a right design with one part dropped or
- * swapped. If the judge still accepts it, either the part wasn't needed or the problem lacks a scenario or a rule.
+ * Mutation testing for problems (DeMillo, Lipton & Sayward 1978). A mutant is a right design with one part dropped,
+ * swapped or rewritten. If the judge still accepts it, either the part wasn't needed or the problem lacks a scenario or a rule.
  */
 import { uniqBy } from 'es-toolkit';
 import {
@@ -31,24 +31,10 @@ import {
 } from '../notation/syntax.ts';
 import type { Brief } from '../problem/brief.ts';
 import type { OperationSpecification } from '../problem/specification.ts';
+import type { Mutant, Mutation } from './mutation.ts';
+import { listRewrites } from './rewrites.ts';
 
-export interface Mutant {
-  readonly kind: 'statement' | 'condition' | 'key' | 'sort order' | 'clause' | 'reply' | 'constant reply';
-  /** The line of the original that is changed, starting at 1. */
-  readonly line: number;
-  /** What is done to that line, as an imperative in lowercase, such as "drop `for update`". */
-  readonly change: string;
-  /** The whole changed design. It has no mistakes, comments or original layout. */
-  readonly text: string;
-  /** Returns the line of the original for each line of `text` that has a declaration or a statement. */
-  readonly mapLines: () => ReadonlyMap<number, number>;
-}
-
-/** A changed copy of one node of the syntax tree. A condition has no line, so it gets that of the node that has it. */
-interface Mutation<Node> extends Pick<Mutant, 'kind' | 'change'> {
-  readonly line?: number;
-  readonly node: Node;
-}
+export type { Mutant };
 
 const createMutation = <Node>(kind: Mutant['kind'], change: string, node: Node): Mutation<Node> => ({
   kind,
@@ -304,8 +290,8 @@ function toMutants(brief: Brief, design: FlowDesign, mutations: readonly Mutatio
 }
 
 /**
- * Lists the designs that differ from a given one by one statement, condition, key, sort order, clause or reply. Sizes and
- * durations are never changed. Duplicates, and changes that leave a mistake in the text, are left out.
+ * Lists the designs that differ from a given one by one statement, condition, key, sort order, clause, reply or rewrite. Sizes
+ * and durations are never changed. Duplicates, and changes that leave a mistake in the text, are left out.
  *
  * @param text A design without mistakes.
  * @returns The mutants in order of line.
@@ -319,6 +305,7 @@ export function listMutants(brief: Brief, text: string): Mutant[] {
   const { design } = parseFlowDesign(text);
   const { fromTrigger } = findKnownNames(brief, design, 'all');
   const mutations: Mutation<FlowDesign>[] = [
+    ...listRewrites(design),
     ...lift(mutateEach(design.components, mutateComponent), (components) => ({ ...design, components })),
     ...lift(mutateEach(design.tables, mutateTable), (tables) => ({ ...design, tables })),
     ...lift(
