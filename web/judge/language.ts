@@ -34,7 +34,7 @@ const EVENT_SOURCE =
   /(?:(?:sqs|sns|kinesis|dynamo ?db|ddb) ?)?(?:message|record|event|stream)s?|insert|modify|change|schedule/;
 
 const TOP_LEVEL_STARTS = [
-  /on (?!(?:conflict|replica)\b)\w+(?:,.*[\w')])?:/.source,
+  /on (?!(?:conflict|replica|timeout)\b)\w+(?:,.*[\w')])?:/.source,
   String.raw`(?:on (?:${EVENT_SOURCE.source}) (?=\w)|on rate ?\(|every |workflow |state ?machine |steps ).*[\w')]:`,
   /table \w+ in|cache \w+ of|create table/.source,
 ];

@@ -4,7 +4,7 @@ import { COMPONENT_TYPES } from '@quorum/judge/notation';
 const KEYWORDS = new Set(
   `after and batch by cache call change conflict delete desc do each else every for found from idempotency if in index
   insert into is key lease limit locked message newest not nothing now null of on or order repeatable return returning row select
-  send serializable set skip split starts table to transaction ttl unique update where with
+  send serializable set skip split starts table timeout to transaction ttl unique update where with
   begin between case check elsif loop when commit create default end interval primary references rollback then values`.split(
     /\s+/,
   ),

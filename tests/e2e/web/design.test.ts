@@ -261,6 +261,9 @@ it('unindents a flow that is typed below another, but not a clause', async () =>
   await page.keyboard.type('\nreturn ok\n\non message in q:\non conflict do nothing else:');
   await pollText(page).toBe('on buy:\n  return ok\n\non message in q:\n  on conflict do nothing else:');
   await writeText(page, 'on buy:');
+  await page.keyboard.type('\non timeout:');
+  await pollText(page).toBe('on buy:\n  on timeout:');
+  await writeText(page, 'on buy:');
   const headers = '\non stream t:\non SQS message from q:\non rate(1 min):';
   await page.keyboard.type(headers);
   await pollText(page).toBe(`on buy:${headers}`);

@@ -36,6 +36,13 @@ it.each([
   expect(judge(store, `${INSERT} do update`).requirement).toBe(requirement);
 });
 
+it('says in a counterexample that such a write is delivered', () => {
+  const { counterexample } = judge('postgres', `${INSERT} do update`);
+  expect(counterexample.map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('No value changes, but PostgreSQL reports the write as a change.'),
+  );
+});
+
 it('delivers both upserts of requests that race past a check', () => {
   const check = 'select 1 from readers where address = :address\n  if found: return ok';
   expect(judge('postgres', `${check}\n  ${INSERT} do update`).requirement).toBe(ONCE);

@@ -49,6 +49,7 @@ import { addRowChanges, formatValue } from './stored-values.ts';
 import { isScenePlayed, summarizeViolation } from './summary.ts';
 import { createTrace, isStatementEvent, type TraceEvent } from './trace.ts';
 import { describeTrigger } from './trigger.ts';
+import { describeUnchangedWrite } from './unchanged-writes.ts';
 import { describeUnindexedRow, describeUnindexedTimerRows } from './unindexed-rows.ts';
 
 /** This many steps are enough to show a loop. */
@@ -189,11 +190,14 @@ class Narrator {
       ? getInstruction(this.#machine.program, event.run)
       : event;
     const { line } = 'statement' in source ? source.statement : (lease ?? actor.flow);
-    const miss = describeUnindexedRow(this.#machine, one);
+    const remark = describeUnindexedRow(this.#machine, one) ?? describeUnchangedWrite(this.#machine, one);
     return (
       step && {
         ...step,
-        ...(miss && { text: `${step.text} ${miss}`, shortText: `${step.shortText ?? step.text} ${miss}` }),
+        ...(remark && {
+          text: `${step.text} ${remark}`,
+          shortText: `${step.shortText ?? step.text} ${remark}`,
+        }),
         line,
         ...(event.kind === 'statement' && event.statement.verb === 'if' && { isImplied: true }),
         event: step.event && { from: actor.flow.service, client: actor.client, ...step.event },
@@ -340,6 +344,11 @@ class Narrator {
         );
       case 'time out':
       case 'time out and retry': {
+        if (event.kind === 'time out' && event.handled)
+          return fault(
+            `${name} calls \`${this.#getCallName(run)}\` and times out, so it takes the branch \`on timeout\`. The call ${event.handled.isLost ? 'never arrives' : 'is still on its way'}.`,
+            `${this.#getCallName(run)} times out`,
+          );
         if (flow.workflow)
           return fault(
             `${workflow} gets no result from ${this.#quoteStep(run)} in time, so it will try again. The first attempt can still take effect.`,

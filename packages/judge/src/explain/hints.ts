@@ -97,6 +97,10 @@ const HINTS: Readonly<Partial<Record<CauseKind | DesignMistake, readonly string[
   'cold-cache': [
     'An empty cache passes every read on. Size the store behind it for the misses of the warm-up, and not just for those of a full cache.',
   ],
+  'timeout-as-failure': [
+    'A call that times out may have taken effect, may do so later, or may never arrive. How can the design find out which?',
+    'Repeat the call with the same idempotency key until it answers, at once or from a row that records the outcome as unknown.',
+  ],
   race: ['Another run can act between any two statements. Can the check and the write be a single step?'],
   'repeated-request': [
     'A client that gets no reply sends its request again. Which value is the same both times, and what remembers it?',

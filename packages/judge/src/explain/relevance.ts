@@ -77,7 +77,7 @@ const listFlowSources = ({ trigger, forEachRow }: Flow): string[] =>
 
 /** Whether the statements that follow can tell how this one turned out. */
 function hasResult({ specification }: Program, statement: Statement, next: Statement | undefined): boolean {
-  if (statement.exit || statement.verb === 'wait' || next?.verb === 'if') return true;
+  if (statement.exit || statement.onTimeout || statement.verb === 'wait' || next?.verb === 'if') return true;
   if (statement.verb === 'call') return specification.calls?.[statement.name]?.returns !== undefined;
   return (
     statement.verb === 'select' ||

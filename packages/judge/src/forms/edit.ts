@@ -1,6 +1,8 @@
 /** Adds, changes, moves and removes the lines of a design. The rest of the text, with its comments, stays as written. */
+import { partition } from 'es-toolkit';
 import { AwsTranslation } from '../notation/aws/translate.ts';
 import { type Line, splitIntoLines, startsTransaction } from '../notation/lines.ts';
+import { hasTimeoutClause, startsTimeoutClause } from '../notation/timeouts.ts';
 import { COMMENT, isWord, joinTokens } from '../notation/tokens.ts';
 import { formatPhrases, splitIntoPhrases } from './phrases.ts';
 
@@ -28,7 +30,10 @@ function findLastLine({ block, tokens, number }: Line): number {
 /** A branch is shown on the line of its statement, unless it branches again or has a transaction. */
 const hasNestedBlock = ({ block }: Line) =>
   block.some(
-    ({ tokens }) => startsTransaction(tokens) || tokens.some((token) => isWord(token, 'if', 'else', ':')),
+    ({ tokens }) =>
+      startsTransaction(tokens) ||
+      tokens.some((token) => isWord(token, 'if', 'else', ':')) ||
+      hasTimeoutClause(tokens),
   );
 
 function findKind(line: Line, isTopLevel: boolean): Entry['kind'] {
@@ -55,8 +60,31 @@ function toEntry(line: Line, isTopLevel: boolean): Entry {
     line: line.number,
     lastLine: findLastLine(line),
     indent: line.indent,
-    children: hasChildren ? line.block.map((child) => toEntry(child, false)) : [],
+    children: hasChildren ? joinCallBranches(line.block) : [],
   };
+}
+
+/** A call's `on timeout` and `else` can have lines of their own. They are part of its entry, unless one has nested blocks. */
+function joinCallBranches(lines: readonly Line[]): Entry[] {
+  const entries: Entry[] = [];
+  const pending = [...lines];
+  for (let line = pending.shift(); line; line = pending.shift()) {
+    const end = isWord(line.tokens[0], 'call')
+      ? pending.findIndex(({ tokens }) => !startsTimeoutClause(tokens) && !isWord(tokens[0], 'else'))
+      : 0;
+    const call = toEntry(line, false);
+    const branches = pending.splice(0, end === -1 ? pending.length : end).map((one) => toEntry(one, false));
+    // The `else` must come first, because after the steps of `on timeout` it could belong to the last of them.
+    const [elses, timeouts] = partition(branches, ({ text }) => /^else\b(?! on time)/i.test(text));
+    if (!hasTimeoutClause(line.tokens) && [call, ...branches].every(({ kind }) => kind === 'statement'))
+      entries.push({
+        ...call,
+        text: [call, ...elses, ...timeouts].map(({ text }) => text).join(' '),
+        lastLine: (branches.at(-1) ?? call).lastLine,
+      });
+    else entries.push(call, ...branches);
+  }
+  return entries;
 }
 
 /** Lists the entries at the top level, including those that have mistakes. */

@@ -5,7 +5,13 @@ import { findContract } from '../catalog/contracts.ts';
 import { listCandidates } from '../notation/complete.ts';
 import { findEnclosingFlow, listColumns } from '../notation/names.ts';
 import { findLease, flattenStatements } from '../notation/queries.ts';
-import { CACHE_TYPES, COMPARISON_OPERATORS, type FlowDesign, TABLE_TYPES } from '../notation/syntax.ts';
+import {
+  CACHE_TYPES,
+  COMPARISON_OPERATORS,
+  type FlowDesign,
+  RETRY_STATUS,
+  TABLE_TYPES,
+} from '../notation/syntax.ts';
 import type { Slot } from '../notation/token-reader.ts';
 import { WORKFLOW_FORMS } from '../notation/workflows.ts';
 import type { Brief } from '../problem/brief.ts';
@@ -232,7 +238,8 @@ export class LineForm {
   #startsClause(index: number): boolean {
     const [previous, phrase] = [this.#phrases[index - 1], this.#phrases[index]];
     if (!phrase || phrase.slot || OPERATORS.includes(phrase.text)) return false;
-    if ([...SEPARATORS, ')', ':', 'else'].includes(phrase.text)) return true;
+    if (phrase.text === ':' && previous?.text === 'on timeout') return false;
+    if ([...SEPARATORS, ')', ':', 'else', 'on timeout'].includes(phrase.text)) return true;
     const head = this.#phrases.slice(0, index);
     if (['(', ',', ';', ':', 'else', 'return', 'on conflict do'].includes(previous?.text ?? '')) return false;
     return findExpectation(head)?.slots.length === 0 && (previous?.slot !== 'a number' || isComplete(head));
@@ -373,8 +380,9 @@ export class LineForm {
       options.find(({ slot }) => slot === 'a column') ??
       options.find(({ slot }) => slot) ??
       options.find(({ text }) => DEFAULT_KEYWORDS.includes(text) && keywords.includes(text)) ??
-      // The parser tries the optional keywords first, so the last one is the one that it requires.
-      options.findLast(({ text }) => keywords.includes(text))
+      // The parser tries the optional keywords first, so the last one is the one that it requires. Only
+      // `on timeout` comes later still, after the `;` that leads to the `return` of an `else`.
+      options.findLast(({ text }) => keywords.includes(text) && text !== 'on timeout')
     );
   }
 
@@ -397,8 +405,13 @@ export class LineForm {
   /** A new exit from a request names its reply, so that there is a menu to change it with. */
   #addReply(phrases: Phrase[]): Phrase[] {
     const { brief, design, line } = this.#context;
-    const trigger = findEnclosingFlow(design, line)?.trigger;
-    if (phrases.at(-1)?.text !== 'return' || trigger?.kind !== 'operation') return phrases;
+    const flow = findEnclosingFlow(design, line);
+    const trigger = flow?.trigger;
+    if (phrases.at(-1)?.text !== 'return') return phrases;
+    // Neither success nor a refusal is known after a timeout.
+    if (phrases.at(-3)?.text === 'on timeout' && !flow?.workflow)
+      return [...phrases, { text: RETRY_STATUS, slot: 'a reply' }];
+    if (trigger?.kind !== 'operation') return phrases;
     return [
       ...phrases,
       { text: brief.operations[trigger.operation]?.refusals?.[0] ?? 'ok', slot: 'a reply' },

@@ -39,6 +39,7 @@ const PARTS: readonly (readonly [pattern: RegExp, title: string, description?: s
     'Makes calls with the same key take effect once, if the callee accepts keys.',
   ],
   [/^else /, 'Failure handling', 'Runs if no row matches, the key is taken or the call is refused.'],
+  [/^on timeout/, 'Timeout handling', 'Runs if the call gets no answer. The call may still take effect.'],
   [/^\S+ vCPUs?$/, 'Server size'],
   [/^\S+ GB$/, 'Memory'],
   [/^\S+ shards?$/, 'Shards'],

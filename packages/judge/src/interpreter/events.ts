@@ -12,7 +12,11 @@ export type RunFault =
   | 'crash'
   | 'time out and retry'
   | 'time out'
+  | HandledTimeout
   | 'lose lease';
+
+/** A call times out, and its run takes the call's `on timeout`. The call still arrives, or else never does. */
+export type HandledTimeout = 'handle late call' | 'handle lost call';
 
 /** Something that happened. `run` is the run as it was before the step. */
 export type Event =
@@ -50,7 +54,7 @@ export type Event =
   | ({ readonly run: Run } & (
       | {
           readonly kind:
-            | RunFault
+            | Exclude<RunFault, 'time out' | HandledTimeout>
             | 'start'
             | 'slow clock'
             | 'equal timestamp'
@@ -61,6 +65,11 @@ export type Event =
             | 'schedule'
             | 'cancel'
             | 'cancel in flight';
+        }
+      /** Nothing retries the run. It ends, unless it goes on with the call's `on timeout`. */
+      | {
+          readonly kind: 'time out';
+          readonly handled?: { readonly call: Statement; readonly isLost: boolean };
         }
       /** If it is stale, the timer has found a row as it was before its latest write. */
       | { readonly kind: 'tick'; readonly isStale?: true }

@@ -42,15 +42,23 @@ function findWorkflowFault(machine: Machine, run: Run): RunFault | undefined {
   return isWorkflowStep && isInFlight ? 'time out and retry' : undefined;
 }
 
+/** Without `on timeout`, a call that never arrives needs no move, because it is the same as a crash just before the call. */
+function addHandledTimeouts(machine: Machine, moves: Move[], state: State, run: InternedRun): void {
+  machine.addMoves(moves, state, run, 'handle late call');
+  machine.addMoves(moves, state, run, 'handle lost call');
+}
+
 export function listRunFaults(machine: Machine, state: State, runs: readonly InternedRun[]): Move[] {
   const moves: Move[] = [];
   for (const run of runs) {
     const { hasReplied, request, lease, instance } = run.value;
     // A fault could only make the added reader fill the cache at another moment, which the search tries anyway.
     if (request?.script.endsWith(READER)) continue;
+    const isHandled = getInstruction(machine.program, run.value).onTimeout !== undefined;
     if (run.value.execution || isAbandoned(run.value)) {
       const fault = findWorkflowFault(machine, run.value);
-      if (fault) machine.addMoves(moves, state, run, fault);
+      if (fault === 'time out and retry' && isHandled) addHandledTimeouts(machine, moves, state, run);
+      else if (fault) machine.addMoves(moves, state, run, fault);
       continue;
     }
     const isTimer = machine.isTimer(run);
@@ -62,8 +70,11 @@ export function listRunFaults(machine: Machine, state: State, runs: readonly Int
     const canCrash = hasStarted(run.value) && !instance;
     if (canCrash && !isTimer && !hasReplied) machine.addMoves(moves, state, run, 'crash and retry');
     if (canCrash && (isTimer || request)) machine.addMoves(moves, state, run, 'crash');
-    if (canTimeOut && !isTimer && !hasReplied) machine.addMoves(moves, state, run, 'time out and retry');
-    if (canTimeOut && (isTimer || request)) machine.addMoves(moves, state, run, 'time out');
+    if (canTimeOut && isHandled) addHandledTimeouts(machine, moves, state, run);
+    else if (canTimeOut) {
+      if (!isTimer && !hasReplied) machine.addMoves(moves, state, run, 'time out and retry');
+      if (isTimer || request) machine.addMoves(moves, state, run, 'time out');
+    }
     if (
       lease &&
       !getContents(state.world, machine.layout.locked).entries.some(({ cell }) => cell.key === lease)

@@ -10,6 +10,8 @@ import type {
 
 export type Instruction = (
   | { readonly kind: 'for each row' | 'acquire lease' | 'commit' }
+  /** Starts a run whose first step is a call with `on timeout`, because only a run that has started can go on from a fault. */
+  | { readonly kind: 'begin' }
   /** A branch ends its transaction. It keeps the writes if it says `commit`, or if the store cannot roll back. */
   | { readonly kind: 'leave transaction'; readonly keepsWrites: boolean }
   /** Stores what a `select` from a cache has read after a miss. A write can slip in before it. */
@@ -29,6 +31,8 @@ export type Instruction = (
   next: number;
   /** The index of the first instruction of its statement's `exit`. */
   exit?: number;
+  /** The index of the first instruction of its call's `on timeout`. */
+  onTimeout?: number;
   /** The index of the `transaction` statement that this is inside of. */
   readonly transaction?: number;
   /** Nothing can come between this and the instruction before it. */

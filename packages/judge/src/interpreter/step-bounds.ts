@@ -80,6 +80,7 @@ function getOwnSeconds({ specification, flows }: Flows, flow: number, index: num
   if (statement?.verb === 'call')
     return deliverySeconds + (specification.calls?.[statement.name]?.p99Ms ?? 0) / 1000;
   const isInService =
+    instruction.kind === 'begin' ||
     instruction.kind === 'generate ids' ||
     instruction.kind === 'read clock' ||
     instruction.kind === 'leave transaction' ||
@@ -127,7 +128,7 @@ function visitLaterSteps(
   for (const { flow, index, seconds, laps } of pending) {
     const instruction = getElementOrThrow(getElementOrThrow(program.flows, flow).instructions, index);
     const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
-    const following = [instruction.next, instruction.exit ?? -1]
+    const following = [instruction.next, instruction.exit ?? -1, instruction.onTimeout ?? -1]
       .filter((next) => next >= 0)
       .map((next) => ({ flow, index: next }));
     for (const [other, { flow: receiver }] of program.flows.entries()) {

@@ -3,7 +3,7 @@ import { isEqual } from 'es-toolkit';
 import { endsFlow, endsTransaction, findTransaction } from './branches.ts';
 import { readColumns, readCondition } from './expressions.ts';
 import { ELSE_IF_WORDS, type Line, splitIntoLines, startsTransaction } from './lines.ts';
-import { isTableStatement } from './queries.ts';
+import { isTableStatement, mapBranches } from './queries.ts';
 import { assertOwnQualifiers } from './sql/clauses.ts';
 import { fail, splitStatements, startsWith, withTokens } from './sql/lines.ts';
 import { type Loop, readLoopQuery } from './sql/loops.ts';
@@ -19,13 +19,17 @@ import { FlowScope, findFields, type Outcome } from './sql/scope.ts';
 import { negate } from './sql/values.ts';
 import { FORMS, readIsolation, readStep, VERBS } from './statements.ts';
 import type { Condition, Statement } from './syntax.ts';
+import { MISPLACED_TIMEOUT_MESSAGE, measureTimeoutKeyword, startsTimeoutClause } from './timeouts.ts';
 import { collectError, NotationSyntaxError } from './token-reader.ts';
 import { findWord, isWord, markAsSql, type Token } from './tokens.ts';
 
 const MAX_DEPTH = 6;
 
+/** The keyword of a branch that can follow the steps of another on their line. */
+type Follower = 'else' | 'on timeout';
+
 const NESTING_MESSAGE =
-  'Steps that share a line with their `if` or `else` cannot branch or start a transaction. Put each on a line of its own, indented below it.';
+  'Steps that share a line with their `if`, `else` or `on timeout` cannot branch or start a transaction. Put each on a line of its own, indented below it.';
 
 const isEnd = (line: Line | undefined, word: string) =>
   startsWith(line, 'end') && isWord(line?.tokens[1], word);
@@ -77,6 +81,17 @@ function canHaveElse(statement: Statement): boolean {
   return isTableStatement(statement) || statement.verb === 'call';
 }
 
+const isAtTimeout = ({ line, position }: StatementReader): boolean =>
+  measureTimeoutKeyword(line.tokens, position) > 0;
+
+function acceptTimeout(reader: StatementReader): boolean {
+  const { tokens } = reader.line;
+  const length = measureTimeoutKeyword(tokens, reader.position);
+  if (length === 0) return reader.accept('on timeout');
+  for (const { value } of tokens.slice(reader.position, reader.position + length)) reader.expect(value);
+  return true;
+}
+
 const isBegin = (statement: Statement): boolean =>
   statement.verb === 'transaction' && statement.statements.length === 0;
 
@@ -116,13 +131,8 @@ function nestTransactions(statements: readonly Statement[]): Statement[] {
 /** The steps of one SQL statement need no transaction of their own inside another. */
 function mergeTransactions(flow: readonly Statement[], block = flow): Statement[] {
   return block.flatMap((statement) => {
-    const { exit, otherwise } = statement;
     if (statement.verb !== 'transaction')
-      return {
-        ...statement,
-        ...(exit && { exit: mergeTransactions(flow, exit) }),
-        ...(otherwise && { otherwise: mergeTransactions(flow, otherwise) }),
-      };
+      return { ...statement, ...mapBranches(statement, (branch) => mergeTransactions(flow, branch)) };
     const statements = mergeTransactions(flow, statement.statements);
     return statement.isImplicit && findTransaction(flow, statement)
       ? statements
@@ -210,6 +220,7 @@ class BlockReader {
       collectError(this.#errors, () => acceptEnd(pending, 'if'));
       return this.#readIf(reader, others);
     }
+    if (startsTimeoutClause(line.tokens)) fail(line, MISPLACED_TIMEOUT_MESSAGE);
     const loop = this.#acceptLoop(reader, pending);
     if (loop) return loop;
     const stray = explainStrayLine(line);
@@ -240,7 +251,11 @@ class BlockReader {
         : this.#depth === 0 && !pending[0];
       return readReturnedQuery(reader, Boolean(isLast));
     }
-    return this.#readWithExit(reader);
+    // They are removed first, so that a mistake in the call doesn't make them look misplaced.
+    const branches = startsWith(line, 'call')
+      ? takeWhile(pending, (one) => startsTimeoutClause(one.tokens) || startsWith(one, 'else'))
+      : [];
+    return this.#readWithExit(reader, branches);
   }
 
   /** @param others The lines of its `ELSIF` and `ELSE`. */
@@ -388,8 +403,12 @@ class BlockReader {
     return [...hoistSubquery(reader), { ...head, exit: [stop] }];
   }
 
-  /** Reads a statement that has a line of its own, with its exit or its block. */
-  #readWithExit(reader: StatementReader): Statement[] {
+  /**
+   * Reads a statement that has a line of its own, with its exit or its block.
+   *
+   * @param callBranches The lines below a call that start with its `on timeout` or its `else`.
+   */
+  #readWithExit(reader: StatementReader, callBranches: readonly Line[] = []): Statement[] {
     const { line } = reader;
     const steps = this.#readStep(reader);
     const [first] = steps;
@@ -412,6 +431,14 @@ class BlockReader {
       reader.subquery && !isWord(line.tokens[0], 'insert', 'update', 'delete', 'with')
         ? undefined
         : steps[index];
+    if (fallible?.verb === 'call') {
+      const readers = [reader, ...callBranches.map((one) => new StatementReader(one, this.#scope))];
+      return steps.with(
+        index,
+        readers.reduce<Statement>((call, one) => this.#readCallBranches(call, one), fallible),
+      );
+    }
+    if (isAtTimeout(reader)) reader.fail(MISPLACED_TIMEOUT_MESSAGE);
     if (fallible && canHaveElse(fallible) && reader.accept('else')) {
       const [exit] = this.#readBranches(
         () => this.#readElse(reader),
@@ -425,35 +452,72 @@ class BlockReader {
     return steps;
   }
 
-  /** @param canEndAtElse The steps belong to an `else on`, so another `else` may follow them. */
-  #readInlineSteps(reader: StatementReader, canEndAtElse = false): Statement[] {
+  /** Returns a call with the `else` and the `on timeout` on the rest of a line, which can come in either order. */
+  #readCallBranches(call: Statement, reader: StatementReader): Statement {
+    const repeated = isAtTimeout(reader)
+      ? call.onTimeout && 'on timeout'
+      : call.exit && reader.isAt('else') && 'else';
+    if (repeated) reader.fail(`A call can have only one \`${repeated}\`.`);
+    const isElse = !call.exit && !isAtTimeout(reader) && reader.accept('else');
+    if (!isElse && (call.onTimeout || !acceptTimeout(reader))) {
+      reader.expectEnd();
+      return call;
+    }
+    const [branch] = this.#readBranches(
+      () => (isElse ? this.#readElse(reader, 'on timeout') : this.#readTimeout(reader)),
+      () => [],
+    );
+    const result = { ...call, ...(isElse ? { exit: branch } : { onTimeout: branch }) };
+    if (isElse || reader.isAt('else') || isAtTimeout(reader)) return this.#readCallBranches(result, reader);
+    reader.expectEnd();
+    return result;
+  }
+
+  #readTimeout(reader: StatementReader): Statement[] {
+    // The colon is optional, but completions and menus must suggest nothing else.
+    const canOmitColon = reader.isAtEnd ? reader.line.block.length > 0 : isWord(reader.peek(), ...VERBS);
+    if (!canOmitColon) reader.expect(':');
+    const steps = this.#readBranch(reader, 'else');
+    const last = steps.at(-1);
+    // It would be unclear whether this is the `else` of that step, or of the call that timed out.
+    if (reader.isAt('else') && last && canHaveElse(last)) reader.fail(NESTING_MESSAGE);
+    return steps;
+  }
+
+  /** @param follower The other branch of the same statement, which the caller reads if it comes next. */
+  #readInlineSteps(reader: StatementReader, follower?: Follower): Statement[] {
     const steps: Statement[] = [];
     do {
       if (isWord(reader.peek(), 'if', 'transaction', 'begin', 'compensate')) reader.fail(NESTING_MESSAGE);
       steps.push(...this.#readStep(reader));
     } while (reader.accept(';'));
-    if (!reader.isAt('else')) reader.expectEnd();
-    else if (!canEndAtElse) reader.fail(NESTING_MESSAGE);
+    if (isAtTimeout(reader)) {
+      if (follower !== 'on timeout') reader.fail(MISPLACED_TIMEOUT_MESSAGE);
+    } else if (reader.isAt('else')) {
+      if (follower !== 'else') reader.fail(NESTING_MESSAGE);
+    } else if (follower !== 'on timeout') reader.expectEnd();
     return steps;
   }
 
   /** Reads the steps on the rest of the line, or else those in the block below it. */
-  #readBranch(reader: StatementReader): Statement[] {
+  #readBranch(reader: StatementReader, follower?: Follower): Statement[] {
     const { block } = reader.line;
-    return reader.isAtEnd && block.length > 0 ? this.readBlock(block) : this.#readInlineSteps(reader);
+    return reader.isAtEnd && block.length > 0
+      ? this.readBlock(block)
+      : this.#readInlineSteps(reader, follower);
   }
 
   /** Reads what follows the first `else`: any number of `on (columns) STEPS else`, and then the steps for all other cases. */
-  #readElse(reader: StatementReader): Statement[] {
+  #readElse(reader: StatementReader, follower?: Follower): Statement[] {
     const { position, lineNumber } = reader;
     const refusedBy = reader.isAt('on') && reader.accept('on') ? readColumns(reader) : undefined;
     const text = `else ${reader.getTextFrom(position)}`;
     if (reader.isAt(':')) reader.accept(':');
-    if (!refusedBy) return this.#readBranch(reader);
+    if (!refusedBy) return this.#readBranch(reader, follower);
     if (reader.isAtEnd)
       reader.fail(`Write the steps of \`${text}\` on the same line, with \`;\` between them.`);
     const condition = { kind: 'found', isNegated: true, refusedBy } as const;
-    const exit = this.#readInlineSteps(reader, true);
+    const exit = this.#readInlineSteps(reader, 'else');
     const others = reader.accept('else') ? this.#readElse(reader) : [];
     if ([exit, others].some(([first]) => first?.verb === 'commit'))
       reader.fail(
@@ -478,7 +542,7 @@ function explainError({ tokens, number }: Line, error: NotationSyntaxError): Not
   const verb = VERBS.find((one) => one === tokens[0]?.value);
   const isBeforeExit = !tokens
     .slice(0, error.unexpected?.position)
-    .some((token) => isWord(token, 'else', 'then', ':'));
+    .some((token) => isWord(token, 'else', 'then', ':', 'timeout'));
   if (verb && error.unexpected && error.line === number && isBeforeExit) {
     error.message += ` The form is \`${FORMS[verb]}\`.`;
     error.verb = verb;

@@ -13,8 +13,8 @@ import type { Flow, Statement, StatementOf, TableStatement } from './syntax.ts';
 type Block = readonly Statement[];
 
 /** Lists the blocks that a statement's outcome chooses between. */
-export const listBranches = ({ verb, exit, otherwise }: Statement): Block[] =>
-  verb === 'compensate' ? [] : [exit, otherwise].filter((branch) => branch !== undefined);
+export const listBranches = ({ verb, exit, otherwise, onTimeout }: Statement): Block[] =>
+  verb === 'compensate' ? [] : [exit, otherwise, onTimeout].filter((branch) => branch !== undefined);
 
 export const isTransactionEnd = (statement: Statement | undefined): boolean =>
   statement?.verb === 'commit' || statement?.verb === 'rollback';
@@ -81,7 +81,9 @@ export function listSurroundings(block: Block, target: Statement): { before: Blo
   const parent = block[index];
   if (!parent) return [];
   const inner =
-    parent.verb === 'transaction' ? [parent.statements] : [parent.exit ?? [], parent.otherwise ?? []];
+    parent.verb === 'transaction'
+      ? [parent.statements]
+      : [parent.exit ?? [], parent.otherwise ?? [], parent.onTimeout ?? []];
   return [
     { before: block.slice(0, index), after: block.slice(index + 1) },
     ...inner.flatMap((one) => listSurroundings(one, target)),

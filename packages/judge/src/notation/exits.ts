@@ -15,7 +15,13 @@ import {
   listSurroundings,
 } from './branches.ts';
 import { findCache, findStore } from './names.ts';
-import { findRefusingKey, flattenStatements, getWrittenVerb, isTableStatement } from './queries.ts';
+import {
+  findRefusingKey,
+  flattenStatements,
+  getWrittenVerb,
+  isTableStatement,
+  mapBranches,
+} from './queries.ts';
 import type { Component, FlowDesign, NotationError, Statement, StatementOf } from './syntax.ts';
 
 type Block = readonly Statement[];
@@ -38,12 +44,6 @@ const findTransactionStore = (design: FlowDesign, { statements }: Transaction) =
 const runsScripts = (store: Component | undefined): boolean =>
   store !== undefined && getContract(store)?.transactions?.canRollBack === false;
 
-const mapBranches = (statement: Statement, map: (branch: Block) => Block): Statement => ({
-  ...statement,
-  ...(statement.exit && { exit: map(statement.exit) }),
-  ...(statement.otherwise && { otherwise: map(statement.otherwise) }),
-});
-
 /** Adds a `commit` to each path that returns from a script, after its last use of the store. */
 function closeScript(design: FlowDesign, store: Component | undefined, block: Block): Block {
   const isOwn = (one: Statement) => findUsedStore(design, one) === store;
@@ -54,11 +54,10 @@ function closeScript(design: FlowDesign, store: Component | undefined, block: Bl
     flattenStatements([statement]).some((one) => isOwn(one) || isWrite(design, one) || isTransactionEnd(one));
   const end = block.findIndex((one) => endsTransaction([one]));
   const length = end === -1 ? block.length : block.slice(0, end + 1).findLastIndex(belongs) + 1;
-  const inside = block
-    .slice(0, length)
-    .map((one) =>
-      mapBranches(one, (branch) => (isUnclear(branch) ? branch : closeScript(design, store, branch))),
-    );
+  const inside = block.slice(0, length).map((one) => ({
+    ...one,
+    ...mapBranches(one, (branch) => (isUnclear(branch) ? branch : closeScript(design, store, branch))),
+  }));
   const next = length > 0 && length <= end ? block[length] : undefined;
   const commit: Block = next ? [{ verb: 'commit', isImplied: true, text: 'commit', line: next.line }] : [];
   return [...inside, ...commit, ...block.slice(length)];
@@ -68,7 +67,8 @@ function closeScript(design: FlowDesign, store: Component | undefined, block: Bl
 export function closeScripts(design: FlowDesign): FlowDesign {
   const visit = (block: Block): Block =>
     block.map((one) => {
-      if (one.verb !== 'transaction') return one.exit ? mapBranches(one, visit) : one;
+      if (one.verb !== 'transaction')
+        return one.exit || one.onTimeout ? { ...one, ...mapBranches(one, visit) } : one;
       const store = findTransactionStore(design, one);
       const statements = runsScripts(store) ? closeScript(design, store, one.statements) : one.statements;
       return { ...one, statements: visit(statements) };

@@ -292,7 +292,7 @@ function listClauses(statement: Statement): Clause[] {
 export const formatStep = (statement: Statement): string => joinClauses(' ', ...listClauses(statement));
 
 const fitsOnLine = (branch: readonly Statement[]) =>
-  branch.every((one) => !one.exit && one.verb !== 'transaction');
+  branch.every((one) => !one.exit && !one.onTimeout && one.verb !== 'transaction');
 
 /** Writes a branch after the words that introduce it, or else below them. */
 const formatBranch = (heading: string, branch: readonly Statement[]): string[] =>
@@ -301,7 +301,12 @@ const formatBranch = (heading: string, branch: readonly Statement[]): string[] =
     : [heading, ...formatBlock(branch)];
 
 function formatLines(statement: Statement): string[] {
-  const { exit = [], otherwise } = statement;
+  const { exit = [], otherwise, onTimeout } = statement;
+  if (onTimeout) {
+    const call = formatLines({ ...statement, onTimeout: undefined });
+    const indent = call.length === 1 ? '  ' : '';
+    return [...call, ...formatBranch('on timeout:', onTimeout).map((line) => indent + line)];
+  }
   const step = formatStep(statement);
   if (statement.verb === 'transaction') return [`${step}:`, ...formatBlock(statement.statements)];
   if (statement.verb === 'compensate' || statement.verb === 'loop') return [`${step}:`, ...formatBlock(exit)];

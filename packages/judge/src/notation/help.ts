@@ -182,6 +182,26 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
     ].join('\n'),
   ),
   topic(
+    'Calls that time out',
+    'A call to a third party can time out. It may then have taken effect already, take effect up to 5 minutes later, or never arrive, and the judge tries all three. `else` runs only if the call is refused. To say what a timeout does, add `on timeout:` after the call, on its line or below it:',
+    code(
+      'call book idempotency key :id',
+      '  else return full',
+      '  on timeout: return retry',
+      '',
+      'call book idempotency key :id',
+      '  on timeout:',
+      "    update trips set state = 'unknown' where id = :id and state = 'new'",
+      '    return',
+    ),
+    [
+      '- Without `on timeout`, a timeout ends the run as a crash does: a message comes again, and a client retries or gives up. A workflow repeats the call.',
+      '- Its steps are a branch like any other. If they don’t return, the flow goes on below them with `found` false, and without the names that the call would have returned.',
+      '- It can come before or after the call’s `else`. It takes no duration, and only a call can have it.',
+      '- A call in these steps can time out too, and the run can still crash.',
+    ].join('\n'),
+  ),
+  topic(
     'Loops and named steps',
     'A loop goes through the rows that a `select` or a `returning` gives, one after another, with their columns as names:',
     code(
@@ -360,7 +380,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
   topic(
     'What the judge does',
     'It runs five tests, and stops at the first that fails. The random runs of Races wait until Capacity has passed.',
-    "1. **Paths.** Every operation has a flow, its data can reach it, and each store supports its statements.\n2. **Races.** The requirements hold in every order of two clients' statements, with up to one fault and one pause, and in long random runs with up to six clients. Work takes time, and a pause can outlast any delay or lease. A fault is a crash between two statements, a duplicate request or message, a lost lease, a rebalance, a failover to an asynchronous replica or a call that times out. After a crash, a message is delivered again, and a client retries or gives up. A call that times out ends its flow as a crash does, and can still take effect later.\n3. **Capacity.** CPU time, disk reads, commits, storage after growth and the hottest key fit, and the bill is within the budget.\n4. **Load.** In a simulation of the peak and of any spike, each kind of traffic meets its latency targets and deadlines.\n5. **Faults.** The design recovers from the failures that the problem lists.",
+    "1. **Paths.** Every operation has a flow, its data can reach it, and each store supports its statements.\n2. **Races.** The requirements hold in every order of two clients' statements, with up to one fault and one pause, and in long random runs with up to six clients. Work takes time, and a pause can outlast any delay or lease. A fault is a crash between two statements, a duplicate request or message, a lost lease, a rebalance, a failover to an asynchronous replica or a call that times out. After a crash, a message is delivered again, and a client retries or gives up. A call that times out takes its `on timeout` or ends its flow as a crash does, and can still take effect later.\n3. **Capacity.** CPU time, disk reads, commits, storage after growth and the hottest key fit, and the bill is within the budget.\n4. **Load.** In a simulation of the peak and of any spike, each kind of traffic meets its latency targets and deadlines.\n5. **Faults.** The design recovers from the failures that the problem lists.",
     'The judge sees only replies, calls and later requests, so no requirement needs a particular component. **Accepted** means that no counterexample exists within these bounds. A bug that needs three clients or two faults can remain, and so can a misleading reply to a retry. **Headroom** says what saturates first as traffic grows, and at what multiple of the peak. **Not judged** means that the text has a mistake or the judge could not decide.',
   ),
 ];

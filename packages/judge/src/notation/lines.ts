@@ -1,5 +1,6 @@
 /** Joins the lines of a design that continue each other, and nests them by their indentation. */
 
+import { hasTimeoutClause, measureTimeoutKeyword, startsTimeoutClause } from './timeouts.ts';
 import { findWord, isWord, type Token, tokenizeLines } from './tokens.ts';
 
 /** A line together with the lines that continue it. If it ends with a colon or `else`, the lines indented below are its block. */
@@ -18,6 +19,7 @@ const startsBranch = (line: Line | undefined) =>
 
 export const opensBlock = (line: Line): boolean =>
   isWord(line.tokens.at(-1), ':', 'else') ||
+  (hasTimeoutClause(line.tokens) && measureTimeoutKeyword(line.tokens.slice(-2)) === 2) ||
   (startsBranch(line) && isWord(line.tokens.at(-1), 'then')) ||
   (isWord(line.tokens[0], 'for') && isWord(line.tokens.at(-1), 'loop'));
 
@@ -70,6 +72,18 @@ function lacksSet({ tokens }: Line): boolean {
   return isWord(tokens[index], 'update') && !isWord(tokens[index - 1], 'for', 'key');
 }
 
+/** Whether a line is a call's `on timeout`, or an `else` that is outside the steps of one. It is then a line of its own. */
+const startsCallBranch = (enclosing: readonly Line[], { indent, tokens }: Line): boolean =>
+  startsTimeoutClause(tokens) ||
+  (isWord(tokens[0], 'else') &&
+    enclosing.some(
+      (one) => hasTimeoutClause(one.tokens) && indent < (one.block[0]?.indent ?? one.indent + 1),
+    ));
+
+/** Whether a line that is indented below another is too far left to be in its block, or the other has none. */
+const isOutsideBlock = (parent: Line, { indent }: Line): boolean =>
+  parent.block[0] ? indent < parent.block[0].indent : !opensBlock(parent);
+
 /** @param hasEnded The line above ends with a semicolon, `END IF` or `END LOOP`. */
 function continuesLine(enclosing: readonly Line[], { indent, tokens }: Line, hasEnded: boolean): boolean {
   const previous = enclosing.at(-1);
@@ -86,7 +100,7 @@ function continuesLine(enclosing: readonly Line[], { indent, tokens }: Line, has
 
 /**
  * Nests the lines by their indentation. A line continues the one before if it is indented more, or if it starts with
- * `else` or with a clause such as `where`.
+ * `else` or with a clause such as `where`. A call's `on timeout` comes after it in the same block, even if it is indented.
  */
 export function splitIntoLines(text: string, hasSchema = false): Line[] {
   const topLevel: Line[] = [];
@@ -99,9 +113,13 @@ export function splitIntoLines(text: string, hasSchema = false): Line[] {
     if (tokens.length === 0) continue;
     const indent = (sources[index] ?? '').replaceAll('\t', '    ').search(/\S/);
     const line = { number: index + 1, indent, tokens, block: [] };
-    if (continuesLine(enclosing, line, hasEnded)) enclosing.at(-1)?.tokens.push(...tokens);
+    const isCallBranch = startsCallBranch(enclosing.slice(1), line);
+    if (!isCallBranch && continuesLine(enclosing, line, hasEnded)) enclosing.at(-1)?.tokens.push(...tokens);
     else {
       while (indent <= (enclosing.at(-1)?.indent ?? -1)) enclosing.pop();
+      const parent = enclosing.at(-1);
+      if (isCallBranch && parent && isWord(parent.tokens[0], 'call') && isOutsideBlock(parent, line))
+        enclosing.pop();
       (enclosing.at(-1)?.block ?? topLevel).push(line);
       enclosing.push(line);
     }

@@ -4,6 +4,7 @@ import type { Brief } from '../problem/brief.ts';
 import { ELSE_IF_WORDS, type Line } from './lines.ts';
 import { VERBS } from './statements.ts';
 import { COMPONENT_TYPES, type Mistake } from './syntax.ts';
+import { startsTimeoutClause } from './timeouts.ts';
 import type { NotationSyntaxError } from './token-reader.ts';
 import { findWord, isWord, joinTokens, type Token } from './tokens.ts';
 
@@ -49,7 +50,8 @@ function explainIndentedTopLevel(
   const isFlow =
     isWord(first, ...FLOW_WORDS) &&
     isWord(tokens.at(-1), ':') &&
-    !isWord(second, 'conflict', 'duplicate', 'replica');
+    !isWord(second, 'conflict', 'duplicate', 'replica') &&
+    !startsTimeoutClause(tokens);
   const isDeclaration =
     (isWord(first, 'table', 'cache') && isWord(third, 'in', 'of')) ||
     (isWord(second, ':') && isWord(third, ...COMPONENT_TYPES));

@@ -1,6 +1,6 @@
 /** Replaces each `run NAME` with the statements of `steps NAME:`, so that no test has to know about named steps. */
 import { findClosestMatch } from '@quorum/util';
-import { flattenStatements } from './queries.ts';
+import { flattenStatements, mapBranches } from './queries.ts';
 import type { FlowDesign, NotationError, Statement, StatementOf } from './syntax.ts';
 
 /** Lists the mistakes in the declarations themselves. Steps that nothing runs would never have their names checked. */
@@ -60,8 +60,7 @@ export function expandNamedSteps(
       return {
         ...statement,
         ...(callers[0] && { runLine: callers[0].line }),
-        ...(statement.exit && { exit: expand(statement.exit, callers) }),
-        ...(statement.otherwise && { otherwise: expand(statement.otherwise, callers) }),
+        ...mapBranches(statement, (branch) => expand(branch, callers)),
         ...(statement.verb === 'transaction' && { statements: expand(statement.statements, callers) }),
       };
     });

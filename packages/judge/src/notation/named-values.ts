@@ -18,6 +18,7 @@ import {
   listOperands,
   listReferences,
   listTerms,
+  mapBranches,
   usesFound,
 } from './queries.ts';
 import type { Expression, Flow, FlowDesign, Statement } from './syntax.ts';
@@ -46,7 +47,8 @@ function inlineBlock(
   statements: readonly Statement[],
   formulas: Map<string, Expression>,
 ): Statement[] {
-  return statements.map(({ exit, otherwise, ...body }) => {
+  return statements.map((original) => {
+    const { exit, otherwise, onTimeout, ...body } = original;
     if (body.verb === 'transaction')
       return { ...body, statements: inlineBlock(brief, body.statements, formulas) };
     // A later row sees the names that an earlier one has set.
@@ -57,8 +59,7 @@ function inlineBlock(
       );
     const statement: Statement = {
       ...cloneDeepWith(body, (node) => (node?.kind === 'name' ? formulas.get(node.name) : undefined)),
-      ...(exit && { exit: inlineBlock(brief, exit, new Map(formulas)) }),
-      ...(otherwise && { otherwise: inlineBlock(brief, otherwise, new Map(formulas)) }),
+      ...mapBranches(original, (branch) => inlineBlock(brief, branch, new Map(formulas))),
     };
     const rejoining = listBranches(statement).filter((branch) => !endsFlow(branch));
     const newNames = [statement, ...rejoining.flatMap(flattenStatements)].flatMap((one) =>
@@ -95,8 +96,7 @@ function dropUnused(block: readonly Statement[], used: readonly string[]): reado
   );
   return (kept.length > 0 ? kept : block).map((one) => ({
     ...one,
-    ...(one.exit && { exit: dropUnused(one.exit, used) }),
-    ...(one.otherwise && { otherwise: dropUnused(one.otherwise, used) }),
+    ...mapBranches(one, (branch) => dropUnused(branch, used)),
     ...(one.verb === 'transaction' && { statements: dropUnused(one.statements, used) }),
   }));
 }

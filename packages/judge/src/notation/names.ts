@@ -145,14 +145,20 @@ export function findKnownNames(
       if (sendsNames(statement))
         inMessages.set(statement.queue, combine(inMessages.get(statement.queue) ?? [...known], [...known]));
       if (statement.verb === 'transaction') visit(statement.statements, known);
-      const { exit, otherwise = [] } = statement;
+      const { exit, otherwise = [], onTimeout } = statement;
+      const inTimeout = onTimeout && new Set(known);
       const [inExit, inOtherwise] = [new Set(known), new Set([...known, ...listNewNames(brief, statement)])];
       visit(exit ?? [], inExit);
       visit(otherwise, inOtherwise);
+      if (inTimeout) visit(onTimeout, inTimeout);
       // Afterward, a flow knows the names that it knows on every path that gets there.
       const rejoins = exit !== undefined && statement.verb !== 'compensate' && !endsFlow(exit);
       for (const name of rejoins ? inExit : inOtherwise)
-        if (inOtherwise.has(name) || endsFlow(otherwise)) known.add(name);
+        if (
+          (inOtherwise.has(name) || endsFlow(otherwise)) &&
+          (!inTimeout || inTimeout.has(name) || endsFlow(onTimeout))
+        )
+          known.add(name);
     }
   }
 

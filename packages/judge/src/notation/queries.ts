@@ -41,6 +41,7 @@ export function flattenStatements(statements: readonly Statement[]): Statement[]
     all.push(statement);
     (statement.verb === 'transaction' ? statement.statements : statement.exit)?.forEach(visit);
     statement.otherwise?.forEach(visit);
+    statement.onTimeout?.forEach(visit);
   }
   statements.forEach(visit);
   return all;
@@ -244,12 +245,21 @@ export const listIndexedColumns = ({ columns, where }: UniqueKey): string[] => [
 export const isIncrement = (statement: TableStatement): boolean =>
   listAssignments(statement).some(({ column, value }) => addsToColumn(value, column));
 
+/** Returns replacements for the branches that a statement has, to be spread over it. A transaction's block is not one. */
+export const mapBranches = (
+  { exit, otherwise, onTimeout }: Statement,
+  map: (branch: readonly Statement[]) => readonly Statement[],
+): Pick<Statement, 'exit' | 'otherwise' | 'onTimeout'> => ({
+  ...(exit && { exit: map(exit) }),
+  ...(otherwise && { otherwise: map(otherwise) }),
+  ...(onTimeout && { onTimeout: map(onTimeout) }),
+});
+
 /** Returns a design in which each statement, however deeply nested, has been replaced. `replace` gets the original. */
 export function mapStatements(design: FlowDesign, replace: (statement: Statement) => Statement): FlowDesign {
   const map = (statement: Statement): Statement => ({
     ...replace(statement),
-    ...(statement.exit && { exit: statement.exit.map(map) }),
-    ...(statement.otherwise && { otherwise: statement.otherwise.map(map) }),
+    ...mapBranches(statement, (branch) => branch.map(map)),
     ...(statement.verb === 'transaction' && { statements: statement.statements.map(map) }),
   });
   return {

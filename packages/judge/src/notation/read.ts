@@ -16,6 +16,7 @@ import {
   explainSyntaxErrors,
   findColumn,
   findLostLineBreaks,
+  listTokensOn,
   mergeSymptoms,
 } from './mistakes.ts';
 import { expandNamedSteps } from './named-steps.ts';
@@ -35,6 +36,7 @@ import {
   type Mistake,
   type NotationError,
 } from './syntax.ts';
+import { adviseOnTimeout } from './timeouts.ts';
 import { splitShardedIndexes } from './write-sharding.ts';
 
 /** The judge doesn't count the statements of a schema, or their comments. */
@@ -163,7 +165,9 @@ function read(
   );
   const advice = adviseOnDeclarations(brief, script, parsed);
   const advised = sortBy(distinct, ['line']).map((one) => {
-    const message = advice.get(one.line);
+    const tokens = listTokensOn(parsed.lines, one.line);
+    const isInFlow = !parsed.lines.some(({ number }) => number === one.line);
+    const message = advice.get(one.line) ?? (isInFlow ? adviseOnTimeout(tokens) : undefined);
     return message ? { line: one.line, message } : one;
   });
   const otherErrors = parsed.errors.filter(({ line }) => !advice.has(line));

@@ -21,6 +21,7 @@ import {
   type StatementBody,
   type StatementOf,
 } from './syntax.ts';
+import { measureTimeoutKeyword } from './timeouts.ts';
 import type { TokenReader } from './token-reader.ts';
 import { findWord, isWord, markAsSql } from './tokens.ts';
 import { WORKFLOW_FORMS, WORKFLOW_READERS } from './workflows.ts';
@@ -35,7 +36,7 @@ export const STATEMENT_FORMS = {
     'select column [as name] | 1 | count(*) | count(distinct column) | sum(column) | max(column) | min(column) from TABLE where ... [order by column [desc]] [limit 20] [for update] [consistent | on replica]',
   transaction: 'transaction [repeatable read | serializable]:',
   send: 'send to QUEUE [after 30 min]',
-  call: 'call NAME [idempotency key :name]',
+  call: 'call NAME [idempotency key :name] [on timeout: STEP; STEP]',
   lease: 'lease :name',
   run: 'run STEPS',
   if: 'if CONDITION: STEP; STEP',
@@ -101,7 +102,11 @@ function readCall(reader: TokenReader): StatementBody {
 }
 
 function readReturn(reader: TokenReader): StatementBody {
-  const isAtStepEnd = () => reader.isAtEnd || reader.isAt(';') || reader.isAt('else');
+  const isAtStepEnd = () =>
+    reader.isAtEnd ||
+    reader.isAt(';') ||
+    reader.isAt('else') ||
+    measureTimeoutKeyword(reader.line.tokens, reader.position) > 0;
   if (isAtStepEnd()) return { verb: 'return', status: 'ok', values: [] };
   const { tokens } = reader.line;
   if (

@@ -253,6 +253,8 @@ export type Statement = StatementBody & {
   readonly exit?: readonly Statement[];
   /** The `else` of an `if`. */
   readonly otherwise?: readonly Statement[];
+  /** The steps of a call's `on timeout`. Without them, a timeout ends the run as a crash does, or a workflow repeats the call. */
+  readonly onTimeout?: readonly Statement[];
   /** The statement as written, without its exit. */
   readonly text: string;
   readonly line: number;

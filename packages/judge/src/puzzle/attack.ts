@@ -164,6 +164,8 @@ export class Attack {
     const isArrival = move.events.every((event) => isPreliminary(event) && !isTimeDependent(event));
     if (first?.kind !== 'start' || !isArrival || !run || !isEqual(run.value.start, first.run.start))
       return [move];
+    // The player must be able to have the call time out instead.
+    if (getInstruction(this.#machine.program, run.value).onTimeout !== undefined) return [move];
     const next =
       this.#machine.listReadyRuns(move.state).includes(run) && run.value.flow === first.run.flow
         ? this.#machine.listSteps(move.state, [run])

@@ -121,6 +121,8 @@ function nameActor(trace: readonly TraceEvent[], { attempt, event }: TraceEvent)
 }
 
 function labelEvent(event: Event, isTimer: boolean): string {
+  if (event.kind === 'time out' && event.handled)
+    return `call times out, ${event.handled.isLost ? 'never arrives' : 'still arrives'}`;
   switch (event.kind) {
     case 'time': {
       const { delay, seconds } = event;

@@ -69,6 +69,8 @@ const NOTES = {
     'Others can act between the parts of a transaction at repeatable read or serializable, but it sees only what was committed before its first part, and they see none of its writes until it commits. If it would write or lock a row that has been written since, it is undone and starts again.',
   sleep:
     'Outside a workflow, a run keeps its locks and its lease while it waits, and a crash ends it as at any other step.',
+  handledTimeout:
+    'A call that times out may have taken effect already, may take effect later, even after the steps that handle the timeout, or may never arrive.',
   timeout:
     'A call to a third party that times out ends its flow as a crash does, and can still take effect later.',
 };
@@ -361,8 +363,19 @@ export class FlowNarrator {
       goesOn && `It goes on even if ${failure}.`,
     ];
     const learn = (step: string) => this.#learnOutcome(statement, block, step, givesLists);
+    const before = block.scope;
     if (statement.exit) this.#addBranches(statement, block, parts, failure, learn);
     else learn(this.#addStep(block, statement.line, ...parts));
+    if (statement.onTimeout) this.#addTimeout(statement.onTimeout, block, before, statement.line);
+  }
+
+  /** @param before What the flow knew before the call, which is the block's latest step. */
+  #addTimeout(branch: readonly Statement[], block: Block, before: Block['scope'], line: number): void {
+    const answered = block.scope;
+    const opening = `If the call in step ${block.prefix}${block.stepCount} times out, it`;
+    block.scope = { ...before, outcome: answered.outcome };
+    const { scope } = this.#addBranch(branch, block, branch[0]?.line ?? line, opening);
+    block.scope = endsFlow(branch) ? answered : mergeScopes(answered, scope);
   }
 
   #learnOutcome(statement: ActionStatement, block: Block, step: string, isList?: boolean): void {
@@ -566,7 +579,10 @@ export class FlowNarrator {
         const { name, idempotencyKey, line } = statement;
         const { party, deduplicates = 'never' } = this.#brief.calls[name] ?? {};
         this.#addNote(`A repeated call to ${quote(name)} ${REPEATED_CALLS[deduplicates]}.`, line);
-        if (party && !this.#flow.workflow) this.#addNote(NOTES.timeout, line);
+        if (!statement.onTimeout) {
+          if (party && !this.#flow.workflow) this.#addNote(NOTES.timeout, line);
+        } else if (party || this.#flow.workflow) this.#addNote(NOTES.handledTimeout, line);
+        else this.#addNote(`${quote(name)} is no call to a third party, so it never times out.`, line);
         const key = idempotencyKey
           ? `with ${joinPhrases(listValues(idempotencyKey, scope))} as the idempotency key`
           : deduplicates === 'by key' && 'with no idempotency key';

@@ -46,6 +46,7 @@ const BUGS = {
   'dual-write': ['Dual write', 'saga', 'The transactional outbox'],
   'partial-write': ['Writes that don’t commit together', 'data-modeling', 'Pitfall: half of a change'],
   'unknown-outcome': ['Timeout with an unknown outcome', 'saga', 'When a step times out'],
+  'timeout-as-failure': ['Timeout treated as a failure', 'saga', 'When a step times out'],
   'early-compensation': [
     'Compensation that overtakes its step',
     'saga',

@@ -1,6 +1,7 @@
 import { isEqual } from 'es-toolkit';
 import { REPEATED_ROW } from '../../interpreter/repeated-rows.ts';
 import { findLandingTime, isAbandoned } from '../../interpreter/run.ts';
+import { listBranches } from '../../notation/branches.ts';
 import { isLocalTable } from '../../notation/memory.ts';
 import { flattenStatements, listAssignments } from '../../notation/queries.ts';
 import type { Statement } from '../../notation/syntax.ts';
@@ -79,7 +80,9 @@ function listRepeats(evidence: Evidence): [first: StatementEvent, second: Statem
 function findMissingEffect(evidence: Evidence, { attempt, event }: StatementEvent): Statement | undefined {
   const later = listLaterStatements(attempt?.flow, event.statement);
   // The exit of a write or a call is what happens if it fails, and not the next thing to do.
-  const fallbacks = later.flatMap((one) => (isEffect(one) ? flattenStatements(one.exit ?? []) : []));
+  const fallbacks = later.flatMap((one) =>
+    isEffect(one) ? flattenStatements(listBranches(one).flat()) : [],
+  );
   const done = evidence.events
     .filter(isStatementEvent)
     .filter((one) => one.attempt?.work === attempt?.work && (!isTableWrite(one) || findCommit(evidence, one)))
@@ -234,7 +237,7 @@ export function findSeparateMemory(evidence: Evidence): Cause | undefined {
 
 export function findInterruption(evidence: Evidence): Cause | undefined {
   const crash = evidence.disturbances.find(
-    ({ event }) => event.kind === 'crash' || event.kind === 'time out',
+    ({ event }) => event.kind === 'crash' || (event.kind === 'time out' && !event.handled),
   );
   const last = evidence.events.findLast(
     (one) => one.attempt === crash?.attempt && (one.event.kind === 'reply' || hasEffect(evidence, one)),

@@ -55,6 +55,7 @@ import {
   findTornRead,
   findWriteSkew,
 } from './stale-reads.ts';
+import { findLostCall, findTimeoutAsFailure } from './timeouts.ts';
 
 /**
  * A fault explains more than the order of steps does, so the patterns that need one come first.
@@ -65,7 +66,9 @@ export function findCause(evidence: Evidence): Cause | undefined {
   return (
     findStalePoll(evidence) ??
     findRepeatedEffect(evidence) ??
+    findTimeoutAsFailure(evidence) ??
     findLateEffect(evidence) ??
+    findLostCall(evidence) ??
     findAbandonedRepeat(evidence) ??
     findLostWrite(evidence) ??
     findInterruption(evidence) ??

@@ -18,7 +18,7 @@ const CLASSES: readonly (readonly [DesignMistake, readonly CauseKind[]])[] = [
   ['race', ['check-then-act', 'lost-update', 'missing-row-lock', 'write-skew', 'read-skew']],
   ['repeated-request', ['unsafe-retry', 'new-key-retry', 'refused-retry']],
   ['repeated-message', ['duplicate-delivery']],
-  ['partial-failure', ['early-mark', 'early-reply', 'dual-write', 'unknown-outcome']],
+  ['partial-failure', ['early-mark', 'early-reply', 'dual-write', 'unknown-outcome', 'timeout-as-failure']],
   ['lost-lease', ['unfenced-lease']],
   ['stale-read', ['replica-lag', 'eventual-read', 'index-lag', 'search-lag']],
   ['stale-cache', ['stale-cache', 'stale-refill', 'lost-invalidation']],
@@ -40,7 +40,7 @@ export const isEffect = (statement: Statement): boolean =>
 /** Lists the statements of a flow that come after one and its exit. */
 export function listLaterStatements(flow: Flow | undefined, statement: Statement): Statement[] {
   const all = flattenStatements(flow?.statements ?? []);
-  const exit = flattenStatements(statement.exit ?? []);
+  const exit = flattenStatements([...(statement.exit ?? []), ...(statement.onTimeout ?? [])]);
   return all.slice(all.indexOf(statement) + 1).filter((one) => !exit.includes(one));
 }
 

@@ -62,7 +62,11 @@ function* checkLambda(design: FlowDesign, flow: Flow): Generator<Mistake> {
     };
   for (const block of [
     statements,
-    ...flattenStatements(statements).flatMap((one) => [one.exit ?? [], one.otherwise ?? []]),
+    ...flattenStatements(statements).flatMap((one) => [
+      one.exit ?? [],
+      one.otherwise ?? [],
+      one.onTimeout ?? [],
+    ]),
   ]) {
     const late = block.find((_, index) => block[index - 1]?.verb === 'return');
     if (late)

@@ -1,5 +1,6 @@
 /** Splits lines into statements. */
 import { ELSE_IF_WORDS, isInCase, type Line, opensBlock } from '../lines.ts';
+import { hasTimeoutClause, measureTimeoutKeyword } from '../timeouts.ts';
 import { NotationSyntaxError } from '../token-reader.ts';
 import { isWord, markAsSql, type Token } from '../tokens.ts';
 
@@ -17,7 +18,7 @@ export const withTokens = (line: Line, tokens: Token[], block = line.block): Lin
   block,
 });
 
-/** Splits a line at its semicolons. Those after `else`, `then` or a colon belong to that branch, up to its `END IF`. */
+/** Splits a line at its semicolons. Those after `else`, `then`, `on timeout` or a colon belong to that branch, up to its `END IF`. */
 export function splitStatements(line: Line): Line[] {
   // Statements can be indented for looks, as between `BEGIN` and `COMMIT`.
   if (line.block.length > 0 && !opensBlock(line))
@@ -46,7 +47,11 @@ export function splitStatements(line: Line): Line[] {
       opener = undefined;
     }
     if (!isSeparator) pieces.at(-1)?.push(token);
-    if (isWord(token, 'then', 'else', ':') && !isWord(line.tokens[index + 1], '=')) opener ??= token;
+    const isTimeout =
+      measureTimeoutKeyword(line.tokens, index) > 0 &&
+      hasTimeoutClause(pieces.at(-1)?.concat(line.tokens.slice(index + 1)) ?? []);
+    if (isTimeout || (isWord(token, 'then', 'else', ':') && !isWord(line.tokens[index + 1], '=')))
+      opener ??= token;
   }
   return pieces
     .filter((tokens) => tokens.length > 0)

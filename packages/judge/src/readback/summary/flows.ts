@@ -236,7 +236,8 @@ function summarizeBranch(
 ): Omit<Step, 'line'> {
   if (
     !branch.every(
-      ({ verb, exit }) => !exit && ['return', 'call', 'send', 'commit', 'rollback'].includes(verb),
+      ({ verb, exit, onTimeout }) =>
+        !exit && !onTimeout && ['return', 'call', 'send', 'commit', 'rollback'].includes(verb),
     )
   )
     return { text: `${opening}:`, parts: summarizeBlock(branch, context) };
@@ -246,7 +247,7 @@ function summarizeBranch(
 
 function summarizeBlock(statements: readonly Statement[], context: FlowContext): Step[] {
   return statements.flatMap((statement, index): Step[] => {
-    const { exit, otherwise, line } = statement;
+    const { exit, otherwise, onTimeout, line } = statement;
     const rest = statements.slice(index + 1);
     const { failure, isConditional, fullText, ...instruction } = summarizeStatement(
       statement,
@@ -277,6 +278,7 @@ function summarizeBlock(statements: readonly Statement[], context: FlowContext):
         text: joinParts(' ', `${text}.`, ending),
         fullText: fullText && joinParts(' ', fullText, ending),
       },
+      ...(onTimeout ? [{ line, ...summarizeBranch('If that call times out', onTimeout, context) }] : []),
     ];
   });
 }

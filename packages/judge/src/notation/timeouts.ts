@@ -1,0 +1,45 @@
+/** Recognizes a call's `on timeout`, and names that spelling in the errors of lines that try another. */
+import { isWord, type Token } from './tokens.ts';
+
+const SPELLINGS = ['on timeout', 'on time out', 'on time-out'].flatMap((one) => [one, `else ${one}`]);
+
+/** Returns how many tokens the clause's keyword takes at this index, which is 0 if it isn't there. */
+export const measureTimeoutKeyword = (tokens: readonly Token[], index = 0): number =>
+  isWord(tokens[index], 'on', 'else')
+    ? (SPELLINGS.map((one) => one.split(' ')).find((words) =>
+        words.every((word, offset) => isWord(tokens[index + offset], word)),
+      )?.length ?? 0)
+    : 0;
+
+export const startsTimeoutClause = (tokens: readonly Token[] = []): boolean =>
+  measureTimeoutKeyword(tokens) > 0;
+
+/** Whether a line is the clause, or a call that has it. Elsewhere, `timeout` can be the name of a column or a table. */
+export const hasTimeoutClause = (tokens: readonly Token[]): boolean =>
+  startsTimeoutClause(tokens) ||
+  (isWord(tokens[0], 'call') && tokens.some((_, index) => measureTimeoutKeyword(tokens, index) > 0));
+
+export const MISPLACED_TIMEOUT_MESSAGE =
+  '`on timeout` belongs right after a `call` that has a line of its own. A read or a write that times out is tried as a crash, and a `wait` that runs out takes its `else`.';
+
+const ADVICE =
+  'To say what happens when a call times out, put `on timeout:` and the steps on the line below it, as in `on timeout: return retry`. It takes no duration, because the judge tries a timeout on every call.';
+
+/** Returns advice for a line that has a mistake, if it seems to be about a call's timeout. */
+export function adviseOnTimeout(tokens: readonly Token[]): string | undefined {
+  const index = tokens.findIndex(
+    (token, position) =>
+      isWord(token, 'timeout', 'timeouts', 'time-out', 'timed_out', 'timedout', 'timeouterror') ||
+      (isWord(token, 'time', 'times', 'timed') && isWord(tokens[position + 1], 'out')),
+  );
+  if (index === -1) return undefined;
+  const isClause = isWord(tokens[index - 1], 'on');
+  const hasDuration = tokens.slice(index + 1, index + 3).some(({ kind }) => kind === 'number');
+  if (isClause) return hasDuration && !isWord(tokens[index + 1], 'return', ':') ? ADVICE : undefined;
+  const isBeforeSteps = !tokens
+    .slice(0, index)
+    .some((token) => isWord(token, ':', 'then', 'return', 'where'));
+  const isCompared = isWord(tokens[index + 1], '<', '>', '<=', '>=', '+', '-');
+  const words = 'call if else elif elsif on when catch except exception timeout'.split(' ');
+  return isBeforeSteps && !isCompared && isWord(tokens[0], ...words) ? ADVICE : undefined;
+}
