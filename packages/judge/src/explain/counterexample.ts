@@ -19,7 +19,7 @@ import { type Finding, isYesOrNo, type Scenario } from '../problem/specification
 import { TIMING } from '../problem/timing.ts';
 import type { VariantViolation } from '../search/bounds/index.ts';
 import type { Deadlock, Violation } from '../search/index.ts';
-import { formatSpokenDuration } from '../units/spoken-duration.ts';
+import { formatSpokenDuration, formatWait } from '../units/spoken-duration.ts';
 import type { CounterexampleStep, TestFailure, VerdictWarning } from '../verdict/index.ts';
 import { findTableName } from './causes/evidence.ts';
 import { findRepeatedError } from './causes/faults.ts';
@@ -70,7 +70,7 @@ type TimeEvent = Extract<Event, { kind: 'time' }>;
 const isWait = ({ delay }: TimeEvent): boolean => !delay || delay.cause === 'late call';
 
 function describeTime(event: TimeEvent): CounterexampleStep {
-  const duration = formatSpokenDuration(event.seconds);
+  const duration = formatWait(event.seconds);
   const toStep = (text: string, label: string) => ({ text, event: { kind: 'time', label } as const });
   const { cause, holdsWork, holdsReplication } = event.delay ?? {};
   if (isWait(event)) return toStep(`Time passes: ${duration}.`, `${duration} later`);
@@ -963,7 +963,7 @@ function describeLateTimers({ machine, before, moves }: Violation): Counterexamp
     .flatMap((event) => (event.kind === 'time' && event.lateTick) || [])
     .map(({ flow, seconds }) => {
       const { text, line } = getElementOrThrow(machine.program.design.flows, flow);
-      const delay = formatSpokenDuration(seconds);
+      const delay = formatWait(seconds);
       return {
         text: `A timer can tick anywhere in its period. In this run, \`${text}\` ticks ${delay} after it has work to do.`,
         line,

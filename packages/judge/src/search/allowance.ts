@@ -5,7 +5,7 @@
 import type { Scenario } from '../problem/specification.ts';
 
 /** The work for a problem's own scenarios, for all the variants of a design, and for its second uses. */
-export const MAX_WORK = { scenarios: 600_000, variants: 200_000, secondUses: 200_000 } as const;
+export const MAX_WORK = { scenarios: 350_000, variants: 100_000, secondUses: 150_000 } as const;
 
 /** Most scenarios need far less than an equal share, so each may take this many of what is left. */
 const SHARES = { first: 8, second: 4 };
@@ -14,11 +14,11 @@ const SHARES = { first: 8, second: 4 };
 const FIRST_STAGE_PART = 0.6;
 const LARGEST_PART = 0.7;
 
-/** A scenario of this size is always searched in full, and a sampled layer always gets a few runs. */
-const MIN_WORK = 600;
+/** A scenario of this size is always searched in full. */
+const MIN_WORK = 400;
 
 /** Returns the work for sampling one layer of a scenario that had this much for trying every order. */
-export const getSamplingWork = (maxWork: number): number => Math.max(MIN_WORK, maxWork / 10);
+export const getSamplingWork = (maxWork: number): number => maxWork / 8;
 
 export class Allowance {
   spent = 0;

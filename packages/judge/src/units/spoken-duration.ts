@@ -13,3 +13,14 @@ export function formatSpokenDuration(seconds: number): string {
   if (restMs > 0) parts.push(`${Number(restMs.toFixed(2))} ms`);
   return parts.slice(0, 2).join(' and ') || '0 seconds';
 }
+
+/** A wait ends a moment before or after a deadline, so that one of whole seconds is off by up to this much. */
+const WAIT_TOLERANCE_SECONDS = 0.07;
+
+/** Leaves out the moment by which a wait misses a whole number of seconds. */
+export function formatWait(seconds: number): string {
+  const whole = Math.round(seconds);
+  return formatSpokenDuration(
+    whole > 0 && Math.abs(seconds - whole) < WAIT_TOLERANCE_SECONDS ? whole : seconds,
+  );
+}

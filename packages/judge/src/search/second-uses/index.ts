@@ -2,9 +2,10 @@
  * The races that start where earlier requests left off: on a row that is live, expired, released or used again. A problem's
  * own scenarios can't list those states, because they depend on the design.
  *
- *   requests.ts  What three clients who contend for one key may send.
- *   stories.ts   Sends those requests in turn, and waits for the design's deadlines, to find the states that it reaches.
- *   shapes.ts    Tells which of those states and requests are alike.
+ *   requests.ts      What three clients who contend for one key may send.
+ *   stories.ts       Sends those requests in turn, and waits for the design's deadlines, to find the states that it reaches.
+ *   shapes.ts        Tells which of those states and requests are alike.
+ *   interference.ts  Tells which pairs of requests can do more than take turns.
  *
  * Each request that does something new in some state becomes a scenario, and so does each new pair that can interfere.
  * The search then tries every order of it, together with any work that has just come due.
@@ -19,12 +20,13 @@ import { getModel, type ProblemModel } from '../../problem/text/model.ts';
 import { describeSetup, type Outline } from '../../problem/text/outlines.ts';
 import { createScenario, listDeadlines } from '../../problem/text/scenarios.ts';
 import { TIMING } from '../../problem/timing.ts';
-import { formatSpokenDuration } from '../../units/spoken-duration.ts';
+import { formatWait } from '../../units/spoken-duration.ts';
 import type { SearchBounds } from '../../verdict/index.ts';
 import { MAX_WORK } from '../allowance.ts';
 import { searchForViolation, type Violation } from '../index.ts';
-import { canFollow, listSettings, type Setting, type StoryRequest, toVisit } from './requests.ts';
-import { OVERSHOOT_SECONDS, type Step, type Story, StoryExplorer } from './stories.ts';
+import { canInterfere } from './interference.ts';
+import { listSettings, type Setting, type StoryRequest, toVisit } from './requests.ts';
+import { OVERSHOOT_SECONDS, type Story, StoryExplorer } from './stories.ts';
 
 /** The stories of the first setting, and of each other. */
 const MAX_STORIES = { first: 60, other: 30 };
@@ -39,6 +41,8 @@ interface SecondUse {
   readonly setting: Setting;
   readonly story: Story;
   readonly requests: readonly StoryRequest[];
+  /** Otherwise, only its reply is new, because it leaves the state that the story did. */
+  readonly hasWritten: boolean;
 }
 
 function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
@@ -47,15 +51,6 @@ function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
   const days = Math.min(promiseDays, ...model.rules.map((rule) => rule.promiseDays ?? promiseDays));
   return Math.min(MAX_STORY_DAYS, days * PROMISE_SHARE) * SECONDS_PER_DAY;
 }
-
-/** Two requests of one statement each can only take turns, which their own scenarios cover. */
-const canInterfere = (a: Step, b: Step): boolean =>
-  !a.request.isRepeat &&
-  !b.request.isRepeat &&
-  (a.hasWritten || b.hasWritten) &&
-  a.targets.length + b.targets.length > 2 &&
-  intersection(a.targets, b.targets).length > 0 &&
-  canFollow(b.request, [a.request]);
 
 function* listSecondUses(
   program: Program,
@@ -77,11 +72,11 @@ function* listSecondUses(
         );
         const history = own.map((one) => `${one.request.as} ${one.status}`);
         if (!model.isRead(request.operation.name) && isNew(`${history} ${shape}`))
-          yield { setting, story, requests: [request] };
+          yield { setting, story, requests: [request], hasWritten: step.hasWritten };
         for (const other of steps.slice(0, position)) {
           const pair = `${[shape, other.shape].sort()} ${request.client === other.request.client}`;
-          if (canInterfere(other, step) && isNew(pair))
-            yield { setting, story, requests: [other.request, request] };
+          if (canInterfere(other, step) && isNew(pair) && !explorer.isSerializable(story, other, step))
+            yield { setting, story, requests: [other.request, request], hasWritten: true };
         }
       }
     }
@@ -98,7 +93,7 @@ function describeStory({ setting, story, requests }: SecondUse, cast: Cast): str
   const sentences = steps.map(({ text, seconds }, index) => {
     const waited = seconds - (steps[index - 1]?.seconds ?? 0);
     if (index === 0) return `${text}.`;
-    return waited > 0 ? `After ${formatSpokenDuration(waited)}, ${text}.` : `Then ${text}.`;
+    return waited > 0 ? `After ${formatWait(waited)}, ${text}.` : `Then ${text}.`;
   });
   const refusal = setting.refusedCall ? ` \`${setting.refusedCall}\` is refused for A.` : '';
   return `${sentences.join(' ')}${describeSetup(cast)}${refusal}`;
@@ -158,7 +153,9 @@ export function searchSecondUses(
     [...listSecondUses(program, model, options)],
     [({ story, requests }) => story.sent.length + requests.length],
   );
-  const all = uses.flatMap((use) => deadlines.map((timing) => ({ use, timing })));
+  const all = uses.flatMap((use) =>
+    (use.hasWritten ? deadlines : [undefined]).map((timing) => ({ use, timing })),
+  );
   const chosen = sampleEvenly(all, Math.ceil(effort * MAX_SCENARIOS));
   const scenarios = chosen
     .map(({ use, timing }) =>
@@ -166,12 +163,19 @@ export function searchSecondUses(
     )
     .filter(({ rules }) => rules.length > 0);
   const maxWork = effort * MAX_WORK.secondUses;
-  const { violation, stateCount } = searchForViolation(program, scenarios, createSearchBudget(shouldStop), {
-    maxWork,
-  });
+  const { violation, stateCount, bounds } = searchForViolation(
+    program,
+    scenarios,
+    createSearchBudget(shouldStop),
+    {
+      maxWork,
+    },
+  );
   return {
     violation,
     stateCount,
-    ...(all.length > 0 && { bounds: { searched: chosen.length, total: all.length } }),
+    ...(all.length > 0 && {
+      bounds: { searched: chosen.length - (bounds?.sampledScenarios ?? 0), total: all.length },
+    }),
   };
 }

@@ -8,6 +8,7 @@ import type { SearchBudget } from '../../problem/budget.ts';
 import { type Client, START_TIME } from '../../problem/specification.ts';
 import type { ProblemModel } from '../../problem/text/model.ts';
 import { TIMING } from '../../problem/timing.ts';
+import { endsOnlyAs } from './interference.ts';
 import { canFollow, createSituation, isPredecessor, type Setting, type StoryRequest } from './requests.ts';
 import { type Effect, getEffect, getStateShape } from './shapes.ts';
 
@@ -96,26 +97,41 @@ export class StoryExplorer {
     );
   }
 
-  #getDueShape({ dueWork }: Story, viewer: Client): Effect | undefined {
+  #getDueEffect({ dueWork }: Story, viewer: Client): Effect | undefined {
     return dueWork && getEffect(this.#machine, dueWork.state, dueWork.moves, viewer);
   }
 
-  #send(story: Story, index: number): Step | undefined {
-    const machine = this.#machine;
-    const request = getElementOrThrow(this.#setting.requests, index);
-    const script = getElementOrThrow(machine.environment.listScripts('clients'), index);
-    const now = START_TIME + story.seconds;
-    const moves = finishScript(
-      machine,
-      machine.startScripts(story.state, [script]),
-      now,
-      now + PATIENCE_SECONDS,
+  #start(state: State, requests: readonly StoryRequest[]): State {
+    const scripts = this.#machine.environment.listScripts('clients');
+    return this.#machine.startScripts(
+      state,
+      requests.map((request) => getElementOrThrow(scripts, this.#setting.requests.indexOf(request))),
     );
+  }
+
+  /** Runs one request and its background work. */
+  #run(state: State, request: StoryRequest): Move[] {
+    const now = START_TIME + this.#getSeconds(state);
+    return finishScript(this.#machine, this.#start(state, [request]), now, now + PATIENCE_SECONDS);
+  }
+
+  /** Whether two requests that are sent at once end as if one had come first. Work that is due would be a third party to the race. */
+  isSerializable(story: Story, a: Step, b: Step): boolean {
+    if (this.#getDueEffect(story, 'A')?.hasWritten) return false;
+    const follow = ({ next: { state } }: Step, { request }: Step) =>
+      getLastState(state, this.#run(state, request));
+    const start = this.#start(story.state, [a.request, b.request]);
+    return unlessEndless(() => endsOnlyAs(this.#machine, start, [follow(a, b), follow(b, a)])) ?? false;
+  }
+
+  #send(story: Story, request: StoryRequest): Step | undefined {
+    const machine = this.#machine;
+    const moves = this.#run(story.state, request);
     const state = getLastState(story.state, moves);
     const status = machine.getHistory(state.world).observations.replies[request.key]?.status;
     if (!status) return undefined;
     const effect = getEffect(machine, story.state, moves, request.client);
-    const due = this.#getDueShape(story, request.client);
+    const due = this.#getDueEffect(story, request.client);
     const sent = [...story.sent, { request, seconds: story.seconds, status }];
     return {
       ...effect,
@@ -127,8 +143,7 @@ export class StoryExplorer {
 
   #listSteps(story: Story): Step[] {
     return this.#setting.requests.flatMap(
-      (request, index) =>
-        (this.#canSend(story, request) && unlessEndless(() => this.#send(story, index))) || [],
+      (request) => (this.#canSend(story, request) && unlessEndless(() => this.#send(story, request))) || [],
     );
   }
 

@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { formatVerdict } from '../src/explain/report.ts';
+import { compileDesign, judgeDesign } from '../src/judge.ts';
+import { createSearchBudget } from '../src/problem/budget.ts';
+import { parseProblem } from '../src/problem/text/index.ts';
+import { searchForViolation } from '../src/search/index.ts';
+import { searchSecondUses } from '../src/search/second-uses/index.ts';
+
+const DESKS = parseProblem(`
+operation take (visit, desk): identified by visit, can refuse with taken
+operation leave (visit, desk): identified by visit, only after take
+view user: take where not exists (attempted leave with the same visit)
+when nothing fails "A desk has one user for ten minutes."
+  for each take: not exists (other user with the same desk in the last 10 min)
+  for each refused take: exists (other take with the same desk in the last 11 min)`).problem!.specification;
+
+const TAKE = `insert into desks (:desk, :visit, expires = now + 10 min)
+    on conflict do update where expires < now else return taken`;
+
+const RIGHT = `table desks in postgres, key (desk)
+on take:
+  ${TAKE}
+  return ok
+on leave:
+  delete from desks where desk = :desk and visit = :visit
+  return ok`;
+
+const compile = (text: string) => compileDesign(DESKS, text)!;
+const search = (text: string, maxWork?: number) =>
+  searchForViolation(compile(text), DESKS.scenarios, createSearchBudget(), { maxWork });
+
+describe('a mistake in the second use of a row', () => {
+  it.each([
+    [
+      'a takeover that keeps the old expiry',
+      RIGHT.replace('do update', 'do update set visit = :visit'),
+      'A sends `take`. After 10 minutes, B sends `take`.',
+    ],
+    [
+      'a takeover that checks and then writes',
+      RIGHT.replace(
+        TAKE,
+        `insert into desks (:desk, :visit, expires = now + 10 min) on conflict do nothing
+  if found: return ok
+  select 1 from desks where desk = :desk and expires >= now
+  if found: return taken
+  insert into desks (:desk, :visit, expires = now + 10 min) on conflict do update`,
+      ),
+      'A sends `take`. After 10 minutes, B sends `take` while C sends `take`.',
+    ],
+    [
+      "a late request that clears someone else's row",
+      RIGHT.replace(' and visit = :visit', ''),
+      'A sends `take`. After 10 minutes, B sends `take`. Then A sends `leave`.',
+    ],
+    [
+      'a sweeper that deletes the row that has replaced the one that it found',
+      `${RIGHT}\nevery 1 s, for each row in desks where expires < now:\n  delete from desks where desk = :desk`,
+      'A sends `take`. After 10 minutes, B sends `take`.',
+    ],
+  ])('is found without random runs: %s', (_, text, title) => {
+    expect(searchSecondUses(compile(text), { effort: 1 }).violation?.scenario.title).toBe(title);
+  });
+
+  it('is not found in a right design, whose verdict says what was searched', () => {
+    const verdict = judgeDesign(DESKS, RIGHT);
+    expect(verdict.verdict).toBe('accepted');
+    expect(formatVerdict(verdict)).toMatch(/It searched \d+ more that start where earlier requests left off/);
+  });
+});
+
+it('lets a timer tick late in its period', () => {
+  const { specification } = parseProblem(`
+operation order (id): identified by id
+call ship (id): idempotent
+when nothing fails "An order ships within 10 seconds."
+  for each order, within 10 s: exists (ship with the same id)`).problem!;
+  const poll = (seconds: number) => `table orders in postgres, key (id)
+on order:
+  insert into orders (:id, status = 'new') on conflict do nothing
+  return ok
+every ${seconds} s, for each row in orders where status = 'new':
+  update orders set status = 'packed' where id = :id
+  send to shipments after 4 s
+on message in shipments:
+  call ship`;
+  expect(judgeDesign(specification, poll(5)).verdict).toBe('accepted');
+  expect(formatVerdict(judgeDesign(specification, poll(8)))).toContain(
+    'A timer can tick anywhere in its period.',
+  );
+});
+
+describe('a search that has too many states', () => {
+  it('samples the rest, and says so', () => {
+    const text = RIGHT.replace(
+      '  return ok',
+      `${'  select 1 from desks where desk = :desk\n'.repeat(12)}  return ok`,
+    );
+    const [full, sampled] = [search(text), search(text, 1)];
+    expect(full.bounds?.sampledScenarios).toBeUndefined();
+    expect(sampled.bounds?.sampledScenarios).toBeGreaterThan(0);
+    expect(sampled.stateCount).toBeLessThan(full.stateCount);
+  });
+
+  it('finds a race that lies deeper than it searched in full', () => {
+    const text = RIGHT.replace(
+      TAKE,
+      `${'select 1 from desks where desk = :desk\n  '.repeat(20)}select 1 from desks where desk = :desk and expires >= now
+  if found: return taken
+  insert into desks (:desk, :visit, expires = now + 10 min) on conflict do update`,
+    );
+    expect(search(text, 1).violation?.broken?.rule.requirement).toBe('A desk has one user for ten minutes.');
+  });
+});

@@ -1,0 +1,28 @@
+/** Designs that are right or wrong only once a seat, a driver, a key or a window is used a second time. A language model wrote them. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { judgeDesign } from '@quorum/judge';
+import { expect, it } from 'vitest';
+import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
+
+const FOLDER = 'tests/fixtures/second-uses';
+
+const listDesigns = (kind: 'right' | 'wrong') =>
+  readdirSync(FOLDER).filter((file) => file.endsWith(`.${kind}.design`));
+
+async function load(file: string) {
+  const { specification } = (await loadJudgedProblem(file.split('--')[0]!))!;
+  return { specification, text: readFileSync(`${FOLDER}/${file}`, 'utf8') };
+}
+
+it.each(listDesigns('wrong'))('rejects %s', { tags: 'slow' }, async (file) => {
+  const { specification, text } = await load(file);
+  const { verdict, test, requirement } = judgeDesign(specification, text);
+  expect({ verdict, test }).toEqual({ verdict: 'rejected', test: 'Races' });
+  expect(requirement).toContain(/^# Breaks: (.+)/m.exec(text)?.[1] ?? '');
+});
+
+it.each(listDesigns('right'))('accepts %s', { tags: 'slow' }, async (file) => {
+  const { specification, text } = await load(file);
+  expect(judgeSampled(specification, text).verdict).toBe('accepted');
+});
