@@ -46,9 +46,9 @@ export async function takeChanges(client: pg.Client, shape: TableShape): Promise
     return verb ? { xid, verb, data, row: readRow(data, shape) } : [];
   });
   const histories = groupBy(records, ({ xid, row }) => `${xid}|${shape.key.map((column) => row[column])}`);
-  return Object.values(histories).flatMap((history) => {
+  return Object.values(histories).flatMap((history): Fields[] => {
     const [first, last] = [history[0]!, history.at(-1)!];
-    if (last.verb !== 'DELETE') return last.row;
-    return first.verb === 'INSERT' ? [] : readRow(first.data.replace(/new-tuple:.*/, ''), shape);
+    if (last.verb !== 'DELETE') return [last.row];
+    return first.verb === 'INSERT' ? [] : [readRow(first.data.replace(/new-tuple:.*/, ''), shape)];
   });
 }
