@@ -205,6 +205,23 @@ on change in orders where status = 'new':\n`;
   expect(judge(problem, design + steps.toReversed().join('\n'))).toBe('accepted');
 });
 
+it('demands the effect of a processed request, which may go through a queue', () => {
+  const problem = `operation stock (item)
+operation buy (item): only after stock, can refuse with missing
+when nothing fails "An item can be bought once its stock has arrived."
+  for each refused buy: not exists (processed stock with the same item)`;
+  const design = `table items in db, key (item)
+on stock:
+  send to arrivals
+on buy:
+  select 1 from items where item = :item and quantity > 0 else return missing
+on message in arrivals:
+  insert into items (:item, quantity = 1) on conflict do nothing`;
+  expect(judge(problem, design)).toBe('accepted');
+  expect(judge(problem.replace('processed ', ''), design)).toContain('refused with `missing`');
+  expect(judge(problem, design.replace('quantity = 1', 'quantity = 0'))).toContain('refused with `missing`');
+});
+
 it('applies a follow-up to the original', () => {
   const specification = compile(`${HOLDS}follow-up forever: "Holds no longer end."
 drop "A seat is free again after twelve."

@@ -19,6 +19,7 @@ import type { ProblemModel } from '../problem/text/model.ts';
 import { addReply } from '../problem/text/replies.ts';
 import { type Check, TIME } from '../problem/text/syntax.ts';
 import { getLateness, getMarginSeconds } from '../problem/text/timings.ts';
+import { TIMING } from '../problem/timing.ts';
 import { countFaults, type RunLog, type SentRequest, type Stamp } from './log.ts';
 
 /** A row that took effect at some time between two stamps. */
@@ -64,6 +65,11 @@ const NEVER: Stamp = { order: Infinity, seconds: Infinity, unpausedSeconds: Infi
 
 /** A check that may miss more than five rows gets the benefit of the doubt. */
 const MAX_EXPLANATIONS = 32;
+
+/** This is enough for a delivery, a few statements and replication. */
+const PROCESSING_SECONDS = 2;
+
+const getPausedSeconds = ({ seconds, unpausedSeconds }: Stamp): number => seconds - unpausedSeconds;
 
 const isFailure = (result: Tables | Failure): result is Failure => !Array.isArray(result);
 
@@ -262,6 +268,11 @@ export class LogChecker {
       isYoungerThan: (row: TimedRow, seconds) =>
         end.seconds - row.start.seconds < seconds - getMarginSeconds(seconds),
       isAnsweredBefore: (request: TimedRow, call: TimedRow) => request.end.order < call.end.order,
+      isProcessedBefore: (row: TimedRow, other: TimedRow) =>
+        row.request !== undefined &&
+        other.request !== undefined &&
+        other.start.seconds - row.end.seconds >= PROCESSING_SECONDS &&
+        getPausedSeconds(other.end) - getPausedSeconds(row.start) < TIMING.statementSeconds,
     };
   }
 

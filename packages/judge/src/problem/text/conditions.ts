@@ -43,6 +43,7 @@ function isTrueAfter(
     isAtLeast: () => true,
     isYoungerThan: () => false,
     isAnsweredBefore: () => false,
+    isProcessedBefore: () => false,
   };
   return new Evaluation(model, moment, () => 0, createWorkLimit()).isTrue(condition, {
     row: current,

@@ -146,7 +146,7 @@ function acceptOrder(reader: ProblemReader): Query['order'] {
 }
 
 export function readQuery(reader: ProblemReader): Query {
-  const relation = reader.acceptOneOf(['other', 'earlier', 'later']);
+  const relation = reader.acceptOneOf(['other', 'earlier', 'later', 'processed']);
   const prefix = reader.acceptOneOf(['successful', 'acknowledged', 'refused', 'attempted']);
   const { at } = reader;
   const table = reader.accept(REPLY_TABLE) ? REPLY_TABLE : reader.readName('a table');

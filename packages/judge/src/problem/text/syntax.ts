@@ -79,7 +79,7 @@ export interface Query {
   /** `attempted` selects the rows of every outcome. `acknowledged` leaves out a success that got no reply. */
   readonly outcome: 'successful' | 'acknowledged' | 'refused' | 'attempted';
   readonly refusal?: string;
-  readonly relation?: 'other' | 'earlier' | 'later';
+  readonly relation?: 'other' | 'earlier' | 'later' | 'processed';
   readonly sameFields: readonly string[];
   readonly windowSeconds?: number;
   readonly where?: Expression;
