@@ -102,7 +102,7 @@ const moveTerms: Rewrite = (design) =>
 function nameValues(design: FlowDesign, canName: (value: Expression) => boolean): FlowDesign {
   let count = 0;
   function rewriteBlock(block: readonly Statement[]): Statement[] {
-    return block.flatMap(({ exit, otherwise, ...body }): Statement[] => {
+    return block.flatMap(({ exit, otherwise, onTimeout, ...body }): Statement[] => {
       if (body.verb === 'transaction') return [{ ...body, statements: rewriteBlock(body.statements) }];
       const results: { name: string; value: Expression }[] = [];
       const named = cloneDeepWith(body, (node, key) => {
@@ -114,7 +114,12 @@ function nameValues(design: FlowDesign, canName: (value: Expression) => boolean)
       });
       return [
         ...(results.length > 0 ? [{ verb: 'compute', results, text: '', line: 0 } as const] : []),
-        { ...named, exit: exit && rewriteBlock(exit), otherwise: otherwise && rewriteBlock(otherwise) },
+        {
+          ...named,
+          exit: exit && rewriteBlock(exit),
+          otherwise: otherwise && rewriteBlock(otherwise),
+          onTimeout: onTimeout && rewriteBlock(onTimeout),
+        },
       ];
     });
   }

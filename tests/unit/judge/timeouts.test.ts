@@ -7,31 +7,31 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 
-const { specification } = parseProblem(`
+const PROBLEM = `
 problem "Donations"
 operation give (gift): identified by gift, can refuse with declined
 call charge (gift): to bank, accepts an idempotency key, can be refused
-call apologize (gift): to mailer, idempotent
 
 always "A gift is charged at most once."
   for each charge: not exists (earlier charge with the same gift)
 always "A gift that is declined is not charged."
   for each give refused with declined, in the end: not exists (charge with the same gift)
-  for each apologize, in the end: not exists (charge with the same gift)
 always "A gift that is acknowledged is charged, unless the bank refuses."
   for each acknowledged give, in the end:
     exists (charge with the same gift) or exists (refused charge with the same gift)
 
-load 10/s of give`).problem!;
+load 10/s of give`;
+const { specification } = parseProblem(PROBLEM).problem!;
 
 const CHARGE = 'call charge idempotency key :gift';
-const DECLINE = 'call apologize; return declined';
 const inRequest = (steps: string) =>
   `on give:\n  ${CHARGE}\n    else return declined\n    on timeout: ${steps}\n  return ok`;
 const inWorker = (steps: string) =>
   `on give:\n  send to gifts\non message in gifts:\n  ${CHARGE} on timeout: ${steps}`;
 const inWorkflow = (steps: string) =>
   `on give:\n  start giving\nworkflow giving, id (:gift):\n  ${CHARGE} on timeout: ${steps}`;
+
+const HAND_OVER = `${inRequest('send to gifts')}\non message in gifts:\n  ${CHARGE}`;
 
 const judge = (design: string): Verdict => {
   const verdict = judgeDesign(specification, design);
@@ -43,7 +43,7 @@ const tell = ({ counterexample }: Verdict) =>
 
 describe('a call that times out', () => {
   it('can still take effect', () => {
-    const verdict = judge(inRequest(DECLINE));
+    const verdict = judge(inRequest('return declined'));
     expect(verdict.requirement).toBe('A gift that is declined is not charged.');
     expect(findBug(verdict)).toMatchObject({ name: 'Timeout treated as a failure', lesson: 'saga' });
     expect(tell(verdict)).toMatch(
@@ -64,7 +64,7 @@ describe('a call that times out', () => {
   });
 
   it('leaves `found` false', () => {
-    const design = `on give:\n  ${CHARGE} on timeout: select 1 as ignored\n  if not found: ${DECLINE}`;
+    const design = `on give:\n  ${CHARGE} on timeout: select 1 as ignored\n  if not found: return declined`;
     expect(judge(design).causeKind).toBe('timeout-as-failure');
   });
 
@@ -94,13 +94,20 @@ it.each([
   ['calls again', inRequest(`\n      ${CHARGE} else return declined`)],
   ['has the message come again', inWorker('return retry')],
   ['calls again in a workflow', inWorkflow(CHARGE)],
-  ['hands the call to a worker', `${inRequest('send to gifts')}\non message in gifts:\n  ${CHARGE}`],
+  ['hands the call to a worker', HAND_OVER],
 ])('accepts a design that %s', (_, design) => {
   expect(judge(design).verdict).toBe('accepted');
 });
 
+it('takes `on timeout` for what happens in an outage', () => {
+  const problem = parseProblem(`${PROBLEM}\nsurvive an outage of bank for 1 min while serving give`).problem!;
+  const judgeOutage = (design: string) => judgeDesign(problem.specification, design);
+  expect(judgeOutage(inRequest('return retry')).causeKind).toBe('blocking-call');
+  expect(judgeOutage(HAND_OVER).verdict).toBe('accepted');
+});
+
 it('lets the player of a puzzle choose whether the call arrives', () => {
-  const design = inRequest(DECLINE);
+  const design = inRequest('return declined');
   const { scenario } = judge(design);
   const title = specification.scenarios.find((one) => scenario?.startsWith(one.title))!.title;
   const labels = openAttack(specification, design, title)!

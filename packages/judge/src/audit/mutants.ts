@@ -220,6 +220,10 @@ function mutateBlock(
     ...mutateBody(statement, names),
     ...lift(mutateBlock(statement.exit ?? [], names), (exit) => ({ ...statement, exit })),
     ...lift(mutateBlock(statement.otherwise ?? [], names), (otherwise) => ({ ...statement, otherwise })),
+    ...lift(mutateBlock(statement.onTimeout ?? [], names), (onTimeout) => ({
+      ...statement,
+      onTimeout: onTimeout.length > 0 ? onTimeout : undefined,
+    })),
   ]);
   const swaps = block.flatMap((statement, i) => {
     const next = block[i + 1];

@@ -61,6 +61,7 @@ function replaceStatements(
           ...one,
           ...(one.exit && { exit: map(one.exit) }),
           ...(one.otherwise && { otherwise: map(one.otherwise) }),
+          ...(one.onTimeout && { onTimeout: map(one.onTimeout) }),
           ...(one.verb === 'transaction' && { statements: map(one.statements) }),
         },
     );

@@ -59,6 +59,8 @@ export interface Run {
   /** `clients.ts`: the request that it answers, as a position in a client's script. */
   readonly request?: { readonly script: string; readonly index: number };
   readonly hasReplied?: true;
+  /** `step.ts`: it has handled the only fault that there can be, so no other attempt at its request exists. */
+  readonly isOnlyAttempt?: true;
   /** `transactions.ts`. */
   readonly transaction?: OpenTransaction;
   /** `key-locks.ts`: what its transaction holds. */
@@ -146,6 +148,7 @@ export const normalizeRun = (run: Run): Run & Record<keyof Run, unknown> => ({
   tick: run.tick,
   request: run.request,
   hasReplied: run.hasReplied,
+  isOnlyAttempt: run.isOnlyAttempt,
   transaction: run.transaction && {
     locks: run.transaction.locks,
     snapshot: run.transaction.snapshot,

@@ -157,15 +157,16 @@ function loseServer(design: FlowDesign, findOverload: OverloadFinder): TestFailu
 /** Whether a returned value can turn out to be a refusal. */
 type RefusalTest = (value: Expression) => boolean;
 
-/** A flow has a fallback if it still replies `ok` after the call's `else`, or after an `if not found` that follows it. */
+/** A flow has a fallback if it still replies `ok` after the call's `on timeout`, or else its `else` or an `if not found` that follows it. */
 function hasFallback({ statements }: Flow, call: Statement, canRefuse?: RefusalTest): boolean {
   const following = listSurroundings(statements, call)
     .toReversed()
     .flatMap(({ after }) => after);
   const [next, ...later] = following;
   const test = next?.verb === 'if' && next.condition.kind === 'found' ? next.condition : undefined;
-  const fallback = call.exit
-    ? [...call.exit, ...following]
+  const handler = call.onTimeout ?? call.exit;
+  const fallback = handler
+    ? [...handler, ...following]
     : test && [...((test.isNegated ? next?.exit : next?.otherwise) ?? []), ...later];
   const ending = fallback?.find((one) => endsFlow([one]));
   if (!ending) return fallback !== undefined;

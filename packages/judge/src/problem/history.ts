@@ -23,6 +23,8 @@ export interface Reply {
   /** `ok`, one of the operation's refusals, or `NO_REPLY`. */
   readonly status: string;
   readonly values: readonly Value[];
+  /** It is a refusal from the request's only attempt, although there has been a fault. */
+  readonly isFinal?: true;
 }
 
 export interface ThirdPartyCall {
