@@ -348,6 +348,22 @@ export interface Copies {
   readonly key: string;
 }
 
+/** A request that has taken effect, and the value that must be kept of it. */
+export interface OwedRecord {
+  /** Its name in a sentence. */
+  readonly request: string;
+  readonly value: Value;
+  readonly identifier?: readonly Value[];
+  /** The replies that show that it took effect. */
+  readonly replyKeys: readonly string[];
+}
+
+/** Once all work has finished, a durable table must have the `field` of each of some requests. */
+export interface Records {
+  readonly field: string;
+  readonly listOwed: (history: History) => OwedRecord[];
+}
+
 export interface Rule {
   /** The requirement, as a complete sentence. Learners see it before they submit. */
   readonly requirement: string;
@@ -365,6 +381,7 @@ export interface Rule {
   /** Returns a sentence that says what went wrong, if anything did. It must treat clients A and B alike. */
   readonly findViolation: (history: History, context?: RuleContext) => string | Finding | false | undefined;
   readonly copies?: Copies;
+  readonly records?: Records;
   /** Whether the history has anything for the rule to check. */
   readonly appliesTo?: (history: History) => boolean;
 }

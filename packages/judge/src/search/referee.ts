@@ -11,6 +11,7 @@ import type { Finding, Rule } from '../problem/specification.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { findDisagreement } from './copies.ts';
 import { FAULT } from './legal-moves.ts';
+import { findMissingRecord } from './records.ts';
 
 export interface BrokenRule {
   readonly rule: Rule;
@@ -101,19 +102,31 @@ export class Referee {
     const last = getLastState(quiet, later);
     const broken = this.check(last, disturbances, 'at the end');
     if (broken) return fail(this.#trim(quiet, later, broken), broken);
-    const disagreement = this.#compareCopies(quiet);
+    const disagreement = this.#inspectRows(
+      quiet,
+      (world, { copies }) => copies && findDisagreement(this.#machine, world, copies),
+    );
     if (disagreement) return fail([], disagreement);
+    // A later request can overwrite the only row that has a value.
+    const gap = this.#inspectRows(
+      last,
+      (world, { records }) => records && findMissingRecord(this.#machine, world, records),
+    );
+    if (gap) return fail(later, gap);
     const isStillRetrying =
       this.#machine.environment.situation.withinSeconds === undefined &&
       last.runs.some(({ value }) => isRetrying(value));
     return isStillRetrying ? fail(later) : this.#recheck(quiet, disturbances);
   }
 
-  /** At a deadline, a copy may still be on its way. */
-  #compareCopies({ world }: State): BrokenRule | undefined {
+  /** Makes the checks that look at the tables. At a deadline, a row may still be on its way. */
+  #inspectRows(
+    { world }: State,
+    inspect: (world: State['world'], rule: Rule) => Finding | undefined,
+  ): BrokenRule | undefined {
     if (this.#machine.environment.situation.withinSeconds !== undefined) return undefined;
     for (const rule of this.#checks['at the end'].rules) {
-      const finding = rule.copies && findDisagreement(this.#machine, world, rule.copies);
+      const finding = inspect(world, rule);
       if (finding) return { rule, message: finding.message, finding };
     }
     return undefined;

@@ -6,6 +6,7 @@
  *   outlines.ts, cast.ts                    Who sends what, and with which values.
  *   timings.ts, plan.ts                     When the clock stops, and which requests observe the result.
  *   replies.ts                              What the rules see of a reply, and what a client sends back.
+ *   records.ts                              Which requests must have left a row behind.
  *   checker.ts, evaluate.ts, explain.ts     Whether a run satisfies the rules, and if not, why.
  *   scenarios.ts, compile.ts                The `Specification` that the judge takes.
  */

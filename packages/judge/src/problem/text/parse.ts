@@ -225,6 +225,12 @@ function readRule(reader: ProblemReader, holds: Rule['holds']): Parsed<'rule'> {
   const name = reader.readSentence();
   reader.acceptSql(':', ',');
   const promiseDays = reader.accept('holds') ? readPromiseDays(reader) : undefined;
+  if (reader.accept('a record of each')) {
+    const operation = reader.readReference('operation');
+    reader.expect('keeps its');
+    const records = { operation, field: reader.readReference('field') };
+    return { kind: 'rule', name, holds, promiseDays, checks: [], records };
+  }
   reader.expect('for each');
   const checks = reader.readJoined('for each', () => readCheck(reader));
   if (!reader.accept('the copies of')) return { kind: 'rule', name, holds, promiseDays, checks };

@@ -16,6 +16,7 @@ import { NO_OTHER_REFUSALS, type Obligation } from './checks.ts';
 import type { ProblemModel } from './model.ts';
 import { assertAffordable, estimateWork, listOutlines, type Outline } from './outlines.ts';
 import { createPlan, type Plan } from './plan.ts';
+import { createRecords } from './records.ts';
 import { listTimings, type Timing } from './timings.ts';
 
 const STRENGTHS: readonly Rule['holds'][] = ['normally', 'without faults', 'always'];
@@ -57,11 +58,13 @@ function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
 
   return requirements.flatMap(({ obligations, ...requirement }) => {
     const checks = obligations.filter((one) => one !== NO_OTHER_REFUSALS);
+    const { copies, records } = model.rules.find(({ name }) => name === requirement.requirement) ?? {};
     const atEnd: Rule = {
       ...requirement,
       holds: STRENGTHS.find((one) => one === requirement.holds || one === strongest) ?? strongest,
       checked: 'at the end',
-      copies: model.rules.find(({ name }) => name === requirement.requirement)?.copies,
+      copies,
+      records: records && createRecords(plan, records),
       findViolation(history, context = { rules: [atEnd], hasFault: true }) {
         const [broken, finding] = checkRun(history, context) ?? [];
         return broken && obligations.includes(broken) && finding;

@@ -140,6 +140,12 @@ export interface ExtraRows {
   readonly fields: Fields;
 }
 
+/** `a record of each OPERATION keeps its FIELD`. */
+export interface RecordsText {
+  readonly operation: string;
+  readonly field: string;
+}
+
 type Mutable<Part> = { -readonly [Key in keyof Part]: Part[Key] };
 
 /** What each kind of declaration says. */
@@ -175,7 +181,13 @@ export interface Bodies {
   /** How a rejection tells a request, which has a `sender`, or a row of the existing data. */
   describe: { sender?: string; template: Template };
   view: { queries: Query[] };
-  rule: { holds: Rule['holds']; promiseDays?: number; checks: Check[]; copies?: Rule['copies'] };
+  rule: {
+    holds: Rule['holds'];
+    promiseDays?: number;
+    checks: Check[];
+    copies?: Rule['copies'];
+    records?: RecordsText;
+  };
   scenario: {
     fields: Fields;
     refusedCall?: string;
