@@ -1,0 +1,11 @@
+rejected:
+  bid-id: [rejected/6-compare-before-the-id]
+  bid-history: [rejected/5-history-after-reply]
+  atomic-bid: [rejected/1-check-then-write]
+  lost-update: [rejected/1-check-then-write]
+  atomic-close: [rejected/2-read-winner-then-close, rejected/4-guard-only-the-empty-close]
+  award-once: [rejected/7-award-after-the-commit]
+  durable-bids: [rejected/8-decide-in-redis]
+  "concurrent-bids: option C": [rejected/8-decide-in-redis]
+  "deadline: option A": [rejected/2-read-winner-then-close]
+notAboutCorrectness: [ask-rules, ask-skew, bid-rate, read-rate, price-cache, monitoring, auction-calls]
