@@ -71,14 +71,14 @@ on check:
   });
 
   it.each([
-    ['on conflict do update', rejectedBy('Races', /`request` is sent again/)],
+    ['on conflict do update', rejectedBy('Races', /its current quota/)],
     ['on conflict do nothing', ACCEPTED],
   ])(
     'decides whether a copy of a quota that is written back with `%s` stays stale',
     async (clause, expected) => {
       const verdict = await judge(
         'rate-limiter',
-        /in use/,
+        /every 1.5 seconds/,
         '1-fixed-window',
         ['cache known of quotas in local, ttl 50 s, consistent', 'table known in memory, key (api_key)'],
         [

@@ -79,7 +79,12 @@ export function getArguments({ environment, layout }: Machine, run: Run, world: 
       ? request.fields(previous ? getReply(previous.as) : [], getReply)
       : request.fields;
   return pick(
-    { ...environment.getFields(request.client), ...own, ...run.start.names },
+    {
+      ...environment.getFields(request.client),
+      ...own,
+      ...run.start.names,
+      ...request.readClock?.(layout.getTime(world)),
+    },
     specification.operations[request.operation]?.fields ?? [],
   );
 }

@@ -57,6 +57,7 @@ function completeRequest(
     as,
     replyKey: getReplyKey(client, as),
     fields: request.fields,
+    readClock: request.readClock,
     afterRequest: request.afterRequest,
     afterCall: request.afterCall,
     callFields: request.callFields,

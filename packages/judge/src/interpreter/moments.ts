@@ -12,7 +12,7 @@ import {
   listTerms,
 } from '../notation/queries.ts';
 import type { ArithmeticOperator, Condition, Expression, FlowDesign } from '../notation/syntax.ts';
-import { START_TIME } from '../problem/specification.ts';
+import { type Specification, START_TIME } from '../problem/specification.ts';
 import { OPERATIONS } from './values.ts';
 
 /** A value as the function `slope * now + offset`, in which every stored time counts as 0. */
@@ -130,7 +130,8 @@ export function findTimeOffsets(design: FlowDesign) {
 /** After this many, a row has left both the current bucket and the one before, which is as far as designs look back. */
 const BUCKETS_FOLLOWED = 3;
 
-export function listBucketEnds(design: FlowDesign): number[] {
+/** Lists the ends of the design's time buckets, and the end of the first period that a field of the problem numbers. */
+export function listBucketEnds(design: FlowDesign, { fields }: Specification): number[] {
   const expressions = [
     ...listStatements(design).flatMap(listExpressions),
     ...design.flows.flatMap(({ forEachRow }) => listOperands(forEachRow?.where)),
@@ -139,11 +140,13 @@ export function listBucketEnds(design: FlowDesign): number[] {
     .flatMap(flattenExpression)
     .flatMap((part) => (part.kind === 'floor' && hasNow([part.left]) ? listLines(part.right, NO_NAMES) : []))
     .map(({ offset }) => offset);
-  return uniq(lengths)
-    .filter((seconds) => seconds > 0)
-    .flatMap((seconds) =>
-      range(1, BUCKETS_FOLLOWED + 1).map((count) => (Math.floor(START_TIME / seconds) + count) * seconds),
-    );
+  const getEnd = (seconds: number, count: number) => (Math.floor(START_TIME / seconds) + count) * seconds;
+  return [
+    ...uniq(lengths)
+      .filter((seconds) => seconds > 0)
+      .flatMap((seconds) => range(1, BUCKETS_FOLLOWED + 1).map((count) => getEnd(seconds, count))),
+    ...Object.values(fields).flatMap(({ periodSeconds }) => (periodSeconds ? getEnd(periodSeconds, 1) : [])),
+  ];
 }
 
 export function measuresTime(design: FlowDesign): boolean {

@@ -118,6 +118,8 @@ interface FieldSpecification {
   readonly distinct: number;
   /** For a field that keeps getting new values, such as an order's ID or the date: the days in which `distinct` of them arise. */
   readonly days?: number;
+  /** For a field that numbers the clock's periods, as the current second does: how long one lasts. The first is 1. */
+  readonly periodSeconds?: number;
   /** The stored size. The default is 16. */
   readonly bytes?: number;
   /**
@@ -211,6 +213,8 @@ export type Request =
             previousReply: readonly Value[],
             getReply: (request: string, client?: Client) => readonly Value[],
           ) => Fields);
+      /** Returns the values that depend on the time at which it arrives, in seconds. They replace those of `fields`. */
+      readonly readClock?: (time: number) => Fields;
       /**
        * The client waits until this call has been accepted, as a viewer waits for a video to be published. It gives up
        * when the next script begins.

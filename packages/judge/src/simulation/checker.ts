@@ -17,7 +17,7 @@ import {
 import { type Moment, type Row, type Spend, toList } from '../problem/text/evaluate.ts';
 import type { ProblemModel } from '../problem/text/model.ts';
 import { addReply } from '../problem/text/replies.ts';
-import { type Check, TIME } from '../problem/text/syntax.ts';
+import { type Check, NO_REPLY_TIME, REPLY_TIME, TIME } from '../problem/text/syntax.ts';
 import { getLateness, getMarginSeconds } from '../problem/text/timings.ts';
 import { TIMING } from '../problem/timing.ts';
 import { countFaults, type RunLog, type SentRequest, type Stamp } from './log.ts';
@@ -206,9 +206,15 @@ export class LogChecker {
     const identity = identifier ? identifySend(request) : key;
     const isInDoubt = statuses.length > 1;
     const answered = addReply(model, request, reply, (field, value) => this.#listValues(field).has(value));
-    const values = model.isTimed(table)
+    let values = model.isTimed(table)
       ? copyFields(answered, { [TIME]: START_TIME + start.seconds })
       : answered;
+    if (model.hasReplyTime(table)) {
+      const repliedAt = reply?.status === NO_REPLY ? undefined : sent.end;
+      values = copyFields(values, {
+        [REPLY_TIME]: repliedAt ? START_TIME + repliedAt.seconds : NO_REPLY_TIME,
+      });
+    }
     const createRow = (status: string | undefined, position: number): TimedRow => ({
       table,
       values,

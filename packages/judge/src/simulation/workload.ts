@@ -89,6 +89,9 @@ const RETRY_SECONDS = TIMING.retryWindowSeconds / 2 - 30;
 export const getRetrySeconds = ({ retrySeconds }: Operation): number =>
   retrySeconds === undefined ? RETRY_SECONDS : Math.max(retrySeconds / 2, retrySeconds - RETRY_SECONDS);
 
+/** The waits that end in the same period on the clock, at its very end, and in the next. */
+const PERIOD_SHARES = [0.3, 0.95, 1.2];
+
 const MAX_SECONDS = 3650 * SECONDS_PER_DAY;
 
 /** The most requests that are retried together, or that an operation gets at one time in the rules. */
@@ -107,7 +110,14 @@ export function prepareWorkloads(domain: Domain, specification: Specification): 
     domain,
     promiseSeconds: Math.min(MAX_SECONDS, getLastCheckTime(days) - START_TIME),
     // A deadline is passed by more than a rule's margin. A window's end has that margin already.
-    durations: listTimings(model).map(({ seconds, isWindow }) => (isWindow ? seconds - 0.1 : seconds + 1.1)),
+    durations: [
+      ...listTimings(model).map(({ seconds, isWindow }) => (isWindow ? seconds - 0.1 : seconds + 1.1)),
+      ...model
+        .list('field')
+        .flatMap(({ periodSeconds }) =>
+          periodSeconds ? PERIOD_SHARES.map((share) => share * periodSeconds) : [],
+        ),
+    ].sort((a, b) => a - b),
     reads: model.reads,
     listInherited: memoize((operation) =>
       difference(listFields(model.listJourney(operation).slice(0, -1)), model.listChangedFields(operation)),

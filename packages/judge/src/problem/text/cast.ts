@@ -133,7 +133,10 @@ export class Cast {
         const extra = extraRows.flatMap((one, index) =>
           one.table === name ? this.#createRows(fields, one, index) : [],
         );
-        return [name, [...(rows ?? this.listKeys(identifier).map(createRow)), ...extra]];
+        const usual = (rows ?? this.listKeys(identifier).map(createRow)).filter(
+          (row) => !extra.some((one) => agreeOn(identifier, row, one)),
+        );
+        return [name, [...usual, ...extra]];
       }),
     );
   }

@@ -39,15 +39,16 @@ function compileField(model: ProblemModel, name: string, keptDays: number): Spec
   // A value that identifies a request is never used again, so new ones keep coming.
   const period = model.isIdentifying([name]) && { days: keptDays };
   if (!field) return { ...period, distinct: DEFAULT_DISTINCT_VALUES, value: model.getUsualValue(name) };
-  const { description, owners, sameValuesAs, list } = field;
+  const { description, owners, sameValuesAs, list, periodSeconds } = field;
   const generated = joinSentences([
     owners.length > 0 && `Each belongs to one ${quoteFields(owners)}.`,
     sameValuesAs && `It has the same values as \`:${sameValuesAs}\`.`,
+    periodSeconds && `It goes up by 1 after ${formatSpokenDuration(periodSeconds)} on the clock.`,
     list && `A list of ${list.length} values of \`:${list.of}\`.`,
   ]);
   return {
     ...period,
-    ...pick(field, ['distinct', 'days', 'bytes', 'has', 'shares', 'list']),
+    ...pick(field, ['distinct', 'days', 'periodSeconds', 'bytes', 'has', 'shares', 'list']),
     description: description ?? (generated || undefined),
     value: model.getUsualValue(name),
   };

@@ -1,5 +1,5 @@
 /** The grammar of a problem's declarations. */
-import { DAY_MS, formatCountWithNoun, formatRoundedCount, joinWithAnd } from '@quorum/util';
+import { DAY_MS, formatCountWithNoun, formatRoundedCount, joinWithAnd, pickTimeUnits } from '@quorum/util';
 import { range, sumBy, zipObject } from 'es-toolkit';
 import type { Fault, Fields, Rule, Specification, Value } from '../specification.ts';
 import { readCheck, readCondition, readQuery } from './parse-queries.ts';
@@ -17,6 +17,7 @@ const MAX_CALL_DAYS = 5;
 const MAX_P99_TO_MEDIAN = 100_000;
 const MAX_REPEATED_REQUESTS = 100;
 const MAX_EXTRA_ROWS = 200;
+const CLOCK_PERIODS = pickTimeUnits('second minute hour day');
 const BYTES_PER_UNIT = { bytes: 1, kb: 1e3, mb: 1e6, gb: 1e9 };
 
 /**
@@ -108,6 +109,12 @@ function acceptFieldFigure(reader: ProblemReader, { shares }: Bodies['field']) {
   return { shares: { ...shares, [String(reader.readValue())]: share } };
 }
 
+function readKindOfField(reader: ProblemReader): Partial<Bodies['field']> {
+  if (reader.accept('a period of time')) return { isPeriod: true };
+  reader.expect('the current');
+  return { periodSeconds: reader.acceptKey(CLOCK_PERIODS) ?? reader.failUnexpected(), examples: [1] };
+}
+
 const readField = (reader: ProblemReader) =>
   readOptions<Parsed<'field'>>(
     reader,
@@ -116,7 +123,7 @@ const readField = (reader: ProblemReader) =>
       'tested with': () => ({ examples: readExamples(reader) }),
       usually: () => ({ value: reader.readValue() }),
       'belongs to': ({ owners }) => ({ owners: [...owners, ...readFields(reader)] }),
-      'is a period of time': () => ({ isPeriod: true }),
+      is: () => readKindOfField(reader),
       'same values as': () => ({ sameValuesAs: reader.readReference('field') }),
       has: ({ has }) => ({ has: { ...has, ...readCountOfField(reader) } }),
       'a list of': () => ({ list: { length: reader.readFigure(1), of: reader.readReference('field') } }),

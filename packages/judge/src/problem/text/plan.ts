@@ -8,6 +8,7 @@ import { type Row, toList } from './evaluate.ts';
 import { listFields, nameValue, type Operation, type ProblemModel } from './model.ts';
 import { assertAffordable, estimateWork, listRowCounts, type Outline, omitRepeats } from './outlines.ts';
 import { listGivers, sendBack } from './replies.ts';
+import { createClockReader } from './times.ts';
 import type { Timing } from './timings.ts';
 
 /** Stands for the time in which all work finishes. It is far longer than any duration in a rule. */
@@ -35,6 +36,8 @@ export interface PlannedRequest {
   readonly givers: readonly PlannedRequest[];
   /** The name of the request in its client's script. */
   readonly as: string;
+  /** Returns the values that replace some of its own when it is sent. */
+  readonly readClock?: (time: number) => Fields;
 }
 
 /** What the checker knows of a scenario. Times are in seconds from its start. */
@@ -154,7 +157,10 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
   const { startSeconds = 0, endSeconds = timing && startSeconds + timing.seconds, refusedCall } = outline;
   const requests: PlannedRequest[] = [];
   // The clock moves only to the design's own deadlines, but the rules take every window to have passed once all is quiet.
-  const windows = model.nodes.flatMap((node) => ('kind' in node ? [] : (node.windowSeconds ?? [])));
+  const windows = [
+    ...model.nodes.flatMap((node) => ('kind' in node ? [] : (node.windowSeconds ?? []))),
+    ...model.list('field').flatMap(({ periodSeconds }) => periodSeconds ?? []),
+  ];
   const waitSeconds = Math.max(0, ...windows.filter((one) => one <= settlingSeconds).map((one) => one + 1));
 
   function addScript(
@@ -196,6 +202,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
       const as = `${operation.name} ${requests.filter((one) => one.client === client).length + 1}`;
       const key = getReplyKey(client, as);
       const identity = operation.identifier ? identifySend(send) : key;
+      const readClock = createClockReader(model, send);
       requests.push({
         key,
         noteKeys: { sent: `sent ${key}`, answered: `answered ${key}` },
@@ -209,6 +216,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
         previous: previous ?? afterRequest,
         givers,
         as,
+        readClock,
       });
       previous = key;
       // A retry has been sent before, whatever has happened since.
@@ -218,6 +226,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
         operation: operation.name,
         as,
         fields: sendBack(pick(values, operation.fields), givers),
+        readClock,
         ...model.getAwaitedCall(operation, values),
         canSend: operation.sendingCondition && memoize(isSendable),
         afterRequest,

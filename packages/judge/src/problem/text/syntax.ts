@@ -41,6 +41,12 @@ export const NUMBER = 'number';
 /** The column that has when a request was sent or a call began, unless a field has this name. */
 export const TIME = 'time';
 
+/** The column that has when a request got its reply, unless a field has this name. */
+export const REPLY_TIME = 'reply_time';
+
+/** The `reply_time` of a request that has had no reply. It is finite, so that a rule can calculate with it. */
+export const NO_REPLY_TIME = 1e12;
+
 export const AGGREGATES = ['count', 'sum', 'min', 'max', 'last'] as const;
 export const COMPARISONS = ['=', '!=', '<', '<=', '>', '>=', 'in', 'contains'] as const;
 export type Comparison = (typeof COMPARISONS)[number];

@@ -17,6 +17,7 @@ import {
   type Query,
   REPLY,
   REPLY_TABLE,
+  REPLY_TIME,
   TIME,
 } from './syntax.ts';
 
@@ -202,7 +203,8 @@ class QueryValidator {
         return typeof expression.value === 'number' ? 'number' : 'text';
       case 'column':
         this.#findOwner(expression, scope);
-        if (difference([NUMBER, TIME], this.#model.fieldNames).includes(expression.name)) return 'number';
+        if (difference([NUMBER, TIME, REPLY_TIME], this.#model.fieldNames).includes(expression.name))
+          return 'number';
         return expression.name === REPLY ? 'any' : this.#model.isNumeric(expression.name) ? 'number' : 'text';
       case 'not':
         this.validateCondition(expression.operand, scope);
@@ -272,6 +274,17 @@ function validateExamples(model: ProblemModel, fields: readonly string[], at: Po
   }
 }
 
+function validateClockField(model: ProblemModel, { name, at, examples }: Declaration<'field'>): void {
+  if (String(examples) !== '1')
+    fail(at, `\`${name}\` gets its values from the clock. Remove \`tested with\`.`);
+  // A retry or a row of data would have to keep an earlier value.
+  if (model.listDependencies().some(({ key, fields }) => [...key, ...fields].includes(name)))
+    fail(
+      at,
+      `\`${name}\` changes with the clock, so it can’t belong to data, to another field or to an operation that is \`identified by\` something.`,
+    );
+}
+
 /** @throws ProblemTextError at the declaration's first mistake. */
 export function validateDeclaration(model: ProblemModel, declaration: Declaration): void {
   const { at, name } = declaration;
@@ -325,6 +338,7 @@ export function validateDeclaration(model: ProblemModel, declaration: Declaratio
       if (round(sum(Object.values(declaration.shares ?? {})), 9) > 1)
         fail(at, `The shares of \`${name}\` add up to more than 100%.`);
       validateExamples(model, [name, declaration.sameValuesAs ?? name], at);
+      if (declaration.periodSeconds) validateClockField(model, declaration);
       break;
     case 'examples':
       validateExamples(model, declaration.fields, at);

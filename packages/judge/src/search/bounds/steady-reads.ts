@@ -57,6 +57,7 @@ export function* listSteadyReads(specification: Specification, design: FlowDesig
           operation,
           as: `read at ${atSeconds}`,
           fields: { ...fields, ...getFields?.(atSeconds) },
+          readClock: typeof request === 'object' ? request.readClock : undefined,
           atSeconds,
           isOmitted,
         },

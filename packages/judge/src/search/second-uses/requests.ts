@@ -9,6 +9,7 @@ import { canSend } from '../../problem/text/conditions.ts';
 import { listFields, type Operation, type ProblemModel } from '../../problem/text/model.ts';
 import { listContrasts, listDataFields, listVariations, omitRepeats } from '../../problem/text/outlines.ts';
 import { listGivers, sendBack } from '../../problem/text/replies.ts';
+import { createClockReader } from '../../problem/text/times.ts';
 
 export interface StoryRequest extends Send {
   readonly actor: Actor;
@@ -126,6 +127,7 @@ export function createSituation({ cast, requests, refusedCall }: Setting): Situa
         operation: operation.name,
         as,
         fields: sendBack(pick(values, operation.fields), listGivers(model, request, requests)),
+        readClock: createClockReader(model, request),
         canSend: operation.sendingCondition && isSendable,
         ...model.getAwaitedCall(operation, values),
       },
