@@ -43,6 +43,27 @@ on message in work:
   expect(judge(problem, design.replace(' retry', ''))).toBe('rejected');
 });
 
+it('tells a request that was answered before a call from one that was answered after it', () => {
+  const problem = `operation submit (id): identified by id
+operation withdraw (id): identified by id, only after submit
+call review (id): idempotent
+call announce (id): idempotent
+always "What is withdrawn before its review is not announced."
+  for each announce: exists (review with the same id where not exists (earlier withdraw with the same id))`;
+  const check = '  select 1 from withdrawals where id = :id\n  if found: return\n';
+  const design = `table withdrawals in db, key (id)
+on submit:
+  send to work
+  return ok
+on withdraw:
+  insert into withdrawals (:id) on conflict do nothing
+  return ok
+on message in work:
+`;
+  expect(judge(problem, `${design}  call review\n${check}  call announce`)).toBe('accepted');
+  expect(judge(problem, `${design}${check}  call review\n  call announce`)).toBe('rejected');
+});
+
 it('gives a scenario further rows of data', () => {
   const { scenarios } = parse(`data follows (reader, author): identified by reader and author
 operation post (author)

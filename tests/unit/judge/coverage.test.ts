@@ -25,10 +25,10 @@ describe.each(problems)('$id', ({ id, specification, designs }) => {
   it('accounts for every must-have point, and names only options that its answer has', () => {
     const points: { id: string; weight: string }[] = readYaml(`content/problems/${id}/rubric.yaml`).points;
     const mustHaves = points.filter(({ weight }) => weight === 'must').map((point) => point.id);
-    const sections = readFileSync(`content/problems/${id}/answer.md`, 'utf8').split(/^### /m);
+    const sections = readFileSync(`content/problems/${id}/answer.md`, 'utf8').split(/^### (?=.*<!--)/m);
     const options = sections.flatMap((section) => {
       const deepDive = /<!-- ([\w-]+) -->/.exec(section)?.[1];
-      return [...section.matchAll(/\*\*Option ([A-Z])/g)].map(
+      return [...section.matchAll(/(?:\*\*|### )Option ([A-Z])/g)].map(
         ([, letter]) => `${deepDive}: option ${letter}`,
       );
     });

@@ -88,7 +88,7 @@ it('tells of no upload that was never sent, and explains a comparison with null'
   );
   const { headline, counterexample } = judgeDesign(specification, text);
   expect(headline).toBe(
-    "B sends `play`. B's `play` returned nothing for a video that nobody had finished uploading.",
+    "A uploads original-A as video-A. C's `play` for video-Z returned no `renditions`, but a reply of `ok` must have the renditions of video-Z, and no others.",
   );
   expect(counterexample.find(({ line }) => line === 25)?.text).toContain('`:status` is null');
 });
