@@ -62,6 +62,27 @@ describe('a mistake in the second use of a row', () => {
     expect(searchSecondUses(compile(text), { effort: 1 }).violation?.scenario.title).toBe(title);
   });
 
+  it('is found if a write at the last moment fails to renew a TTL', () => {
+    const { specification } = parseProblem(`
+operation ping (device)
+operation online (device): returns a number
+when nothing fails "A device is online for ten seconds after a ping."
+  for each online where exists (ping with the same device in the last 10 s): reply = 1`).problem!;
+    const findViolation = (conflict: string) => {
+      const text = `table pings in redis, key (device)
+on ping:
+  insert into pings (:device, at = now) ttl 1 min on conflict do ${conflict}
+on online:
+  select count(*) from pings where device = :device
+  return :count`;
+      return searchSecondUses(compileDesign(specification, text)!, { effort: 1 }).violation;
+    };
+    expect(findViolation('update')).toBeUndefined();
+    expect(findViolation('update set at = now')?.scenario.title).toBe(
+      'A sends `ping`. After just under 1 minute, B sends `ping`.',
+    );
+  });
+
   it('is not found in a right design, whose verdict says what was searched', () => {
     const verdict = judgeDesign(DESKS, RIGHT);
     expect(verdict.verdict).toBe('accepted');
@@ -94,9 +115,9 @@ describe('a search that has too many states', () => {
   it('samples the rest, and says so', () => {
     const text = RIGHT.replace(
       '  return ok',
-      `${'  select 1 from desks where desk = :desk\n'.repeat(12)}  return ok`,
+      `${'  select 1 from desks where desk = :desk\n'.repeat(40)}  return ok`,
     );
-    const [full, sampled] = [search(text), search(text, 1)];
+    const [full, sampled] = [search(text), search(text, 350 * DESKS.scenarios.length)];
     expect(full.bounds?.sampledScenarios).toBeUndefined();
     expect(sampled.bounds?.sampledScenarios).toBeGreaterThan(0);
     expect(sampled.stateCount).toBeLessThan(full.stateCount);
@@ -105,10 +126,12 @@ describe('a search that has too many states', () => {
   it('finds a race that lies deeper than it searched in full', () => {
     const text = RIGHT.replace(
       TAKE,
-      `${'select 1 from desks where desk = :desk\n  '.repeat(20)}select 1 from desks where desk = :desk and expires >= now
+      `${'select 1 from desks where desk = :desk\n  '.repeat(40)}select 1 from desks where desk = :desk and expires >= now
   if found: return taken
   insert into desks (:desk, :visit, expires = now + 10 min) on conflict do update`,
     );
-    expect(search(text, 1).violation?.broken?.rule.requirement).toBe('A desk has one user for ten minutes.');
+    expect(search(text, 350 * DESKS.scenarios.length).violation?.broken?.rule.requirement).toBe(
+      'A desk has one user for ten minutes.',
+    );
   });
 });

@@ -5,7 +5,7 @@ import { compileDesign, createRaceVerdict, type JudgeOptions, judgeDesign } from
 import { createBrief } from '../problem/brief.ts';
 import { createSearchBudget } from '../problem/budget.ts';
 import type { Rule, Specification } from '../problem/specification.ts';
-import { MAX_WORK } from '../search/allowance.ts';
+import { getMaxWork } from '../search/allowance.ts';
 import { searchForViolation, type Violation } from '../search/index.ts';
 import type { CounterexampleStep, ProblemAudit, Verdict } from '../verdict/index.ts';
 import { listConstantReplies, listMutants, type Mutant } from './mutants.ts';
@@ -30,7 +30,7 @@ function searchWithRules(
     .filter(({ rules }) => rules.length > 0);
   try {
     const { violation } = searchForViolation(program, scenarios, createSearchBudget(shouldStop), {
-      maxWork: MAX_WORK.scenarios,
+      maxWork: getMaxWork('scenarios', 1),
     });
     if (!violation) return 'holds';
     return violation.broken ? violation : 'undecided';

@@ -338,6 +338,8 @@ export interface Scenario extends Situation {
   readonly title: string;
   /** The text of a problem spells it out, where the others are generated. */
   readonly isWritten?: boolean;
+  /** It is another scenario with this read added, and every rule about that read holds only `normally`. */
+  readonly addedRead?: string;
   /** How many of its requests are retries of others, which a verdict counts among what a bug takes. */
   readonly retryCount?: number;
   /** Whether A and B do the same things. By default, the search works that out from the scripts. */

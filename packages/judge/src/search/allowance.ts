@@ -2,10 +2,18 @@
  * Shares a fixed amount of work among the scenarios of a search, so that a verdict takes a bounded time and is the same on
  * every machine. A unit is about one state. A scenario that outgrows its share is sampled.
  */
+import { clamp } from 'es-toolkit';
 import type { Scenario } from '../problem/specification.ts';
+import { drawSample } from '../simulation/random.ts';
 
 /** The work for a problem's own scenarios, for all the variants of a design, and for its second uses. */
-export const MAX_WORK = { scenarios: 350_000, variants: 100_000, secondUses: 150_000 } as const;
+const MAX_WORK = { scenarios: 350_000, variants: 100_000, secondUses: 150_000 } as const;
+
+/** Below this effort, a search gets no smaller, so that it still covers the usual scenarios in full. */
+const MIN_EFFORT = 0.3;
+
+export const getMaxWork = (part: keyof typeof MAX_WORK, effort: number): number =>
+  MAX_WORK[part] * Math.max(MIN_EFFORT, effort);
 
 /** Most scenarios need far less than an equal share, so each may take this many of what is left. */
 const SHARES = { first: 8, second: 4 };
@@ -15,10 +23,20 @@ const FIRST_STAGE_PART = 0.6;
 const LARGEST_PART = 0.7;
 
 /** A scenario of this size is always searched in full. */
-const MIN_WORK = 400;
+const MIN_SCENARIO_WORK = 350;
+
+/** However great the effort, one scenario must fit in memory. */
+const MAX_SCENARIO_WORK = 400_000;
 
 /** Returns the work for sampling one layer of a scenario that had this much for trying every order. */
 export const getSamplingWork = (maxWork: number): number => maxWork / 8;
+
+/** Even the smallest share of each of many scenarios is too much, so past a point, only some of the generated ones are searched. */
+export function chooseScenarios(scenarios: readonly Scenario[], maxWork: number): readonly Scenario[] {
+  const generated = scenarios.filter(({ isWritten }) => isWritten === false);
+  const chosen = new Set(drawSample(generated, Math.ceil(maxWork / MIN_SCENARIO_WORK)));
+  return scenarios.filter((one) => one.isWritten !== false || chosen.has(one));
+}
 
 export class Allowance {
   spent = 0;
@@ -40,7 +58,8 @@ export class Allowance {
       first === undefined
         ? [FIRST_STAGE_PART * this.#maxWork - this.spent, SHARES.first / this.#unsearchedCount]
         : [this.#maxWork - this.spent, (SHARES.second * first) / this.#firstStagesWork];
-    return Math.max(MIN_WORK, left * Math.min(LARGEST_PART, part));
+    const share = left * Math.min(LARGEST_PART, part);
+    return this.#maxWork === Infinity ? Infinity : clamp(share, MIN_SCENARIO_WORK, MAX_SCENARIO_WORK);
   }
 
   /** @param work All that the scenario has taken so far. */

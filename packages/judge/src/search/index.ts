@@ -18,7 +18,7 @@
  */
 
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { partition, takeWhile } from 'es-toolkit';
+import { difference, partition, takeWhile } from 'es-toolkit';
 import { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import type { Program } from '../interpreter/program.ts';
@@ -30,7 +30,7 @@ import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
 import { type Scenario, START_TIME } from '../problem/specification.ts';
 import { createRandom, draw, type Random } from '../simulation/random.ts';
 import type { SearchBounds } from '../verdict/index.ts';
-import { Allowance, getSamplingWork } from './allowance.ts';
+import { Allowance, chooseScenarios, getSamplingWork } from './allowance.ts';
 import {
   FAULT,
   JITTER,
@@ -390,8 +390,9 @@ export function searchForViolation(
   const scenarioBounds: ScenarioBounds[] = [];
   let stateCount = 0;
   let deadlock: Deadlock | undefined;
-  const allowance = new Allowance(maxWork, scenarios);
-  const sampled = new Set<Scenario>();
+  const chosen = chooseScenarios(scenarios, maxWork);
+  const allowance = new Allowance(maxWork, chosen);
+  const sampled = new Set(difference(scenarios, chosen));
 
   /** Once a scenario has failed, the others are searched only for a failure with fewer disturbances. */
   function searchStage(group: readonly Scenario[], stage: readonly number[]): Violation | undefined {
@@ -432,7 +433,7 @@ export function searchForViolation(
   }
 
   // A scenario without concurrent clients is a long script, so any other counterexample is easier to read, even with a fault.
-  for (const group of partition(scenarios, ({ clients }) => clients.length > 0))
+  for (const group of partition(chosen, ({ clients }) => clients.length > 0))
     for (const stage of STAGES) {
       const violation = searchStage(group, stage);
       if (violation) return { violation, stateCount, work: allowance.spent };

@@ -30,3 +30,10 @@ export function drawMagnitude(random: Random, max: number): number {
   const bits = Math.floor(random() * (32 - Math.clz32(max)));
   return Math.min(max, (1 << bits) * (1 + random()));
 }
+
+/** Returns this many of the items, in their order, and always the same ones. */
+export function drawSample<Item>(items: readonly Item[], count: number): Item[] {
+  const random = createRandom(items.length);
+  let wanted = count;
+  return items.filter((_, index) => random() * (items.length - index) < wanted && wanted-- > 0);
+}

@@ -87,6 +87,16 @@ function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
   });
 }
 
+function findAddedRead({ kind, clients, cast: { model } }: Outline): string | undefined {
+  const read = kind === 'reader' ? clients.at(-1)?.sends.at(-1)?.operation.name : undefined;
+  const mustSurvive = model.rules.some(
+    ({ holds, checks }) =>
+      holds !== 'normally' &&
+      checks.some((check) => model.listQueries(check).some(({ table }) => table === read)),
+  );
+  return mustSurvive ? undefined : read;
+}
+
 /** Lists the times at which a scenario's clock can stop. The first is none. */
 export const listDeadlines = (model: ProblemModel): (Timing | undefined)[] => [
   undefined,
@@ -106,6 +116,7 @@ export function createScenario(outline: Outline, timing: Timing | undefined, pro
     ...plan.situation,
     title: outline.title,
     isWritten: outline.kind === 'written',
+    addedRead: findAddedRead(outline),
     // A value that is sent back is unknown until the run, so such requests only look equal.
     retryCount: plan.requests.filter(
       ({ identity, givers }, index) =>

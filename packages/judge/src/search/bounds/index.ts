@@ -24,8 +24,9 @@ import { type SimulationOptions, simulate } from '../../simulation/index.ts';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import type { CounterexampleStep } from '../../verdict/index.ts';
-import { MAX_WORK } from '../allowance.ts';
+import { getMaxWork } from '../allowance.ts';
 import { searchForViolation, type Violation } from '../index.ts';
+import { pruneScenarios } from '../pruning.ts';
 import { listRowBounds, type RowBound, SCALED_ROWS, scaleDown } from './limits.ts';
 import { listUnorderedQueries, reverseQueries } from './order.ts';
 import { listReaderRaces } from './readers.ts';
@@ -201,14 +202,19 @@ export class Variants {
   stateCount = 0;
   /** How many of the variants' scenarios were too large to try every order. */
   sampledCount = 0;
-  readonly #scenarioCount: number;
+  readonly #workPerScenario: number;
   readonly #variants: readonly Variant[];
   readonly #lineage: Lineage;
   readonly #shouldStop: (() => boolean) | undefined;
 
-  constructor(program: Program, lineage: Lineage, shouldStop?: () => boolean) {
+  constructor(
+    program: Program,
+    lineage: Lineage,
+    { shouldStop, effort = 1 }: { readonly shouldStop?: () => boolean; readonly effort?: number } = {},
+  ) {
     this.#variants = [...listVariants(program, lineage)];
-    this.#scenarioCount = sumBy(this.#variants, ({ scenarios }) => scenarios.length) || 1;
+    this.#workPerScenario =
+      getMaxWork('variants', effort) / (sumBy(this.#variants, ({ scenarios }) => scenarios.length) || 1);
     this.#lineage = lineage;
     this.#shouldStop = shouldStop;
   }
@@ -219,8 +225,13 @@ export class Variants {
 
   readonly #search: Method = ({ program, scenarios }) => {
     // A variant with one scenario, such as a steady read, needs little of the work.
-    const maxWork = (MAX_WORK.variants * scenarios.length) / this.#scenarioCount;
-    const result = searchForViolation(program, scenarios, createSearchBudget(this.#shouldStop), { maxWork });
+    const maxWork = this.#workPerScenario * scenarios.length;
+    const result = searchForViolation(
+      program,
+      pruneScenarios(program, scenarios),
+      createSearchBudget(this.#shouldStop),
+      { maxWork },
+    );
     this.stateCount += result.stateCount;
     this.sampledCount += result.bounds?.sampledScenarios ?? 0;
     return result.violation;

@@ -11,7 +11,7 @@
  * The search then tries every order of it, together with any work that has just come due.
  */
 import { SECONDS_PER_DAY } from '@quorum/util';
-import { intersection, range, sortBy } from 'es-toolkit';
+import { intersection, sortBy } from 'es-toolkit';
 import type { Program } from '../../interpreter/program.ts';
 import { createSearchBudget } from '../../problem/budget.ts';
 import { getPromiseDays, type Scenario } from '../../problem/specification.ts';
@@ -20,17 +20,18 @@ import { getModel, type ProblemModel } from '../../problem/text/model.ts';
 import { describeSetup, type Outline } from '../../problem/text/outlines.ts';
 import { createScenario, listDeadlines } from '../../problem/text/scenarios.ts';
 import { TIMING } from '../../problem/timing.ts';
+import { drawSample } from '../../simulation/random.ts';
 import { formatWait } from '../../units/spoken-duration.ts';
 import type { SearchBounds } from '../../verdict/index.ts';
-import { MAX_WORK } from '../allowance.ts';
+import { getMaxWork } from '../allowance.ts';
 import { searchForViolation, type Violation } from '../index.ts';
 import { canInterfere } from './interference.ts';
 import { listSettings, type Setting, type StoryRequest, toVisit } from './requests.ts';
-import { OVERSHOOT_SECONDS, type Story, StoryExplorer } from './stories.ts';
+import { LAST_MOMENT_SECONDS, OVERSHOOT_SECONDS, type Story, StoryExplorer } from './stories.ts';
 
 /** The stories of the first setting, and of each other. */
 const MAX_STORIES = { first: 60, other: 30 };
-const MAX_SCENARIOS = 600;
+const MAX_SCENARIOS = 400;
 
 /** A story leaves most of a promise for the work and the requests that follow it. */
 const PROMISE_SHARE = 1 / 8;
@@ -70,6 +71,11 @@ function* listSecondUses(
         const own = story.sent.filter(
           (one) => one.request.client === request.client && !model.isRead(one.request.operation.name),
         );
+        if (story.isLastMoment) {
+          if (step.hasWritten && isNew(`last moment ${shape}`))
+            yield { setting, story, requests: [request], hasWritten: true };
+          continue;
+        }
         const history = own.map((one) => `${one.request.as} ${one.status}`);
         if (!model.isRead(request.operation.name) && isNew(`${history} ${shape}`))
           yield { setting, story, requests: [request], hasWritten: step.hasWritten };
@@ -93,6 +99,8 @@ function describeStory({ setting, story, requests }: SecondUse, cast: Cast): str
   const sentences = steps.map(({ text, seconds }, index) => {
     const waited = seconds - (steps[index - 1]?.seconds ?? 0);
     if (index === 0) return `${text}.`;
+    if (story.isLastMoment && index === steps.length - 1)
+      return `After just under ${formatWait(waited + LAST_MOMENT_SECONDS)}, ${text}.`;
     return waited > 0 ? `After ${formatWait(waited)}, ${text}.` : `Then ${text}.`;
   });
   const refusal = setting.refusedCall ? ` \`${setting.refusedCall}\` is refused for A.` : '';
@@ -123,12 +131,6 @@ function keepApplicableRules(model: ProblemModel, { requests }: SecondUse, scena
   return { ...scenario, rules: scenario.rules.filter(({ requirement }) => names.includes(requirement)) };
 }
 
-/** Returns this many items, spread evenly over the list. */
-const sampleEvenly = <Item>(items: readonly Item[], count: number): readonly Item[] =>
-  items.length <= count
-    ? items
-    : range(count).map((index) => items[Math.floor((index * items.length) / count)] as Item);
-
 interface Options {
   /** Multiplies the stories, the scenarios and the work. */
   readonly effort: number;
@@ -156,13 +158,13 @@ export function searchSecondUses(
   const all = uses.flatMap((use) =>
     (use.hasWritten ? deadlines : [undefined]).map((timing) => ({ use, timing })),
   );
-  const chosen = sampleEvenly(all, Math.ceil(effort * MAX_SCENARIOS));
+  const chosen = drawSample(all, Math.ceil(effort * MAX_SCENARIOS));
   const scenarios = chosen
     .map(({ use, timing }) =>
       keepApplicableRules(model, use, createScenario(createOutline(use), timing, promiseDays)),
     )
     .filter(({ rules }) => rules.length > 0);
-  const maxWork = effort * MAX_WORK.secondUses;
+  const maxWork = getMaxWork('secondUses', effort);
   const { violation, stateCount, bounds } = searchForViolation(
     program,
     scenarios,

@@ -15,6 +15,9 @@ import { type Effect, getEffect, getStateShape } from './shapes.ts';
 /** A wait ends this long after its deadline. It is a power of two, so that the times that follow are exact. */
 export const OVERSHOOT_SECONDS = 1 / 32;
 
+/** A request at the last moment comes this long before a deadline, where it shows whether it renews what is about to expire. */
+export const LAST_MOMENT_SECONDS = 1 / 8;
+
 /** A story waits at most this often, and each time for one of this many next deadlines. */
 const MAX_WAITS = 2;
 const MAX_DEADLINES = 4;
@@ -37,6 +40,8 @@ export interface Story {
   readonly state: State;
   readonly seconds: number;
   readonly waitCount: number;
+  /** It ends with a wait until just before a deadline, and goes no further than the next request. */
+  readonly isLastMoment?: boolean;
   /** If it ends with a wait: the state before the work that came due at its end, and that work. */
   readonly dueWork?: { readonly state: State; readonly moves: readonly Move[] };
 }
@@ -147,17 +152,20 @@ export class StoryExplorer {
     );
   }
 
-  /** Lists the stories that go on until each of the next deadlines. */
+  /** Lists the stories that go on until just before and just after each of the next deadlines. */
   #listWaits(story: Story): Story[] {
     if (story.sent.length === 0 || story.dueWork || story.waitCount >= MAX_WAITS) return [];
     const machine = this.#machine;
     const waits: Story[] = [];
-    for (let { state } = story; waits.length < MAX_DEADLINES; ) {
+    for (let { state } = story, count = 0; count < MAX_DEADLINES; count++) {
       const deadline = (machine.clock.findNextDeadline(state) ?? Infinity) - START_TIME;
       const seconds = (Math.ceil(deadline / OVERSHOOT_SECONDS) + 1) * OVERSHOOT_SECONDS;
       const moves =
         seconds <= this.#maxSeconds && unlessEndless(() => runUntil(machine, state, START_TIME + seconds));
       if (!moves) break;
+      const lastMoment = seconds - OVERSHOOT_SECONDS - LAST_MOMENT_SECONDS;
+      const approach = machine.clock.waitUntil(state, START_TIME + lastMoment);
+      if (approach) waits.push({ ...story, state: approach.state, seconds: lastMoment, isLastMoment: true });
       const dueWork = { state, moves };
       state = getLastState(state, moves);
       waits.push({ ...story, state, seconds, waitCount: story.waitCount + 1, dueWork });
@@ -195,7 +203,9 @@ export class StoryExplorer {
       if (!story) return;
       const steps = this.#listSteps(story);
       yield [story, steps];
-      for (const waited of this.#listWaits(story)) add(waited, isNovel);
+      for (const waited of this.#listWaits(story))
+        if (!waited.isLastMoment) add(waited, isNovel);
+        else if (isNovel) yield [waited, this.#listSteps(waited)];
       for (const step of steps) {
         if (this.#canGoOn(story, step)) add(step.next, !shapes.has(step.shape));
         shapes.add(step.shape);
