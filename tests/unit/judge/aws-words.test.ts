@@ -10,8 +10,8 @@ import {
 import type { Specification } from '@quorum/judge/problem';
 import { createReadback, formatReadback } from '@quorum/judge/readback';
 import { expect, it } from 'vitest';
-import notifications from '../../../content/problems/notifications/judge.ts';
 import tutorial from '../../../content/tutorials/tutorial-4-background-work/judge.ts';
+import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { judgeSampled, searchRaces } from '../../support/judge/judge.ts';
 
 const brief = createBrief(tutorial);
@@ -199,9 +199,10 @@ on message in q:
   expect(searchRaces({ ...tutorial, scenarios }, text)?.outcome).toBe(outcome);
 });
 
-it('lets an eventually consistent read honor an opt-out within its minute', () => {
+it('lets an eventually consistent read honor an opt-out within its minute', async () => {
+  const notifications = (await loadJudgedProblem('notifications'))!.specification;
   const text = readFileSync('content/problems/notifications/accepted/1-separate-queues.design', 'utf8');
-  const scenarios = notifications.scenarios.filter(({ title }) => /opt(?:s|ed) out/.test(title));
+  const scenarios = notifications.scenarios.filter(({ title }) => /opt(?:s|ed)?[ _]out/.test(title));
   expect(
     searchRaces({ ...notifications, scenarios }, text.replace(':customer consistent', ':customer'))?.outcome,
   ).toBe('passes');

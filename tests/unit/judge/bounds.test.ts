@@ -315,8 +315,9 @@ describe('a `limit` or `newest`', () => {
       [
         'insert into recent (:author, :post_id) on conflict do nothing',
         `$&
-  select post_id as kept from recent where author = :author order by post_id desc limit 50
-  delete from recent where author = :author and post_id not in (:kept)`,
+  transaction:
+    select post_id as kept from recent where author = :author order by post_id desc limit 50
+    delete from recent where author = :author and post_id not in (:kept)`,
       ],
     ],
     ['a timeline that is trimmed to one page', FEED, ['newest 100', 'newest 20']],
@@ -388,6 +389,28 @@ describe('a cached read', () => {
 
   it.each<Case>([
     [
+      'content that is cached by hand after two lookups',
+      FILES,
+      ...cacheHeadsByHand(
+        'delete from heads where file = :file',
+        'insert into heads (:file, :content) ttl 1 h on conflict do update',
+      ),
+    ],
+    [
+      'a file whose head is cached for an hour and invalidated by each save',
+      FILES,
+      [
+        'table blocks',
+        'memory: redis, 1 replica\ncache heads of versions in memory, ttl 1 h, consistent\n$&',
+      ],
+      ['return conflict', '$&\n  delete from heads where file = :file'],
+      ['save_id from versions', 'save_id from heads'],
+      ['limit 1 consistent', 'limit 1'],
+    ],
+  ])('rejects %s, with a reader of the problem’s own', expectRejection(/Meanwhile, B opens/));
+
+  it.each<Case>([
+    [
       'a balance that is cached by hand',
       WALLET,
       ['table transfers', 'memory: redis, 1 replica\ntable balances in memory, key (account)\n$&'],
@@ -400,14 +423,6 @@ describe('a cached read', () => {
         'from wallets where account = :account',
         '$&\n  insert into balances (:account, :balance) ttl 3 s on conflict do nothing',
       ],
-    ],
-    [
-      'content that is cached by hand after two lookups',
-      FILES,
-      ...cacheHeadsByHand(
-        'delete from heads where file = :file',
-        'insert into heads (:file, :content) ttl 1 h on conflict do update',
-      ),
     ],
     ['a balance that is invalidated after each transfer', WALLET, ...cacheBalances],
     [
@@ -425,6 +440,7 @@ describe('a cached read', () => {
       ['on balance:\n  ', '$&select 1 from wallets where account = :account\n  if found: '],
     ],
     [
+<<<<<<< ours
       'a file whose head is cached for an hour and invalidated by each save',
       FILES,
       [
@@ -435,7 +451,16 @@ describe('a cached read', () => {
       ['save_id from versions', 'save_id from heads'],
       ['limit 1 consistent', 'limit 1'],
     ],
+  ])(
+    'rejects %s',
+    { tags: 'slow' },
+    expectRejection(/Another client, R, reads through `\w+` at the same time\.$/),
+  );
+
+  it.each<Case>([
     [
+=======
+>>>>>>> theirs
       'an opt-out that a worker reads through a cache',
       NOTIFICATIONS,
       ['on submit:', 'memory: redis\ncache consent of opt_outs in memory, ttl 1 h\n\n$&'],
@@ -445,11 +470,7 @@ describe('a cached read', () => {
       ],
       ['opt_outs (:customer) on conflict do nothing', '$&\n  delete from consent where customer = :customer'],
     ],
-  ])(
-    'rejects %s',
-    { tags: 'slow' },
-    expectRejection(/Another client, R, reads through `\w+` at the same time\.$/),
-  );
+  ])('rejects %s', { tags: 'slow' }, expectRejection(/had opted out/));
 
   it.each<Case>([
     // The reader's `open` would be one more click if it sent its event.

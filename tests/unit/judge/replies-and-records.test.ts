@@ -143,11 +143,11 @@ describe('the reply `ok` to `pay`', () => {
 });
 
 it.each<[string, Edit[]]>([
-  ['B', []],
-  ['A', [["'ordinary'", "'normal'"]]],
-])('ends a counterexample, marked, at the first feed of %s that lacks a post', async (client, edits) => {
+  ['its author', []],
+  ['a follower', [["'ordinary'", "'normal'"]]],
+])('ends a counterexample, marked, at the first feed of %s that lacks a post', async (_, edits) => {
   const { counterexample } = await judgeFixture('news-feed--no-own-post', ...edits);
   const steps = counterexample.filter(({ event }) => event);
   expect(steps.filter(({ text }) => text.includes('to `feed`'))).toEqual([steps.at(-1)]);
-  expect(steps.at(-1)?.text).toMatch(new RegExp(`^${client} gets.*the requirement is broken`));
+  expect(steps.at(-1)?.text).toMatch(/^C gets.*the requirement is broken/);
 });

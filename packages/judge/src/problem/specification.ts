@@ -340,6 +340,8 @@ export interface Scenario extends Situation {
   readonly isWritten?: boolean;
   /** It is another scenario with this read added, and every rule about that read holds only `normally`. */
   readonly addedRead?: string;
+  /** For a generated race of two writers: the fields in which their values differ. */
+  readonly separateFields?: readonly string[];
   /** How many of its requests are retries of others, which a verdict counts among what a bug takes. */
   readonly retryCount?: number;
   /** Whether A and B do the same things. By default, the search works that out from the scripts. */

@@ -38,13 +38,19 @@ export function chooseScenarios(scenarios: readonly Scenario[], maxWork: number)
   return scenarios.filter((one) => one.isWritten !== false || chosen.has(one));
 }
 
+/** All that the search of a scenario has taken so far. */
+interface Progress {
+  readonly work: number;
+  readonly stateCount: number;
+}
+
 export class Allowance {
   spent = 0;
   readonly #maxWork: number;
   #unsearchedCount: number;
-  /** The work of the first stage, for each scenario that awaits its second. It predicts the size of that. */
-  readonly #firstStages = new Map<Scenario, number>();
-  #firstStagesWork = 0;
+  /** The first stage of each scenario that awaits its second. Its states predict the size of that. */
+  readonly #firstStages = new Map<Scenario, Progress>();
+  #firstStagesStateCount = 0;
 
   constructor(maxWork: number, scenarios: readonly Scenario[]) {
     this.#maxWork = maxWork;
@@ -57,19 +63,18 @@ export class Allowance {
     const [left, part] =
       first === undefined
         ? [FIRST_STAGE_PART * this.#maxWork - this.spent, SHARES.first / this.#unsearchedCount]
-        : [this.#maxWork - this.spent, (SHARES.second * first) / this.#firstStagesWork];
+        : [this.#maxWork - this.spent, (SHARES.second * first.stateCount) / this.#firstStagesStateCount];
     const share = left * Math.min(LARGEST_PART, part);
     return this.#maxWork === Infinity ? Infinity : clamp(share, MIN_SCENARIO_WORK, MAX_SCENARIO_WORK);
   }
 
-  /** @param work All that the scenario has taken so far. */
-  record(scenario: Scenario, work: number, hasSecondStage: boolean): void {
+  record(scenario: Scenario, { work, stateCount }: Progress, hasSecondStage: boolean): void {
     const first = this.#firstStages.get(scenario);
-    this.spent += work - (first ?? 0);
-    if (first !== undefined) this.#firstStagesWork -= first;
+    this.spent += work - (first?.work ?? 0);
+    if (first) this.#firstStagesStateCount -= first.stateCount;
     else this.#unsearchedCount--;
-    if (first !== undefined || !hasSecondStage) return;
-    this.#firstStages.set(scenario, work);
-    this.#firstStagesWork += work;
+    if (first || !hasSecondStage) return;
+    this.#firstStages.set(scenario, { work, stateCount });
+    this.#firstStagesStateCount += stateCount;
   }
 }

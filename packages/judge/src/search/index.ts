@@ -421,7 +421,7 @@ export function searchForViolation(
       deadlock ??= limitError ? undefined : search.findDeadlock();
       scenarioBounds.push(search.bounds);
       const isUnfinished = layers.length === stage.length && !stage.includes(search.lastDisturbances);
-      allowance.record(scenario, search.work, isUnfinished);
+      allowance.record(scenario, search, isUnfinished);
       if (isUnfinished) unfinished.set(scenario, search);
       else {
         unfinished.delete(scenario);

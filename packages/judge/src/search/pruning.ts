@@ -1,7 +1,10 @@
 /** Leaves out the generated scenarios, and the faults in them, that can show nothing new about a given design. */
+import { intersection, once } from 'es-toolkit';
 import type { Program } from '../interpreter/program.ts';
-import { listCacheChain, listStatements } from '../notation/names.ts';
-import { flattenStatements } from '../notation/queries.ts';
+import { listLookupColumns } from '../notation/access.ts';
+import { traceLineage } from '../notation/lineage.ts';
+import { getTable, listCacheChain, listStatements } from '../notation/names.ts';
+import { findLease, flattenStatements, isTableStatement } from '../notation/queries.ts';
 import type { Flow, FlowDesign } from '../notation/syntax.ts';
 import type { Scenario } from '../problem/specification.ts';
 
@@ -28,16 +31,50 @@ function isUnnoticed(design: FlowDesign, operation: string): boolean {
   );
 }
 
+/** Lists, for each row or key that the design's writers can contend for, the fields from which it is found. */
+function listContendedKeys({ specification, design }: Program): string[][] {
+  const lineage = traceLineage(specification, design);
+  const listOrigins = (table: string, columns: readonly string[]) =>
+    columns.flatMap((column) => {
+      const origins = lineage.listColumnOrigins(table, column);
+      return origins.length === 1 ? origins : [];
+    });
+  const writers = design.flows.filter(
+    ({ trigger }) => trigger.kind !== 'operation' || !isUnnoticed(design, trigger.operation),
+  );
+  return writers.flatMap((flow) => [
+    ...(findLease(flow) || flow.routing || flow.workflow ? [[]] : []),
+    ...flattenStatements(flow.statements).flatMap((one): string[][] => {
+      if (one.verb === 'call' && one.idempotencyKey)
+        return [one.idempotencyKey.flatMap((part) => lineage.listOrigins(flow, part))];
+      if (!isTableStatement(one)) return [];
+      const { name, key, uniqueKeys } = getTable(design, one.table);
+      const keys =
+        one.verb === 'insert'
+          ? [key, ...uniqueKeys.map(({ columns }) => columns)]
+          : [listLookupColumns(one.where)];
+      return keys.map((columns) => listOrigins(name, columns));
+    }),
+  ]);
+}
+
 /**
- * A scenario that refuses a call which the design never makes is the same as one that doesn't. A read that leaves no trace,
- * and that owes nothing after a fault or a pause, adds nothing to the runs that have one.
+ * A scenario that refuses a call which the design never makes is the same as one that doesn't. Two others add nothing to
+ * the runs that have a fault or a pause: a read that leaves no trace and owes nothing after one, and a second writer
+ * whose rows are all its own.
  */
-export function pruneScenarios({ design }: Program, scenarios: readonly Scenario[]): Scenario[] {
+export function pruneScenarios(program: Program, scenarios: readonly Scenario[]): Scenario[] {
+  const { design } = program;
   const calls = listStatements(design).flatMap((one) => (one.verb === 'call' ? one.name : []));
+  const listKeys = once(() => listContendedKeys(program));
   return scenarios.flatMap((scenario) => {
-    const { isWritten, refusedCalls, addedRead } = scenario;
+    const { isWritten, refusedCalls, addedRead, separateFields } = scenario;
     if (isWritten === false && refusedCalls && !calls.some((name) => name in refusedCalls)) return [];
-    if (!addedRead || !isUnnoticed(design, addedRead)) return scenario;
-    return { ...scenario, rules: scenario.rules.map((rule) => ({ ...rule, holds: 'normally' })) };
+    const isRedundant =
+      (addedRead && isUnnoticed(design, addedRead)) ||
+      (separateFields && listKeys().every((key) => intersection(key, separateFields).length > 0));
+    return isRedundant
+      ? { ...scenario, rules: scenario.rules.map((rule) => ({ ...rule, holds: 'normally' })) }
+      : scenario;
   });
 }

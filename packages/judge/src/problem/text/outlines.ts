@@ -37,6 +37,8 @@ export interface Outline {
   readonly extraRows?: readonly ExtraRows[];
   readonly startSeconds?: number;
   readonly dueSeconds?: number;
+  /** Only its replies are checked, so no request follows to observe the result. */
+  readonly isUnobserved?: boolean;
   readonly endSeconds?: number;
 }
 
@@ -360,12 +362,18 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
 const listPairs = (journeys: readonly Journey[]) =>
   journeys.flatMap((second, index) => journeys.slice(0, index + 1).map((first) => [first, second] as const));
 
+export const hasSequel = ({ journeys }: ProblemModel, journey: Journey): boolean =>
+  journeys.some((other) => other.at(-2) === journey.at(-1));
+
 /** Lists a race for each pair of journeys and each of these keys that concerns both. */
 function* listRaces(model: ProblemModel, keys: readonly string[][]): Generator<Outline> {
   for (const [first, second] of listPairs(model.journeys))
     for (const key of model.listKeys(first, second, keys)) {
       const race = createRace(model, [first, second], key);
       yield race;
+      // What cleans up after a refusal can meet the other client's row.
+      if (first === second && !model.isIdentifying(key) && !hasSequel(model, first))
+        yield* listRefusals(race);
       // If the clients have different numbers, such as versions, either journey can have the higher one.
       const [a, b] = race.cast.actors as [Actor, Actor];
       if (!agreeOn(listFields(model.exampleSets), a.values, b.values))

@@ -6,7 +6,14 @@ import { type Actor, agreeOn, Cast, identifySend, type Visit } from './cast.ts';
 import { canSend } from './conditions.ts';
 import { type Row, toList } from './evaluate.ts';
 import { listFields, nameValue, type Operation, type ProblemModel } from './model.ts';
-import { assertAffordable, estimateWork, listRowCounts, type Outline, omitRepeats } from './outlines.ts';
+import {
+  assertAffordable,
+  estimateWork,
+  hasSequel,
+  listRowCounts,
+  type Outline,
+  omitRepeats,
+} from './outlines.ts';
 import { listGivers, sendBack } from './replies.ts';
 import { createClockReader } from './times.ts';
 import type { Timing } from './timings.ts';
@@ -97,7 +104,7 @@ function listLaterVisits(outline: Outline, cast: Cast, timing: Timing | undefine
   const sent = [...before, ...clients].flatMap(({ sends }) => sends);
   const hasEnded = (field: string) => !timing && model.fields.get(field)?.isPeriod;
   const contests = model.journeys
-    .filter((journey) => !model.journeys.some((other) => other.at(-2) === journey.at(-1)))
+    .filter((journey) => !hasSequel(model, journey))
     .flatMap((journey) =>
       model
         .listKeys(
@@ -241,7 +248,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     visits.flatMap((visit, index) => addScript(visit, phase, index));
   const before = addPhase('before', outline.before);
   const clients = addPhase('clients', outline.clients);
-  const later = addPhase('later', listLaterVisits(outline, cast, timing));
+  const later = addPhase('later', outline.isUnobserved ? [] : listLaterVisits(outline, cast, timing));
   const data = cast.createData(outline.extraRows);
   const isWindow = timing?.isWindow ?? false;
   const listValues = memoize((field: string): Value[] =>

@@ -11,6 +11,7 @@ import {
   START_TIME,
 } from '../specification.ts';
 import { DEFAULT_HORIZON_SECONDS } from '../timing.ts';
+import { agreeOn } from './cast.ts';
 import { createObserver, findCallViolation, RunChecker } from './checker.ts';
 import { NO_OTHER_REFUSALS, type Obligation } from './checks.ts';
 import type { ProblemModel } from './model.ts';
@@ -97,6 +98,15 @@ function findAddedRead({ kind, clients, cast: { model } }: Outline): string | un
   return mustSurvive ? undefined : read;
 }
 
+/** Only a made-up value counts, because one from a list of examples may be in the other client's other field. */
+function findSeparateFields({ kind, clients, cast: { model } }: Outline): string[] | undefined {
+  const [a, b] = clients.map(({ sends }) => sends.at(-1)?.values);
+  if (kind || !a || !b) return undefined;
+  return model.fieldNames.filter(
+    (field) => model.listExamples(field).length === 0 && !agreeOn([field], a, b),
+  );
+}
+
 /** Lists the times at which a scenario's clock can stop. The first is none. */
 export const listDeadlines = (model: ProblemModel): (Timing | undefined)[] => [
   undefined,
@@ -117,6 +127,7 @@ export function createScenario(outline: Outline, timing: Timing | undefined, pro
     title: outline.title,
     isWritten: outline.kind === 'written',
     addedRead: findAddedRead(outline),
+    separateFields: findSeparateFields(outline),
     // A value that is sent back is unknown until the run, so such requests only look equal.
     retryCount: plan.requests.filter(
       ({ identity, givers }, index) =>

@@ -67,18 +67,20 @@ function* listSecondUses(
       // The problem's own scenarios start from nothing.
       if (story.sent.length === 0) continue;
       for (const [position, step] of steps.entries()) {
-        const { request, shape } = step;
+        const { request, shape, hasWritten } = step;
+        const single = { setting, story, requests: [request], hasWritten };
         const own = story.sent.filter(
           (one) => one.request.client === request.client && !model.isRead(one.request.operation.name),
         );
         if (story.isLastMoment) {
-          if (step.hasWritten && isNew(`last moment ${shape}`))
-            yield { setting, story, requests: [request], hasWritten: true };
+          const canMatter = !model.isRead(request.operation.name) && (hasWritten || story.waitCount > 1);
+          if (canMatter && isNew(`last moment ${story.waitCount} ${shape}`)) yield single;
           continue;
         }
         const history = own.map((one) => `${one.request.as} ${one.status}`);
-        if (!model.isRead(request.operation.name) && isNew(`${history} ${shape}`))
-          yield { setting, story, requests: [request], hasWritten: step.hasWritten };
+        // The same refusal can be right in one state and wrong in another.
+        const view = hasWritten ? '' : explorer.getView(story, request.client);
+        if (!model.isRead(request.operation.name) && isNew(`${history} ${shape} ${view}`)) yield single;
         for (const other of steps.slice(0, position)) {
           const pair = `${[shape, other.shape].sort()} ${request.client === other.request.client}`;
           if (canInterfere(other, step) && isNew(pair) && !explorer.isSerializable(story, other, step))
@@ -121,6 +123,7 @@ function createOutline(use: SecondUse): Outline {
     dueSeconds: story.dueWork && 3 * OVERSHOOT_SECONDS,
     refusedCall: setting.refusedCall,
     hasFaults: false,
+    isUnobserved: !use.hasWritten && !use.story.dueWork,
   };
 }
 

@@ -69,8 +69,8 @@ class Shaper {
 const listRows = ({ world }: State, table: Part<Fields>) =>
   getContents(world, table).entries.map(({ value }) => value);
 
-export function getStateShape(machine: Machine, state: State): string {
-  const shaper = new Shaper(machine, state);
+export function getStateShape(machine: Machine, state: State, viewer?: Client): string {
+  const shaper = new Shaper(machine, state, viewer);
   const tables = [...machine.layout.tables.values()].map((table) =>
     listRows(state, table)
       .map((row) => shaper.describeRow(row))

@@ -40,7 +40,7 @@ export interface Story {
   readonly state: State;
   readonly seconds: number;
   readonly waitCount: number;
-  /** It ends with a wait until just before a deadline, and goes no further than the next request. */
+  /** It ends with a wait until just before a deadline. */
   readonly isLastMoment?: boolean;
   /** If it ends with a wait: the state before the work that came due at its end, and that work. */
   readonly dueWork?: { readonly state: State; readonly moves: readonly Move[] };
@@ -165,7 +165,14 @@ export class StoryExplorer {
       if (!moves) break;
       const lastMoment = seconds - OVERSHOOT_SECONDS - LAST_MOMENT_SECONDS;
       const approach = machine.clock.waitUntil(state, START_TIME + lastMoment);
-      if (approach) waits.push({ ...story, state: approach.state, seconds: lastMoment, isLastMoment: true });
+      if (approach)
+        waits.push({
+          ...story,
+          state: approach.state,
+          seconds: lastMoment,
+          waitCount: story.waitCount + 1,
+          isLastMoment: true,
+        });
       const dueWork = { state, moves };
       state = getLastState(state, moves);
       waits.push({ ...story, state, seconds, waitCount: story.waitCount + 1, dueWork });
@@ -181,9 +188,27 @@ export class StoryExplorer {
     return hasWritten || next.sent.at(-1)?.status === 'ok';
   }
 
+  /** Returns a story's state as one client would see it. */
+  getView({ state }: Story, client: Client): string {
+    return getStateShape(this.#machine, state, client);
+  }
+
   #identify({ sent, state }: Story): string {
     const writes = sent.filter(({ request }) => !this.#model.isRead(request.operation.name));
     return `${writes.map(({ request, status }) => `${request.key} ${status}`).sort()} ${getStateShape(this.#machine, state)}`;
+  }
+
+  /** A request that puts a deadline off is followed by one more just before the new deadline, in case that never comes. */
+  *#exploreLastMoments(waits: readonly Story[]): Generator<[Story, Step[]]> {
+    const findDeadline = ({ state }: Story) => this.#machine.clock.findNextDeadline(state) ?? Infinity;
+    for (const story of waits.filter(({ isLastMoment }) => isLastMoment)) {
+      const steps = this.#listSteps(story);
+      yield [story, steps];
+      const renewal = steps.find(
+        ({ request, next }) => !request.isRepeat && findDeadline(next) > findDeadline(story),
+      );
+      if (renewal) yield* this.#exploreLastMoments(this.#listWaits(renewal.next));
+    }
   }
 
   /** Yields up to this many stories that end in different states, each with its next steps. Those that did something new come first. */
@@ -203,9 +228,9 @@ export class StoryExplorer {
       if (!story) return;
       const steps = this.#listSteps(story);
       yield [story, steps];
-      for (const waited of this.#listWaits(story))
-        if (!waited.isLastMoment) add(waited, isNovel);
-        else if (isNovel) yield [waited, this.#listSteps(waited)];
+      const waits = this.#listWaits(story);
+      for (const waited of waits) if (!waited.isLastMoment) add(waited, isNovel);
+      if (isNovel) yield* this.#exploreLastMoments(waits);
       for (const step of steps) {
         if (this.#canGoOn(story, step)) add(step.next, !shapes.has(step.shape));
         shapes.add(step.shape);
