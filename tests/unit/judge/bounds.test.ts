@@ -439,18 +439,6 @@ describe('a cached read', () => {
       ['where account = :account\n  return :balance', 'where account = :account; return :balance'],
       ['on balance:\n  ', '$&select 1 from wallets where account = :account\n  if found: '],
     ],
-    [
-<<<<<<< ours
-      'a file whose head is cached for an hour and invalidated by each save',
-      FILES,
-      [
-        'table blocks',
-        'memory: redis, 1 replica\ncache heads of versions in memory, ttl 1 h, consistent\n$&',
-      ],
-      ['return conflict', '$&\n  delete from heads where file = :file'],
-      ['save_id from versions', 'save_id from heads'],
-      ['limit 1 consistent', 'limit 1'],
-    ],
   ])(
     'rejects %s',
     { tags: 'slow' },
@@ -459,8 +447,6 @@ describe('a cached read', () => {
 
   it.each<Case>([
     [
-=======
->>>>>>> theirs
       'an opt-out that a worker reads through a cache',
       NOTIFICATIONS,
       ['on submit:', 'memory: redis\ncache consent of opt_outs in memory, ttl 1 h\n\n$&'],

@@ -90,7 +90,10 @@ it.each([
 it('counts the write that a pause exposes among the decisive steps', async () => {
   const { specification, designs } = (await loadJudgedProblem('ticket-sales'))!;
   const sale = "update seats set status = 'sold' where seat = :seat";
-  const text = designs[0]!.text.replace(`${sale} and order_id = :order_id`, sale);
+  const check = 'select 1 from seats where seat = :seat and order_id = :order_id and expires > now';
+  const text = designs[0]!.text
+    .replace(`${sale} and order_id = :order_id`, sale)
+    .replace('send to orders', `${check} else return expired\n  $&`);
   const decisive = judgeSampled(specification, text).counterexample.filter(({ isDecisive }) => isDecisive);
   expect(decisive.find(({ cause }) => cause)?.text).toContain('pauses');
   expect(decisive.filter((step) => step.text.includes(sale))).toHaveLength(2);

@@ -9,10 +9,7 @@ import { judgeSampled, loadAllJudgedProblems } from '../../support/judge/judge.t
 import { sampleSweep } from '../../support/runner/sweep.ts';
 
 /** The mutants that are not rejected, by problem and folder. Each needs a comment that says why that is right. */
-const SURVIVORS: Readonly<Record<string, readonly string[]>> = {
-  // The fan's ID comes back as a place and is compared with a number, which is reported as a mistake in the text.
-  'ticket-sales/follow-up-3': ['on join: do the work, but always `return :fan` (not-judged)'],
-};
+const SURVIVORS: Readonly<Record<string, readonly string[]>> = {};
 
 const seasonIds = listUnits().flatMap(({ problem, secondProblem }) => [problem, secondProblem]);
 

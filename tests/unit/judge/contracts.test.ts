@@ -223,7 +223,7 @@ on browse:
 `;
     const verdict = await judge('ticket-sales', text);
     expect(verdict).toMatchObject({ verdict: 'rejected', test: 'Races' });
-    expect(JSON.stringify(verdict)).toContain("doesn't list A's seat");
+    expect(JSON.stringify(verdict)).toContain('the map lacks a seat that was held');
     // The interval and the TTL use up the 2 s exactly, so the verdict assumes nothing about how long a refresh takes.
     expect((await judge('ticket-sales', text.replace('ttl 1 s', 'ttl 500 ms'))).test).not.toBe('Races');
   });

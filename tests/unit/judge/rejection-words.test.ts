@@ -94,11 +94,20 @@ it('tells of no upload that was never sent, and explains a comparison with null'
 });
 
 it.each([
-  ['return taken', 'A sends `hold`. A did not get a ticket.'],
-  ['return ok', 'A fan holds a seat and pays. A did not get a ticket.'],
-])('uses a title only if its requests are sent, when `hold` does nothing but %s', async (reply, headline) => {
-  const edit = ['on hold:\n', `$&  if 1 = 1: ${reply}\n`] as const;
-  expect((await judgeEdited('ticket-sales', '1-check-then-write', edit)).headline).toBe(headline);
+  ['return taken', false],
+  ['return ok', true],
+])('uses a title only if its requests are sent, when `hold` does nothing but %s', async (reply, isUsed) => {
+  const title = "B wants A's second seat.";
+  const { specification, designs } = (await loadJudgedProblem('ticket-sales'))!;
+  const { text, followUp } = designs.find(({ name }) => name === '1-two-transactions')!;
+  const twoSeats = getFollowUp(specification, followUp)!;
+  const scenarios = twoSeats.scenarios.filter((scenario) => scenario.title === title);
+  const { verdict, headline } = judgeDesign(
+    { ...twoSeats, scenarios },
+    text.replace('on hold:\n', `$&  if 1 = 1: ${reply}\n`),
+  );
+  expect(verdict).toBe('rejected');
+  expect(headline.startsWith(title), headline).toBe(isUsed);
 });
 
 it('does not deny the very request that was refused', () => {

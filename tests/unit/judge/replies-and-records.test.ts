@@ -128,7 +128,9 @@ describe('the reply `ok` to `pay`', () => {
   const LATE = 'ticket-sales--ok-after-expiry';
 
   it('promises a ticket even after the hold has ended', async () => {
-    expect((await judgeFixture(LATE)).summary?.happened).toBe("A's `pay` got `ok`, but no ticket followed.");
+    expect((await judgeFixture(LATE)).summary?.happened).toMatch(
+      /^A's `pay` succeeded, but .*no ticket followed/,
+    );
     const fixed = await judgeFixture(LATE, ['\n  return ok\n\non change', ' else return expired$&']);
     expect(fixed.verdict).toBe('accepted');
   });

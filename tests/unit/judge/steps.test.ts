@@ -93,7 +93,7 @@ it('shows a request whose first step times out, and a call that had no effect', 
 
 it.each([
   ['sessions', '1-tokens-only', /`logout`.*Once the allowed lag of 1 minute is over, C sends `check`/s],
-  ['ticket-sales', '2-sell-one-at-a-time', /a later fan could not.*C gets the reply `taken`/s],
+  ['ticket-sales', '2-sell-one-at-a-time', /nobody had a ticket.*C gets the reply `taken`/s],
   ['promo-codes', '3-redis-counter', /Later, C applies.*Along the way: `memory` fails over/],
 ])('tells %s %s so that its opening agrees with its steps', async (id, name, expected) => {
   const { specification, designs } = (await loadJudgedProblem(id))!;
