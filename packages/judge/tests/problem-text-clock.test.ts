@@ -5,6 +5,7 @@ import { normalizeDesign } from '../src/notation/normalize.ts';
 import { readFlowDesign } from '../src/notation/read.ts';
 import { createBrief } from '../src/problem/brief.ts';
 import { createSearchBudget } from '../src/problem/budget.ts';
+import { START_TIME } from '../src/problem/specification.ts';
 import { parseProblem } from '../src/problem/text/index.ts';
 import { searchForViolation } from '../src/search/index.ts';
 import { searchSecondUses } from '../src/search/second-uses/index.ts';
@@ -95,4 +96,104 @@ scenario "A large room."
   A sends enter`);
   const rooms = scenarios.find(({ isWritten }) => isWritten)!.data!.rooms!;
   expect(rooms.filter(({ room }) => room === 'hall')).toEqual([{ room: 'hall', size: 9 }]);
+});
+
+describe('a schedule', () => {
+  const problem = `field start: tested with now + 1 min
+operation add (job, start): identified by job
+call fire (job, due): to runner
+schedule run (due): for each add, every 10 min from start
+always "Only runs that are due fire."
+  for each fire: exists (attempted run with the same job and due)
+when nothing fails "A run fires within 30 seconds."
+  for each acknowledged run, within 30 s: exists (fire with the same job and due)`;
+  const design = `table jobs in db, key (job), index (due)
+on add:
+  insert into jobs (:job, due = :start) on conflict do nothing
+  return ok
+every 5 s, for each row in jobs where due <= now:
+  call fire
+  update jobs set due = due + 10 min where job = :job and due = :due`;
+
+  it('is met by work that never finishes', () => {
+    expect(listRejections(problem, design)).toEqual([]);
+    expect(parse(problem).scenarios.map(({ withinSeconds }) => withinSeconds)).toEqual([90, 690]);
+  });
+
+  it.each([
+    ['skips the second run', 'due + 10 min', 'due + 20 min'],
+    ['adds a run', 'due + 10 min', 'due + 5 min'],
+    ['fires early', 'due <= now', 'due <= now + 10 s'],
+    ['fires late', 'due <= now', 'due <= now - 1 min'],
+  ])('rejects a design that %s, in every part of the Races test', (_, from, to) => {
+    expect(listRejections(problem, design.replace(from, to))).toEqual(ALL_PARTS);
+  });
+
+  it('counts a start from its request, so that it never lies in the past', () => {
+    const late = `${problem}
+scenario "A job is added after an hour, and again a little later."
+  wait 1 h
+  A sends add
+  wait 10 s
+  A sends add`;
+    const keepsNewJobs = design.replace('  insert', '  if :start < now - 1 h: return ok\n  insert');
+    expect(listRejections(late, keepsNewJobs)).toEqual([]);
+    const { before, clients } = parse(late).scenarios.find(({ isWritten }) => isWritten)!;
+    const fields = { start: START_TIME + 3660 };
+    expect([before![0]![1], clients[0]![1]]).toMatchObject([{ fields }, { fields }]);
+  });
+
+  it('follows as many runs as it says', () => {
+    const stopsAfterTwo = design
+      .replace('due = :start', 'due = :start, last = :start + 10 min')
+      .replace('  call fire', '  if :due > :last: return\n  call fire');
+    const longer = problem.replace('from start', 'from start, followed for 3 runs');
+    expect(listRejections(problem, stopsAfterTwo)).not.toContain('scenarios');
+    expect(listRejections(longer, stopsAfterTwo)).toContain('scenarios');
+  });
+
+  it('lets slow work overlap the next tick only if it outlasts the period', () => {
+    const once = `${problem.replace('to runner', 'to runner, p99 3 s')}
+when nothing fails "A run fires once."
+  for each fire: not exists (other fire with the same job and due)
+scenario "Two jobs are due two seconds apart.": nothing fails
+  A sends add
+  B sends add (start = now + 62 s)`;
+    expect(listRejections(once, design)).toEqual([]);
+    expect(listRejections(once, design.replace('every 5 s', 'every 1 s'))).toContain('scenarios');
+  });
+
+  it.each([
+    [', within 30 s', ', in the end', 'never finishes'],
+    [', within 30 s', '', 'when it comes due'],
+    [
+      'acknowledged run, within 30 s: exists (fire with the same job and due)',
+      'add: true',
+      'No check says when a run is late',
+    ],
+    [': identified by job', '', 'must be `identified by`'],
+    ['now + 1 min', 'now - 1 min', 'The first run needs times'],
+    ['from start', 'from due', '`add` has no field `due`'],
+    ['run (due)', 'run (start)', 'gets its values from the schedule'],
+    ['every 10 min', 'every 10 ms', 'at least a second apart'],
+    ['always', 'schedule other_run (due): for each add, every 1 h from start\nalways', 'only one schedule'],
+  ])('reports a mistake when "%s" becomes "%s"', (from, to, message) => {
+    expect(getError(problem.replace(from, to))).toContain(message);
+  });
+});
+
+it('records no times in runs with a fault, unless a rule for those needs them', () => {
+  const listTimedCalls = (holds: string) =>
+    parse(`field start: tested with now
+operation add (job, start): identified by job
+call fire (job, due): to runner
+schedule run (due): for each add, every 1 h from start, followed for 1 run
+always "A run fires."
+  for each acknowledged run, within 30 min: exists (fire with the same job and due)
+${holds} "No run fires early."
+  for each fire: time >= due`)
+      .scenarios.filter(({ rules }) => rules.some((rule) => rule.holds === 'always'))
+      .map(({ timedCalls }) => timedCalls);
+  expect(listTimedCalls('when nothing fails')).toEqual([[]]);
+  expect(listTimedCalls('always')).toEqual([['fire']]);
 });

@@ -25,7 +25,9 @@ function judge(problem: string, flows: string): string {
 }
 
 const reference = readFileSync(new URL('../../../docs/reference/problem-format.md', import.meta.url), 'utf8');
-const [, WORKSHOP = '', , STORY = ''] = reference.split('```');
+const blocks = reference.split('```');
+const WORKSHOP = blocks[1] ?? '';
+const STORY = blocks.find((block) => block.startsWith('\nscenario')) ?? '';
 
 it('can solve the example in the reference, with its scenario', { tags: 'slow' }, () => {
   const design = `table workshops in db, key (workshop), starts with (:workshop, :seats)

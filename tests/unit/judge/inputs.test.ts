@@ -152,7 +152,7 @@ describe('a design that forgets an input', () => {
     ['allows a request that loses two races', 'in a row', LIMITER, compareAndSetTwice('ok')],
     [
       'only ever raises a quota',
-      'lowers',
+      'more than the current quota',
       LIMITER,
       ['quota = :quota where', 'quota = :quota where quota < :quota and'],
     ],

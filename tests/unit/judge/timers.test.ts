@@ -229,12 +229,21 @@ describe('the cost of a lookup', () => {
   });
 });
 
+const ONE_JOB = /^A sends `create`\.$/;
+
+/** Searches a few of the scheduler's scenarios, for a design that is only as complete as those need. */
+async function searchJobs(title: RegExp, design: string, maxSeconds = Infinity) {
+  const { specification } = (await loadJudgedProblem('job-scheduler'))!;
+  const scenarios = specification.scenarios.filter(
+    (one) => title.test(one.title) && one.withinSeconds! <= maxSeconds,
+  );
+  expect(scenarios).not.toEqual([]);
+  // Without a model, there are no second uses or random workloads.
+  return judgeSampled({ ...specification, model: undefined, scenarios, traffic: [] }, design).verdict;
+}
+
 describe('a timer that looks ahead', { tags: 'slow' }, () => {
-  const judgeWindow = (window: string) =>
-    judge(
-      'job-scheduler',
-      /creates a job that is due in ten minutes/,
-      `
+  const createDesign = (window: string) => `
 db: postgres, standby
 due: queue, key (job_id)
 table jobs in db, key (job_id), index (run_at)
@@ -249,18 +258,21 @@ on message in due:
   call launch
   update jobs set run_at = :run_at + 1 h where job_id = :job_id and run_at = :run_at
 on cancel:
-  delete from jobs where job_id = :job_id`,
-    );
+  delete from jobs where job_id = :job_id`;
 
   it.each(['run_at >= now and run_at < now + 5 min', 'abs(run_at - now - 5 min) / 1 min < 2'])(
     'fires while `%s`',
     async (window) => {
-      expect(await judgeWindow(window)).toMatchObject(ACCEPTED);
+      expect(await searchJobs(ONE_JOB, createDesign(window))).toBe('accepted');
     },
   );
 
   it('can miss a window that is shorter than its period', async () => {
-    const { counterexample } = await judgeWindow('run_at >= now and run_at < now + 20 s');
+    const { counterexample } = await judge(
+      'job-scheduler',
+      ONE_JOB,
+      createDesign('run_at >= now and run_at < now + 20 s'),
+    );
     expect(counterexample.at(-1)?.text).toContain('by then the row no longer matches');
   });
 });
@@ -277,5 +289,5 @@ every 1 s:
   delete from jobs where job_id = :job_id
 on cancel:
   delete from jobs where job_id = :job_id`;
-  expect(await judge('job-scheduler', /^B's job is due/, design)).toMatchObject(ACCEPTED);
+  expect(await searchJobs(/^B's job is due/, design, 660)).toBe('accepted');
 });

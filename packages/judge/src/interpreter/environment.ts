@@ -168,7 +168,7 @@ export class Environment {
     const [subjectField = ''] = call.fields;
     const subject = known[subjectField] ?? null;
     const isKeyed = call.deduplicates === 'always' || (call.deduplicates === 'by key' && key !== null);
-    const at = call.isTimed ? log.callStartTime : undefined;
+    const at = (this.situation.timedCalls?.includes(name) ?? call.isTimed) ? log.callStartTime : undefined;
     const id = `${name} ${call.deduplicates === 'by key' && isKeyed ? `key ${key}` : Object.values(known)} ${isKeyed ? '' : (at ?? '')}`;
     const earlier = log.findCall(id);
     if (earlier && isKeyed)

@@ -277,6 +277,10 @@ export interface Situation {
    * if the requests must fall within that time. A delay then takes at most half of what is left.
    */
   readonly isWindow?: boolean;
+  /** The calls whose times are recorded. The default is every one that `isTimed`. */
+  readonly timedCalls?: readonly string[];
+  /** The times at which scheduled work comes due, in rising order. It is followed as closely as that of a request. */
+  readonly scheduledTimes?: readonly number[];
   /** Scripts that run one at a time at the end, without faults, to observe the result. */
   readonly later?: readonly Script[];
   /** The values that one more reader of a cache is tried with. The default is those of the concurrent and later requests. */

@@ -18,6 +18,7 @@ import { type Moment, type Row, type Spend, toList } from '../problem/text/evalu
 import type { ProblemModel } from '../problem/text/model.ts';
 import { addReply } from '../problem/text/replies.ts';
 import { type Check, NO_REPLY_TIME, REPLY_TIME, TIME } from '../problem/text/syntax.ts';
+import { ScheduledRuns } from '../problem/text/times.ts';
 import { getLateness, getMarginSeconds } from '../problem/text/timings.ts';
 import { TIMING } from '../problem/timing.ts';
 import { countFaults, type RunLog, type SentRequest, type Stamp } from './log.ts';
@@ -83,6 +84,7 @@ export class LogChecker {
   readonly #seesRefusals: boolean;
   /** The calls and the existing data, which need no order. */
   readonly #fixedRows: ReadonlyMap<string, readonly TimedRow[]>;
+  readonly #runs: ScheduledRuns<TimedRow> | undefined;
   readonly #items: Item[] = [];
   /** The requests other than reads, each as it would be if it succeeded. */
   readonly #writes: { readonly item: Item; readonly row: TimedRow }[] = [];
@@ -101,6 +103,8 @@ export class LogChecker {
     this.#checks = model.rules.flatMap(({ holds, checks }) => (applies(holds) ? checks : []));
     this.#isNormal = applies('normally');
     this.#seesRefusals = model.seesRefusals();
+    this.#runs =
+      model.schedule && new ScheduledRuns(model.schedule, (run, seconds) => this.#placeRun(run, seconds));
     const calls = this.#createCallRows();
     const data = Object.entries(log.data).flatMap(([table, rows]) =>
       rows.map((values) => ({
@@ -169,6 +173,15 @@ export class LogChecker {
       start,
       end,
     }));
+  }
+
+  /** No stamp is made when a run comes due. Its deadline counts only the pauses before the last one, so it is never too early. */
+  #placeRun(run: TimedRow, seconds: number): TimedRow {
+    if (run.end.seconds >= seconds) return run;
+    const rest = this.#log.rests.findLast(({ at }) => at.seconds <= seconds && at.order > run.end.order);
+    const last = rest?.at ?? run.end;
+    const due = { ...last, seconds, unpausedSeconds: seconds - getPausedSeconds(last) };
+    return { ...run, start: due, end: due };
   }
 
   /** A request that may have been left half done can take effect until all work has finished. */
@@ -261,10 +274,16 @@ export class LogChecker {
     current?: Row,
   ): Moment {
     const fault = this.#log.faults.findLast(({ order }) => order < end.order) ?? LONG_AGO;
+    const { schedule } = this.#model;
+    const lastSeconds = end === NEVER ? start.seconds : end.seconds;
     return {
       current,
       listRows: (table) =>
-        this.#fixedRows.get(table)?.filter((row) => row.end.order <= end.order) ?? listRows(tables, table),
+        (table === schedule?.name
+          ? this.#runs?.list(listRows(tables, schedule.operation), lastSeconds)
+          : undefined) ??
+        this.#fixedRows.get(table)?.filter((row) => row.end.order <= end.order) ??
+        listRows(tables, table),
       isUncertain,
       isAtLeast(row: TimedRow, seconds) {
         const since = row.end.order > fault.order || row.end === LONG_AGO ? row.end : fault;

@@ -4,7 +4,7 @@
  */
 
 import { SECONDS_PER_DAY } from '@quorum/util';
-import { difference, intersection, isSubset, memoize, pick } from 'es-toolkit';
+import { difference, intersection, isSubset, memoize, pick, uniq } from 'es-toolkit';
 import {
   type Fields,
   getLastCheckTime,
@@ -13,7 +13,7 @@ import {
   START_TIME,
 } from '../problem/specification.ts';
 import type { Send } from '../problem/text/cast.ts';
-import { listFields, type Operation } from '../problem/text/model.ts';
+import { listFields, type Operation, type ProblemModel } from '../problem/text/model.ts';
 import { listGivers } from '../problem/text/replies.ts';
 import { listTimings } from '../problem/text/timings.ts';
 import { DEFAULT_HORIZON_SECONDS, TIMING } from '../problem/timing.ts';
@@ -100,6 +100,27 @@ const MAX_PROBES = 3;
 /** After a wait, about this many keys of each read are looked at. */
 const READS_PER_WAIT = 3;
 
+/** The work of a schedule never finishes. Requests come in the first half of this time, so each is followed for all its runs. */
+const getMaxSeconds = ({ schedule }: ProblemModel): number =>
+  schedule ? 2 * schedule.followedRuns * schedule.periodSeconds : MAX_SECONDS;
+
+/** Lists the times after a request at which something changes for the rules, the shortest first. */
+function listDurations(model: ProblemModel): number[] {
+  const { startField = '', periodSeconds = 0 } = model.schedule ?? {};
+  const deadlines = listTimings(model).flatMap(({ seconds, isWindow, runIndex }) => {
+    // A deadline is passed by more than a rule's margin. A window's end has that margin already.
+    const passed = isWindow ? seconds - 0.1 : seconds + 1.1;
+    if (runIndex === undefined) return passed;
+    // The first run is up to a second later, because it is at a whole second.
+    return model
+      .listExamples(startField)
+      .map((time) => Number(time) - START_TIME + 1 + runIndex * periodSeconds + passed);
+  });
+  const periods = model.list('field').flatMap((field) => field.periodSeconds ?? []);
+  const shares = periods.flatMap((seconds) => PERIOD_SHARES.map((share) => share * seconds));
+  return [...deadlines, ...uniq(shares)].sort((a, b) => a - b);
+}
+
 /** Returns the function that draws the workload of a seed. */
 export function prepareWorkloads(domain: Domain, specification: Specification): (seed: number) => Workload {
   const { model } = domain;
@@ -108,16 +129,8 @@ export function prepareWorkloads(domain: Domain, specification: Specification): 
   );
   const setting: Setting = {
     domain,
-    promiseSeconds: Math.min(MAX_SECONDS, getLastCheckTime(days) - START_TIME),
-    // A deadline is passed by more than a rule's margin. A window's end has that margin already.
-    durations: [
-      ...listTimings(model).map(({ seconds, isWindow }) => (isWindow ? seconds - 0.1 : seconds + 1.1)),
-      ...model
-        .list('field')
-        .flatMap(({ periodSeconds }) =>
-          periodSeconds ? PERIOD_SHARES.map((share) => share * periodSeconds) : [],
-        ),
-    ].sort((a, b) => a - b),
+    promiseSeconds: Math.min(getMaxSeconds(model), getLastCheckTime(days) - START_TIME),
+    durations: listDurations(model),
     reads: model.reads,
     listInherited: memoize((operation) =>
       difference(listFields(model.listJourney(operation).slice(0, -1)), model.listChangedFields(operation)),

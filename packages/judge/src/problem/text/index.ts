@@ -5,6 +5,7 @@
  *   model.ts, validate.ts                   What follows from the declarations, and what is wrong with them.
  *   outlines.ts, cast.ts                    Who sends what, and with which values.
  *   timings.ts, plan.ts                     When the clock stops, and which requests observe the result.
+ *   times.ts                                Fields that follow the clock, and the runs of a schedule.
  *   replies.ts                              What the rules see of a reply, and what a client sends back.
  *   records.ts                              Which requests must have left a row behind.
  *   checker.ts, evaluate.ts, explain.ts     Whether a run satisfies the rules, and if not, why.
@@ -177,11 +178,11 @@ export function listProblemCompletions(
   const model = new ProblemModel(
     readDeclarations(splitIntoDeclarations(text.slice(0, from) + text.slice(offset)), []),
   );
-  const { fieldNames, operations, calls, data, views } = model;
+  const { fieldNames, operations, calls } = model;
   const candidates: Partial<Record<Slot, [Completion['kind'], readonly string[]]>> = {
     'a field': ['column', [...fieldNames, ...(expected.slots.includes('a :name') ? [REPLY] : [])]],
     'a :name': ['name', fieldNames.map((name) => `:${name}`)],
-    'a table': ['table', [operations, calls, data, views].flatMap((tables) => [...tables.keys()])],
+    'a table': ['table', model.listTables().map(({ name }) => name)],
     'an operation': ['operation', [...operations.keys()]],
     'a call': ['call', [...calls.keys()]],
     'a reply': ['reply', model.list('operation').flatMap(({ refusals = [] }) => refusals)],

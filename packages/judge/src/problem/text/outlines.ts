@@ -9,6 +9,7 @@ import { getOrThrow, joinWithAnd } from '@quorum/util';
 import { difference, intersection, pick, range, sumBy, takeWhile, uniq } from 'es-toolkit';
 import type { Client, Fields } from '../specification.ts';
 import { type Actor, agreeOn, Cast, identifySend, type Send, type Visit } from './cast.ts';
+import { formatItem } from './explain.ts';
 import { listFields, type Operation, type ProblemModel } from './model.ts';
 import {
   type Declaration,
@@ -40,6 +41,8 @@ export interface Outline {
   /** Only its replies are checked, so no request follows to observe the result. */
   readonly isUnobserved?: boolean;
   readonly endSeconds?: number;
+  /** It leaves out the rules that hold only when nothing fails, and the times that only those need. */
+  readonly skipsNormalRules?: boolean;
 }
 
 type Journey = readonly Operation[];
@@ -86,7 +89,7 @@ const describeVisit = ({ sends }: Visit) => describeJourney(sends.map(({ operati
 const describeValues = (values: Fields) =>
   Object.keys(values).length === 0
     ? ''
-    : ` ${joinWithAnd(Object.entries(values).map(([field, value]) => `${quote(field)} is ${value}`))}.`;
+    : ` ${joinWithAnd(Object.entries(values).map(([field, value]) => `${quote(field)} is ${typeof value === 'number' ? formatItem(value) : value}`))}.`;
 
 function describeOverlap(fields: readonly string[], a: Actor, b: Actor): string {
   const same = fields.filter((field) => agreeOn([field], a.values, b.values));
@@ -306,10 +309,13 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
         const tag = String(++repeatCount).padStart(3, '0');
         const operations = requests.map(({ operation }) => getOrThrow(model.operations, operation));
         const renewed = difference(
-          operations.flatMap(({ identifier = [], fields }) => [
+          operations.flatMap(({ identifier = [], fields, predecessor }) => [
             ...identifier,
-            // A value that belongs to one request can't be used again either.
-            ...fields.filter((field) => model.isIdentifying(model.addDetermined([field]))),
+            // A value that belongs to one request can't be used again either, except by the requests that follow that one.
+            ...fields.filter(
+              (field) =>
+                (identifier.length > 0 || !predecessor) && model.isIdentifying(model.addDetermined([field])),
+            ),
           ]),
           shared,
         );

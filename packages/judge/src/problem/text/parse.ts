@@ -16,6 +16,8 @@ const DEFAULT_CALL_MS = 100;
 const MAX_CALL_DAYS = 5;
 const MAX_P99_TO_MEDIAN = 100_000;
 const MAX_REPEATED_REQUESTS = 100;
+const DEFAULT_FOLLOWED_RUNS = 2;
+const MAX_FOLLOWED_RUNS = 5;
 const MAX_EXTRA_ROWS = 200;
 const CLOCK_PERIODS = pickTimeUnits('second minute hour day');
 const BYTES_PER_UNIT = { bytes: 1, kb: 1e3, mb: 1e6, gb: 1e9 };
@@ -142,6 +144,41 @@ function readData(reader: ProblemReader) {
       'tested with': () => ({ rows: readRows(reader, fields) }),
     },
     () => acceptDescription(reader),
+  );
+}
+
+function readSchedule(reader: ProblemReader): Parsed<'schedule'> {
+  const name = reader.readName();
+  reader.expect('(');
+  const timeField = reader.readName('a field');
+  reader.expect(')');
+  reader.expect(':');
+  reader.expect('for each');
+  const operation = reader.readReference('operation');
+  reader.acceptSql(',');
+  reader.expect('every');
+  const periodSeconds = reader.readSeconds();
+  if (periodSeconds < 1) reader.fail('The runs of a schedule must be at least a second apart.');
+  reader.expect('from');
+  const startField = reader.readReference('field');
+  return readOptions<Parsed<'schedule'>>(
+    reader,
+    {
+      kind: 'schedule',
+      name,
+      operation,
+      startField,
+      timeField,
+      periodSeconds,
+      followedRuns: DEFAULT_FOLLOWED_RUNS,
+    },
+    {
+      'followed for'() {
+        const followedRuns = Math.floor(reader.readFigure(1, MAX_FOLLOWED_RUNS));
+        if (!reader.acceptSql('run')) reader.expect('runs');
+        return { followedRuns };
+      },
+    },
   );
 }
 
@@ -386,6 +423,7 @@ const DECLARATIONS: Record<string, (reader: ProblemReader) => Parsed> = {
   call: readCall,
   field: readField,
   data: readData,
+  schedule: readSchedule,
   view(reader) {
     const name = reader.readName();
     reader.expect(':');

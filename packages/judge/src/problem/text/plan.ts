@@ -15,7 +15,8 @@ import {
   omitRepeats,
 } from './outlines.ts';
 import { listGivers, sendBack } from './replies.ts';
-import { createClockReader } from './times.ts';
+import { type Check, REPLY_TIME, TIME } from './syntax.ts';
+import { addScheduledTimes, createClockReader, findRunSeconds, listScheduledTimes } from './times.ts';
 import type { Timing } from './timings.ts';
 
 /** Stands for the time in which all work finishes. It is far longer than any duration in a rule. */
@@ -62,6 +63,11 @@ export interface Plan {
   readonly hasArbitraryAges: boolean;
   /** At least this much time has passed once all work has finished. */
   readonly settlingSeconds: number;
+  /** The checks of the rules that apply. */
+  readonly checks: readonly Check[];
+  /** Whether those need the time at which a request was sent or a call began, and that of a reply. */
+  isTimed(source: string): boolean;
+  hasReplyTime(source: string): boolean;
   isValueOf(field: string, value: Value): boolean;
 }
 
@@ -161,7 +167,8 @@ function listReaderFields({ kind, clients, cast }: Outline, requests: readonly P
 export function createPlan(outline: Outline, timing: Timing | undefined, settlingSeconds: number): Plan {
   const { model } = outline.cast;
   const cast = new Cast(model, outline.cast.actors);
-  const { startSeconds = 0, endSeconds = timing && startSeconds + timing.seconds, refusedCall } = outline;
+  const { startSeconds = 0, refusedCall } = outline;
+  let { endSeconds } = outline;
   const requests: PlannedRequest[] = [];
   // The clock moves only to the design's own deadlines, but the rules take every window to have passed once all is quiet.
   const windows = [
@@ -185,7 +192,8 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     const start = seconds < SETTLED_SECONDS ? { atSeconds: seconds } : followsWrite && { waitSeconds };
     let previous: string | undefined;
     const planned = sends.flatMap((send, index) => {
-      const { operation, values } = send;
+      const { operation } = send;
+      const values = addScheduledTimes(model, { ...send, seconds }, requests);
       const earlier = requests.filter(
         (one) => phase !== 'clients' || one.phase === 'before' || one.script === script,
       );
@@ -208,7 +216,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
       const afterRequest = previous ? undefined : prerequisite?.key;
       const as = `${operation.name} ${requests.filter((one) => one.client === client).length + 1}`;
       const key = getReplyKey(client, as);
-      const identity = operation.identifier ? identifySend(send) : key;
+      const identity = operation.identifier ? identifySend({ operation, values }) : key;
       const readClock = createClockReader(model, send);
       requests.push({
         key,
@@ -228,7 +236,8 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
       previous = key;
       // A retry has been sent before, whatever has happened since.
       const isSendable = (history: History) =>
-        history.observations.notes?.[`sent ${key}`] !== undefined || canSend(model, send, requests, history);
+        history.observations.notes?.[`sent ${key}`] !== undefined ||
+        canSend(model, { operation, values }, requests, history);
       return {
         operation: operation.name,
         as,
@@ -248,8 +257,28 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     visits.flatMap((visit, index) => addScript(visit, phase, index));
   const before = addPhase('before', outline.before);
   const clients = addPhase('clients', outline.clients);
+  if (timing) {
+    const { seconds, runIndex } = timing;
+    endSeconds ??=
+      seconds +
+      (runIndex === undefined ? startSeconds : findRunSeconds(model, requests, startSeconds, runIndex));
+  }
   const later = addPhase('later', outline.isUnobserved ? [] : listLaterVisits(outline, cast, timing));
   const data = cast.createData(outline.extraRows);
+  const checks = model.rules.flatMap((rule) =>
+    outline.skipsNormalRules && rule.holds === 'normally' ? [] : rule.checks,
+  );
+  const isNeeded = (column: string, source: string) =>
+    !outline.skipsNormalRules || model.isAskedFor(column, source, checks);
+  const isTimed = memoize(
+    (source: string) =>
+      (model.isTimed(source) && isNeeded(TIME, source)) ||
+      Boolean(
+        model.operations
+          .get(source)
+          ?.fields.some((field) => model.fields.get(field)?.periodSeconds && isNeeded(field, source)),
+      ),
+  );
   const isWindow = timing?.isWindow ?? false;
   const listValues = memoize((field: string): Value[] =>
     toList([
@@ -271,12 +300,15 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
       startSeconds,
       dueSeconds: outline.dueSeconds,
       withinSeconds: endSeconds,
+      timedCalls: [...model.calls.keys()].filter(isTimed),
+      scheduledTimes: listScheduledTimes(model, requests, endSeconds ?? 0),
       isWindow,
       refusedCalls: refusedCall ? { [refusedCall]: ['A'] } : undefined,
     },
     requests,
     requestsByKey: new Map(requests.map((one) => [one.key, one])),
-    actors: cast.actors,
+    // Only the requests have a schedule's times as they were sent.
+    actors: model.schedule ? [...requests, ...cast.actors] : cast.actors,
     dataRows: new Map(
       Object.entries(data).map(([table, rows]) => [
         table,
@@ -288,6 +320,9 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     isWindow,
     hasArbitraryAges: outline.kind === 'second use',
     settlingSeconds,
+    checks,
+    isTimed,
+    hasReplyTime: memoize((source: string) => model.hasReplyTime(source) && isNeeded(REPLY_TIME, source)),
     isValueOf: (field, value) => listValues(field).includes(value),
   };
 }

@@ -254,7 +254,10 @@ export class ProblemReader extends TokenReader {
   /** Reads a number, a string, a list of them in parentheses, `null`, or a time such as `now - 5 h`. */
   readValue(): Value {
     if (this.accept('null')) return null;
-    if (this.accept('now')) return START_TIME - (this.accept('-') ? this.readSeconds() : 0);
+    if (this.accept('now')) {
+      const sign = this.acceptKey({ '+': 1, '-': -1 });
+      return START_TIME + (sign ? sign * this.readSeconds() : 0);
+    }
     const readScalar = () => this.acceptScalar() ?? this.failUnexpected();
     return this.isAt('(') ? this.readListInParentheses(readScalar) : readScalar();
   }

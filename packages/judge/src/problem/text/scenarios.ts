@@ -18,6 +18,7 @@ import type { ProblemModel } from './model.ts';
 import { assertAffordable, estimateWork, listOutlines, type Outline } from './outlines.ts';
 import { createPlan, type Plan } from './plan.ts';
 import { createRecords } from './records.ts';
+import { TIME } from './syntax.ts';
 import { listTimings, type Timing } from './timings.ts';
 
 const STRENGTHS: readonly Rule['holds'][] = ['normally', 'without faults', 'always'];
@@ -39,9 +40,11 @@ export const listRequirements = ({ rules }: ProblemModel): (Requirement & { obli
       ];
 
 /** @param strongest The scenario has only the disturbances that a rule of this strength must survive. */
-function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
+function createRules(plan: Plan, strongest: Rule['holds'], skipsNormalRules?: boolean): Rule[] {
   const { model } = plan;
-  const requirements = listRequirements(model);
+  const requirements = listRequirements(model).filter(
+    ({ holds }) => !skipsNormalRules || holds !== 'normally',
+  );
   const obligationsBySentence = new Map(requirements.map((one) => [one.requirement, one.obligations]));
 
   // The rules are checked together, and the search then asks each of them about the same run.
@@ -107,9 +110,9 @@ function findSeparateFields({ kind, clients, cast: { model } }: Outline): string
   );
 }
 
-/** Lists the times at which a scenario's clock can stop. The first is none. */
+/** Lists the times at which a scenario's clock can stop. The first is none, unless a schedule keeps the work from finishing. */
 export const listDeadlines = (model: ProblemModel): (Timing | undefined)[] => [
-  undefined,
+  ...(model.schedule ? [] : [undefined]),
   ...listTimings(model),
 ];
 
@@ -135,15 +138,40 @@ export function createScenario(outline: Outline, timing: Timing | undefined, pro
     ).length,
     isSymmetric: outline.isSymmetric ?? false,
     observer: createObserver(plan),
-    rules: createRules(plan, strongest ?? 'normally'),
+    rules: createRules(plan, strongest ?? 'normally', outline.skipsNormalRules),
   };
 }
 
-function isTriedAt({ kind, endSeconds }: Outline, { needsReads, needsWrites }: Timing): boolean {
+function isTriedAt(
+  { kind, endSeconds, before, clients, cast }: Outline,
+  timing: Timing | undefined,
+): boolean {
+  if (!timing) return !cast.model.schedule || endSeconds !== undefined;
+  const { needsReads, needsWrites, runIndex } = timing;
+  // Each run multiplies a search, so only a journey alone is followed past the next. Second uses have the later races.
+  if (runIndex && (clients.length > 1 || (before.length > 0 && kind !== 'written'))) return false;
   if (kind === 'reader') return needsReads;
   // A long outline has too many rows to try every choice of those that a read may miss.
   if (kind === 'crowd') return needsWrites;
   return endSeconds === undefined;
+}
+
+/** If only the rules for normal runs ask for some time, the runs with a fault or a pause get a scenario that doesn't record it. */
+function separateFaults(outline: Outline, timing: Timing | undefined): Outline[] {
+  const { model } = outline.cast;
+  const stronger = model.rules.filter(({ holds }) => holds !== 'normally');
+  const isDisturbed =
+    outline.hasFaults && stronger.some(({ holds }) => timing?.holds.includes(holds) ?? true);
+  const checks = stronger.flatMap((rule) => rule.checks);
+  const isSpared = (source: string) => model.isTimed(source) && !model.isAskedFor(TIME, source, checks);
+  return model.followsClock &&
+    isDisturbed &&
+    [...model.operations.keys(), ...model.calls.keys()].some(isSpared)
+    ? [
+        { ...outline, hasFaults: false },
+        { ...outline, skipsNormalRules: true },
+      ]
+    : [outline];
 }
 
 /**
@@ -161,13 +189,18 @@ export function listScenarios(
   let work = 0;
   return listOutlines(model, keys)
     .flatMap((outline) => {
-      return [undefined, ...timings.filter((timing) => isTriedAt(outline, timing))].map((timing) => {
-        const scenario = createScenario(outline, timing, promiseDays);
-        const { before = [], clients, later = [] } = scenario;
-        work += estimateWork(sumBy([...before, ...clients, ...later], ([, ...requests]) => requests.length));
-        assertAffordable(model, work);
-        return scenario;
-      });
+      return [undefined, ...timings]
+        .filter((timing) => isTriedAt(outline, timing))
+        .flatMap((timing) => separateFaults(outline, timing).map((part) => ({ part, timing })))
+        .map(({ part, timing }) => {
+          const scenario = createScenario(part, timing, promiseDays);
+          const { before = [], clients, later = [] } = scenario;
+          work += estimateWork(
+            sumBy([...before, ...clients, ...later], ([, ...requests]) => requests.length),
+          );
+          assertAffordable(model, work);
+          return scenario;
+        });
     })
     .filter(({ rules }) => rules.length > 0);
 }

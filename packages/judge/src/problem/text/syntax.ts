@@ -186,6 +186,15 @@ export interface Bodies {
   call: Mutable<CallSpecification> & { canBeRefused?: true; refusedIf?: Expression; ignoredIf?: Expression };
   /** How a rejection tells a request, which has a `sender`, or a row of the existing data. */
   describe: { sender?: string; template: Template };
+  /** A table with a row for each time at which the work that a request has asked for comes due. */
+  schedule: {
+    operation: string;
+    /** The operation's field that has the time of the first run, and the field that has each run's own. */
+    startField: string;
+    timeField: string;
+    periodSeconds: number;
+    followedRuns: number;
+  };
   view: { queries: Query[] };
   rule: {
     holds: Rule['holds'];

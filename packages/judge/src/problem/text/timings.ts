@@ -1,5 +1,5 @@
 /** Finds the times at which something in a problem's rules changes, which is where scenarios stop the clock. */
-import { groupBy, sortBy } from 'es-toolkit';
+import { groupBy, sortBy, uniq } from 'es-toolkit';
 import type { Rule } from '../specification.ts';
 import type { ProblemModel } from './model.ts';
 import { type Check, type Expression, isCount, listOperands, type Query } from './syntax.ts';
@@ -8,6 +8,8 @@ export interface Timing {
   readonly seconds: number;
   /** Something must still last at this time, as opposed to having happened by then. */
   readonly isWindow: boolean;
+  /** It counts from a scheduled run instead of the requests: 0 is the next to come due, and 1 is the one after that. */
+  readonly runIndex?: number;
   /** The strengths of the rules that state it. */
   readonly holds: readonly Rule['holds'][];
   /** Which kinds of later request show whether the design got it right. */
@@ -65,6 +67,12 @@ function listWindowEnds(model: ProblemModel, check: Check, query: Query) {
   ];
 }
 
+/** A deadline of a schedule is tried for the next run, and for the last that is followed. */
+const listRunIndexes = ({ schedule, listSources }: ProblemModel, { subject }: Check) =>
+  schedule && listSources(subject.table).includes(schedule.name)
+    ? uniq([0, schedule.followedRuns - 1])
+    : [undefined];
+
 export function listTimings(model: ProblemModel): Timing[] {
   const uses = model.rules.flatMap(({ checks, holds }) =>
     checks.flatMap((check) => {
@@ -77,15 +85,28 @@ export function listTimings(model: ProblemModel): Timing[] {
       return [
         ...deadlines.map((seconds = Infinity) => ({ seconds, isWindow: false })),
         ...queries.flatMap((query) => listWindowEnds(model, check, query)),
-      ].map((time) => ({ ...time, holds, check, isRead: model.isRead(check.subject.table) }));
+      ].flatMap((time) =>
+        listRunIndexes(model, check).map((runIndex) => ({
+          ...time,
+          runIndex,
+          holds,
+          check,
+          isRead: model.isRead(check.subject.table),
+        })),
+      );
     }),
   );
   const finite = sortBy(uses, ['seconds']).filter(({ seconds }) => seconds > 0 && seconds < Infinity);
-  return Object.values(groupBy(finite, ({ seconds, isWindow }) => `${seconds} ${isWindow}`)).flatMap((same) =>
-    same.slice(0, 1).map(({ seconds, isWindow }) => ({
+  // With a schedule, no scenario is without a deadline, so the longest has the disturbances of all the rules.
+  const longestSeconds = model.schedule && finite.at(-1)?.seconds;
+  return Object.values(
+    groupBy(finite, ({ seconds, isWindow, runIndex }) => `${seconds} ${isWindow} ${runIndex}`),
+  ).flatMap((same) =>
+    same.slice(0, 1).map(({ seconds, isWindow, runIndex }) => ({
       seconds,
       isWindow,
-      holds: same.map(({ holds }) => holds),
+      runIndex,
+      holds: (seconds === longestSeconds ? model.rules : same).map(({ holds }) => holds),
       needsReads: same.some(({ isRead }) => isRead),
       needsWrites: same.some(({ isRead, check }) => !isRead && check.afterSeconds === undefined),
     })),

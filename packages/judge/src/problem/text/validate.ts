@@ -2,6 +2,7 @@
 import { findClosestMatch, joinWithOr } from '@quorum/util';
 import { difference, round, sum, uniq } from 'es-toolkit';
 import { FAILED_STATUS, RETRY_STATUS } from '../../notation/syntax.ts';
+import { START_TIME } from '../specification.ts';
 import { listReplyColumns, MAX_EXAMPLES, type ProblemModel } from './model.ts';
 import { SUCCEEDS } from './scenarios.ts';
 import {
@@ -58,13 +59,15 @@ export function validateStructure(model: ProblemModel): void {
     fail(at, 'A problem needs an operation, such as `operation save (user, item)`.');
   if (model.rules.length + model.list('load').length === 0)
     fail(at, 'There is nothing to judge yet. Add a rule, or a load such as `load 100/s of save`.');
-  const tables = (['operation', 'call', 'data', 'view'] as const).flatMap((kind) => model.list(kind));
+  const tables = model.listTables();
   for (const table of tables) {
     const repeated = 'fields' in table && table.fields.find((one, index, all) => all.indexOf(one) < index);
     if (repeated) fail(table.at, `\`${table.name}\` has the field \`${repeated}\` twice.`);
     if (tables.find(({ name }) => name === table.name) !== table)
       fail(table.at, `\`${table.name}\` is the name of two tables. Rename one.`);
   }
+  const [, another] = model.list('schedule');
+  if (another) fail(another.at, 'A problem can have only one schedule.');
   for (const { name, at, queries } of model.views.values())
     if (model.listNodes(queries).some((node) => !('kind' in node) && node.table === name))
       fail(at, `The view \`${name}\` is defined by itself.`);
@@ -105,6 +108,18 @@ class QueryValidator {
       if (typeof part !== 'string') this.#getValueType(part, scope);
     if (model.isRead(subject.table) && afterSeconds < Infinity)
       fail(subject.at, 'A reply doesn’t change with time. For a stale read, write `allowing 5 s of lag`.');
+    const { schedule } = model;
+    const waits = [check.afterSeconds, ...[check, ...model.listQueries(check)].map((one) => one.lagSeconds)];
+    if (schedule && waits.includes(Infinity))
+      fail(
+        subject.at,
+        `The work of \`${schedule.name}\` never finishes, so this needs a time, as in \`within 1 min\`.`,
+      );
+    if (schedule && isImmediate && model.listSources(subject.table).includes(schedule.name))
+      fail(
+        subject.at,
+        'Nothing has been done for a run when it comes due. Add a time, as in `within 1 min`.',
+      );
     if (isImmediate && model.listSources(subject.table).every((source) => model.data.has(source)))
       fail(subject.at, 'Nothing happens before existing data, so check it `in the end`.');
   }
@@ -112,9 +127,11 @@ class QueryValidator {
   validateQuery(query: Query, outer: Scope, isLatest = false): Scope {
     const model = this.#model;
     const { table, at, relation, refusal, sameFields, groupBy = [], where, having, order } = query;
-    const tables = [model.operations, model.calls, model.data, model.views].flatMap((one) => [...one.keys()]);
+    const tables = model.listTables().map(({ name }) => name);
     if (table !== REPLY_TABLE) assertKnown(table, tables, at, 'There is no operation, call, data or view');
-    if (query.outcome !== 'successful' && !model.operations.has(table) && !model.calls.has(table))
+    const hasOutcomes =
+      model.operations.has(table) || model.calls.has(table) || table === model.schedule?.name;
+    if (query.outcome !== 'successful' && !hasOutcomes)
       fail(at, `Only an operation or a call can be ${query.outcome}.`);
     if (refusal)
       assertKnown(refusal, model.operations.get(table)?.refusals ?? [], at, `\`${table}\` has no refusal`);
@@ -285,6 +302,31 @@ function validateClockField(model: ProblemModel, { name, at, examples }: Declara
     );
 }
 
+function validateSchedule(model: ProblemModel, schedule: Declaration<'schedule'>): void {
+  const { name, at, operation, startField, timeField } = schedule;
+  const { fields = [], identifier } = model.operations.get(operation) ?? {};
+  assertKnown(startField, fields, at, `\`${operation}\` has no field`);
+  assertNotReserved('field', [timeField], at);
+  if (fields.includes(timeField) || model.listExamples(timeField).length > 0)
+    fail(
+      at,
+      `\`${timeField}\` gets its values from the schedule. Choose a field that \`${operation}\` doesn’t have, and that is not \`tested with\` anything.`,
+    );
+  if (!identifier || identifier.includes(startField))
+    fail(
+      at,
+      `\`${operation}\` must be \`identified by\` something other than \`${startField}\`, so that a retry asks for the same runs.`,
+    );
+  const starts = model.listExamples(startField);
+  if (starts.length === 0 || !starts.every((start) => typeof start === 'number' && start >= START_TIME))
+    fail(at, `The first run needs times, as in \`field ${startField}: tested with now or now + 10 min\`.`);
+  if (
+    model.rules.length > 0 &&
+    !model.checks.some(({ subject }) => model.listSources(subject.table).includes(name))
+  )
+    fail(at, `No check says when a run is late. Add one such as \`for each ${name}, within 1 min: …\`.`);
+}
+
 /** @throws ProblemTextError at the declaration's first mistake. */
 export function validateDeclaration(model: ProblemModel, declaration: Declaration): void {
   const { at, name } = declaration;
@@ -355,6 +397,9 @@ export function validateDeclaration(model: ProblemModel, declaration: Declaratio
           assertKnown(getPlaceholderName(part), fields, part.at, `\`${name}\` has no field`);
       break;
     }
+    case 'schedule':
+      validateSchedule(model, declaration);
+      break;
     case 'view':
       for (const query of declaration.queries) validator.validateQuery(query, []);
       break;
@@ -375,7 +420,10 @@ export function* listWarnings(model: ProblemModel): Generator<ProblemMessage> {
 
   const queries = uniq(model.checks.flatMap((check) => model.listQueries(check)));
   for (const { name, at } of [...model.operations.values(), ...model.calls.values()])
-    if (!queries.some(({ table }) => table === name || model.operations.get(table)?.predecessor === name))
+    if (
+      name !== model.schedule?.operation &&
+      !queries.some(({ table }) => table === name || model.operations.get(table)?.predecessor === name)
+    )
       yield { ...at, message: `No rule mentions \`${name}\`, so nothing checks what it does.` };
   for (const { name, at, refusals = [] } of model.operations.values()) {
     const allowed = model.checks.flatMap(({ subject }) =>

@@ -49,6 +49,7 @@ interface SecondUse {
 function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
   // No newcomer writes to a period, such as a date, long after the first.
   if (model.list('field').some(({ isPeriod }) => isPeriod)) return TIMING.retryWindowSeconds / 3;
+  if (model.schedule) return model.schedule.followedRuns * model.schedule.periodSeconds;
   const days = Math.min(promiseDays, ...model.rules.map((rule) => rule.promiseDays ?? promiseDays));
   return Math.min(MAX_STORY_DAYS, days * PROMISE_SHARE) * SECONDS_PER_DAY;
 }
@@ -159,7 +160,7 @@ export function searchSecondUses(
     [({ story, requests }) => story.sent.length + requests.length],
   );
   const all = uses.flatMap((use) =>
-    (use.hasWritten ? deadlines : [undefined]).map((timing) => ({ use, timing })),
+    (use.hasWritten ? deadlines : deadlines.slice(0, 1)).map((timing) => ({ use, timing })),
   );
   const chosen = drawSample(all, Math.ceil(effort * MAX_SCENARIOS));
   const scenarios = chosen

@@ -1,9 +1,9 @@
 /** The requests from which stories are made: each operation, as each of three clients who contend for one key would send it. */
-import { difference, intersection, pick, uniqBy } from 'es-toolkit';
+import { difference, intersection, omit, pick, uniqBy } from 'es-toolkit';
 import type { Program } from '../../interpreter/program.ts';
 import { listStatements } from '../../notation/names.ts';
 import { CLIENTS, getReplyKey, type History } from '../../problem/history.ts';
-import type { Client, Fields, Script, Situation } from '../../problem/specification.ts';
+import type { Client, Fields, Request, Script, Situation } from '../../problem/specification.ts';
 import { type Actor, agreeOn, Cast, identifySend, type Send, type Visit } from '../../problem/text/cast.ts';
 import { canSend } from '../../problem/text/conditions.ts';
 import { listFields, type Operation, type ProblemModel } from '../../problem/text/model.ts';
@@ -115,21 +115,38 @@ export function listSettings({ design }: Program, model: ProblemModel): Setting[
   ];
 }
 
-/** Returns a situation in which each request is a script of its own, so that they can be sent in any order. */
-export function createSituation({ cast, requests, refusedCall }: Setting): Situation {
+/**
+ * Returns a situation in which each request is a script of its own, so that they can be sent in any order.
+ *
+ * @param getValues Returns the values of a request that is about to be sent, in a problem that has a schedule.
+ */
+export function createSituation(
+  { cast, requests, refusedCall }: Setting,
+  getValues: (request: StoryRequest) => Fields,
+): Situation {
   const { model } = cast;
   const clients = requests.map((request): Script => {
     const { client, operation, values, as, isRepeat } = request;
     const isSendable = (history: History) => isRepeat || canSend(model, request, requests, history);
+    const getFields = (all: Fields) =>
+      sendBack(pick(all, operation.fields), listGivers(model, request, requests));
+    const getScheduledFields: Exclude<Request, string>['fields'] = (...replies) => {
+      const fields = getFields(getValues(request));
+      return typeof fields === 'function' ? fields(...replies) : (fields ?? {});
+    };
     return [
       client,
       {
         operation: operation.name,
         as,
-        fields: sendBack(pick(values, operation.fields), listGivers(model, request, requests)),
+        fields: model.schedule ? getScheduledFields : getFields(values),
         readClock: createClockReader(model, request),
         canSend: operation.sendingCondition && isSendable,
-        ...model.getAwaitedCall(operation, values),
+        // Which run a request is about depends on the story, and a story has waited for the work of all that are due.
+        ...model.getAwaitedCall(
+          operation,
+          omit(values, [model.schedule?.startField ?? '', model.schedule?.timeField ?? '']),
+        ),
       },
     ];
   });

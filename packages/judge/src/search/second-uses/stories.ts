@@ -7,6 +7,7 @@ import { EndlessWorkError, finishScript, getLastState, runUntil } from '../../in
 import type { SearchBudget } from '../../problem/budget.ts';
 import { type Client, START_TIME } from '../../problem/specification.ts';
 import type { ProblemModel } from '../../problem/text/model.ts';
+import { addScheduledTimes } from '../../problem/text/times.ts';
 import { TIMING } from '../../problem/timing.ts';
 import { endsOnlyAs } from './interference.ts';
 import { canFollow, createSituation, isPredecessor, type Setting, type StoryRequest } from './requests.ts';
@@ -67,12 +68,19 @@ export class StoryExplorer {
   readonly #model: ProblemModel;
   readonly #machine: Machine;
   readonly #maxSeconds: number;
+  /** The story whose next requests are being tried. */
+  #current: Pick<Story, 'sent' | 'seconds'> = { sent: [], seconds: 0 };
 
   /** @param maxSeconds No story lasts longer. */
   constructor(program: Program, setting: Setting, maxSeconds: number, budget: SearchBudget) {
     this.#setting = setting;
     this.#model = setting.cast.model;
-    this.#machine = new Machine(program, createSituation(setting), budget, false);
+    const situation = createSituation(setting, (request) => {
+      const { sent, seconds } = this.#current;
+      const earlier = sent.map((one) => ({ ...one.request, seconds: one.seconds }));
+      return addScheduledTimes(this.#model, { ...request, seconds }, earlier);
+    });
+    this.#machine = new Machine(program, situation, budget, false);
     this.#maxSeconds = maxSeconds;
   }
 
@@ -123,6 +131,7 @@ export class StoryExplorer {
   /** Whether two requests that are sent at once end as if one had come first. Work that is due would be a third party to the race. */
   isSerializable(story: Story, a: Step, b: Step): boolean {
     if (this.#getDueEffect(story, 'A')?.hasWritten) return false;
+    this.#current = story;
     const follow = ({ next: { state } }: Step, { request }: Step) =>
       getLastState(state, this.#run(state, request));
     const start = this.#start(story.state, [a.request, b.request]);
@@ -147,6 +156,7 @@ export class StoryExplorer {
   }
 
   #listSteps(story: Story): Step[] {
+    this.#current = story;
     return this.#setting.requests.flatMap(
       (request) => (this.#canSend(story, request) && unlessEndless(() => this.#send(story, request))) || [],
     );
