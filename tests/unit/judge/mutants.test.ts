@@ -55,6 +55,7 @@ on browse:
         "1 key: drop \`section\` from \`(section, seat)\`",
         "1 key: drop \`seat\` from \`(section, seat)\`",
         "1 key: reverse the columns of the key",
+        "4 rewrite: read first, and then write without the check",
         "4 statement: drop \`insert into seats (:section, :seat, expires = now + 8 min) on conflict do update where expires < now\`",
         "4 condition: drop \`else\`",
         "4 condition: drop \`where expires < now\`",

@@ -1,4 +1,5 @@
 /** Designs that break a promise of the brief in a way that is easy to miss, each beside similar ones that keep it. */
+import { judgeDesign } from '@quorum/judge';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { judgeEdited, judgeSampled } from '../../support/judge/judge.ts';
@@ -63,10 +64,9 @@ on browse:
   select seat from seat_map where section = :section and (status in ('paying', 'sold') or (status = 'held' and expires_at > now))
   return :seat`;
 
-  it('must not charge the fan who holds it now', async () => {
-    expect((await judge('ticket-sales', design)).requirement).toBe(
-      'A fan is charged only if they send `pay`.',
-    );
+  it('must not charge the fan who holds it now', { tags: 'slow' }, async () => {
+    const { specification } = (await loadJudgedProblem('ticket-sales'))!;
+    expect(judgeDesign(specification, design).requirement).toBe('A fan is charged only if they send `pay`.');
   });
 
   it('may charge the stored order if that is the one that pays', { tags: 'slow' }, async () => {
