@@ -16,7 +16,7 @@ import { readTextFile } from '../../lib/text-file.ts';
 const DESIGN_FOLDER_PATTERN = /^(?:accepted|rejected|sized|(follow-up)(?:-(\d+))?(?:\/rejected)?)$/;
 
 export interface ListedDesign {
-  /** The file's name without its extension. Designs are listed in this order. */
+  /** The file's name without its extension. Designs are listed in order of the number that it starts with. */
   readonly name: string;
   /** The comment on its first line. */
   readonly title: string;
@@ -72,6 +72,7 @@ const readDesigns = memoize((problemFolder: string): readonly ListedDesign[] =>
       const isRejected = folder.endsWith('rejected');
       return listFiles(join(problemFolder, folder))
         .filter((file) => file.endsWith('.design'))
+        .sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10))
         .map((file) => {
           const text = readTextFile(join(problemFolder, folder, file));
           const title = /^# (.+)/.exec(text)?.[1] ?? file;

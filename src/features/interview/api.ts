@@ -521,7 +521,7 @@ export interface Debrief {
   readonly title: string;
   /** People come before models. If nobody wrote one, it is a single summary that Quorum computed from the ticks. */
   readonly opinions: readonly Opinion[];
-  /** Who has yet to give an opinion. `mock/review` asks the model for its own. */
+  /** It says who has yet to give an opinion. `mock/review` asks the model for its own. */
   readonly awaiting?: 'people' | 'model';
   /** The focus that the round was given, and how its readers say that it went. */
   readonly focus?: string;

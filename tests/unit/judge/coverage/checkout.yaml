@@ -9,6 +9,7 @@ rejected:
     - rejected/4-compensate-at-once
   idempotent-steps:
     - rejected/7-charge-without-a-key
+    - rejected/10-timeout-as-decline
   durable-progress:
     - rejected/1-save-then-publish
     - rejected/8-skip-a-started-order
