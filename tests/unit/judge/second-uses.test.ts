@@ -19,7 +19,7 @@ it.each(listDesigns('wrong'))('rejects %s', { tags: 'slow' }, async (file) => {
   const { specification, text } = await load(file);
   const { verdict, test, requirement } = judgeDesign(specification, text);
   expect({ verdict, test }).toEqual({ verdict: 'rejected', test: 'Races' });
-  expect(requirement).toContain(/^# Breaks: (.+)/m.exec(text)?.[1] ?? '');
+  expect(requirement).toContain(/^# Breaks: (.+)/m.exec(text)![1]);
 });
 
 it.each(listDesigns('right'))('accepts %s', { tags: 'slow' }, async (file) => {
