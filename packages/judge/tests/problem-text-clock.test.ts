@@ -85,6 +85,16 @@ when nothing fails "A reply takes two seconds."
   expect(listRejections(problem, 'on knock:\n  wait 1 s\n  return ok')).toEqual(ALL_PARTS);
 });
 
+it('rounds a number down with `floor`', () => {
+  const problem = (whole: number) => `field size: tested with 7
+operation cut (size)
+when nothing fails "It is about half."
+  for each cut: floor(size / 2) = ${whole}`;
+  expect(listRejections(problem(3), 'on cut:\n  return ok')).toEqual([]);
+  expect(listRejections(problem(4), 'on cut:\n  return ok')).toContain('scenarios');
+  expect(getError(problem(3).replace('size / 2', "'big'"))).toContain('must be a number');
+});
+
 it('lets a scenario replace a row of the existing data', () => {
   const { scenarios } = parse(`field size: tested with 1
 data rooms (room, size)

@@ -91,8 +91,9 @@ function readTerm(reader: ProblemReader): Expression {
 
 function readFunction(reader: ProblemReader): Expression {
   const { at } = reader;
-  const name = reader.acceptOneOf([...AGGREGATES, 'coalesce']) ?? reader.failUnexpected();
+  const name = reader.acceptOneOf([...AGGREGATES, 'coalesce', 'floor']) ?? reader.failUnexpected();
   return readInParentheses(reader, (): Expression => {
+    if (name === 'floor') return { kind: name, operand: readValue(reader), at };
     if (name === 'coalesce') {
       const left = readValue(reader);
       reader.expect(',');

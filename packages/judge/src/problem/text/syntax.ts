@@ -57,6 +57,7 @@ export type Expression = { readonly at: Position; readonly formula?: string } & 
   /** `this name` belongs to the outermost row, `table.name` to the nearest of that table, and any other to the nearest that has it. */
   | { readonly kind: 'column'; readonly name: string; readonly table?: string; readonly isOutermost?: true }
   | { readonly kind: 'not'; readonly operand: Expression }
+  | { readonly kind: 'floor'; readonly operand: Expression }
   | {
       readonly kind: Comparison | 'and' | 'or' | '+' | '-' | '*' | '/' | 'coalesce';
       readonly left: Expression;

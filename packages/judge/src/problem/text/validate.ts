@@ -249,6 +249,8 @@ class QueryValidator {
         const type = operand && this.#getValueType(operand, scope);
         return name === 'count' || !type ? 'number' : type;
       }
+      case 'floor':
+        return this.#requireNumber(expression.operand, scope);
       case 'coalesce':
         this.#getValueType(expression.right, scope);
         return this.#getValueType(expression.left, scope);
