@@ -5,7 +5,7 @@ rejected:
   offer-expiration:
     - rejected/4-timer-in-the-matcher
     - rejected/5-offer-never-ends
-  durable-trips: [rejected/8-trip-saved-after-the-reply]
+  durable-trips: [rejected/8-trips-in-memory]
   consistency-trade-off: [rejected/2-redis-is-the-only-guard]
   neighbor-cells: [rejected/7-own-cell-only]
   "driver-race: option A": [rejected/3-find-then-reserve]
