@@ -231,8 +231,11 @@ describe.each(problems)('the listed designs of $id', ({ id, specification, desig
       });
   }
 
-  // A rejection ends the search early, whereas a right design is searched to the end.
-  const [quick, slow] = partition(designs, ({ isRejected }) => isRejected || tutorial !== undefined);
+  // A rejection ends the search early, so the first few of each problem are quick.
+  const [quick, slow] = partition(
+    designs,
+    ({ folder, name }) => tutorial !== undefined || (folder === 'rejected' && Number.parseInt(name, 10) <= 3),
+  );
   it.each(quick)('$folder/$name', expectListedVerdict);
   it.each(slow)('$folder/$name', { tags: 'slow' }, expectListedVerdict);
 

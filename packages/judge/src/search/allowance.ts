@@ -21,6 +21,7 @@ const SHARES = { first: 8, second: 4 };
 /** The first stage has no fault or pause, and is much the smaller. */
 const FIRST_STAGE_PART = 0.6;
 const LARGEST_PART = 0.7;
+const WRITTEN_PART = 0.015;
 
 /** A scenario of this size is always searched in full. */
 const MIN_SCENARIO_WORK = 350;
@@ -64,7 +65,9 @@ export class Allowance {
       first === undefined
         ? [FIRST_STAGE_PART * this.#maxWork - this.spent, SHARES.first / this.#unsearchedCount]
         : [this.#maxWork - this.spent, (SHARES.second * first.stateCount) / this.#firstStagesStateCount];
-    const share = left * Math.min(LARGEST_PART, part);
+    // A scenario that the author wrote may be about one fault, and have next to no states without it.
+    const least = first && scenario.isWritten ? WRITTEN_PART * this.#maxWork : 0;
+    const share = Math.max(least, left * Math.min(LARGEST_PART, part));
     return this.#maxWork === Infinity ? Infinity : clamp(share, MIN_SCENARIO_WORK, MAX_SCENARIO_WORK);
   }
 

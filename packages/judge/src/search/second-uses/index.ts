@@ -25,9 +25,8 @@ import { formatWait } from '../../units/spoken-duration.ts';
 import type { SearchBounds } from '../../verdict/index.ts';
 import { getMaxWork } from '../allowance.ts';
 import { searchForViolation, type Violation } from '../index.ts';
-import { canInterfere } from './interference.ts';
-import { listSettings, type Setting, type StoryRequest, toVisit } from './requests.ts';
-import { LAST_MOMENT_SECONDS, OVERSHOOT_SECONDS, type Story, StoryExplorer } from './stories.ts';
+import { canFollow, listSettings, type Setting, type StoryRequest, toVisit } from './requests.ts';
+import { LAST_MOMENT_SECONDS, OVERSHOOT_SECONDS, type Step, type Story, StoryExplorer } from './stories.ts';
 
 /** The stories of the first setting, and of each other. */
 const MAX_STORIES = { first: 60, other: 30 };
@@ -53,6 +52,15 @@ function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
   const days = Math.min(promiseDays, ...model.rules.map((rule) => rule.promiseDays ?? promiseDays));
   return Math.min(MAX_STORY_DAYS, days * PROMISE_SHARE) * SECONDS_PER_DAY;
 }
+
+/** Two requests of one statement each can only take turns. */
+const canInterfere = (a: Step, b: Step): boolean =>
+  !a.request.isRepeat &&
+  !b.request.isRepeat &&
+  (a.hasWritten || b.hasWritten) &&
+  a.targets.length + b.targets.length > 2 &&
+  intersection(a.targets, b.targets).length > 0 &&
+  canFollow(b.request, [a.request]);
 
 function* listSecondUses(
   program: Program,

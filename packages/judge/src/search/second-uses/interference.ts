@@ -1,24 +1,12 @@
 /** Finds the pairs of requests whose race is worth a scenario. Most can end only as they would if they took turns. */
-import { intersection } from 'es-toolkit';
 import type { Machine } from '../../interpreter/machine.ts';
 import type { State } from '../../interpreter/move.ts';
 import { listMoves } from '../legal-moves.ts';
 import { StateSet } from '../state-set.ts';
-import { canFollow } from './requests.ts';
 import { getStateShape } from './shapes.ts';
-import type { Step } from './stories.ts';
 
 /** A race with more states than this is left to the search. */
 const MAX_STATES = 300;
-
-/** Two requests of one statement each can only take turns. */
-export const canInterfere = (a: Step, b: Step): boolean =>
-  !a.request.isRepeat &&
-  !b.request.isRepeat &&
-  (a.hasWritten || b.hasWritten) &&
-  a.targets.length + b.targets.length > 2 &&
-  intersection(a.targets, b.targets).length > 0 &&
-  canFollow(b.request, [a.request]);
 
 /**
  * Whether the work in a state can end only as in one of these others, before any time passes. This needs no rules, and its
