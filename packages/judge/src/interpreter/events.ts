@@ -16,7 +16,7 @@ export type RunFault =
   | 'lose lease';
 
 /** A call times out, and its run takes the call's `on timeout`. The call still arrives, or else never does. */
-export type HandledTimeout = 'handle late call' | 'handle lost call';
+type HandledTimeout = 'handle late call' | 'handle lost call';
 
 /** Something that happened. `run` is the run as it was before the step. */
 export type Event =

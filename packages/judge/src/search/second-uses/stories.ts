@@ -29,7 +29,7 @@ const PATIENCE_SECONDS = 60;
 /** A retry comes at least this long before its window ends. */
 const RETRY_MARGIN_SECONDS = 30;
 
-export interface SentRequest {
+interface SentRequest {
   readonly request: StoryRequest;
   readonly seconds: number;
   readonly status: string;
