@@ -117,7 +117,7 @@ describe('a search that has too many states', () => {
       '  return ok',
       `${'  select 1 from desks where desk = :desk\n'.repeat(40)}  return ok`,
     );
-    const [full, sampled] = [search(text), search(text, 350 * DESKS.scenarios.length)];
+    const [full, sampled] = [search(text), search(text, 550 * DESKS.scenarios.length)];
     expect(full.bounds?.sampledScenarios).toBeUndefined();
     expect(sampled.bounds?.sampledScenarios).toBeGreaterThan(0);
     expect(sampled.stateCount).toBeLessThan(full.stateCount);
@@ -130,7 +130,7 @@ describe('a search that has too many states', () => {
   if found: return taken
   insert into desks (:desk, :visit, expires = now + 10 min) on conflict do update`,
     );
-    expect(search(text, 350 * DESKS.scenarios.length).violation?.broken?.rule.requirement).toBe(
+    expect(search(text, 550 * DESKS.scenarios.length).violation?.broken?.rule.requirement).toBe(
       'A desk has one user for ten minutes.',
     );
   });

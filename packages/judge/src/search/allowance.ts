@@ -7,7 +7,7 @@ import type { Scenario } from '../problem/specification.ts';
 import { drawSample } from '../simulation/random.ts';
 
 /** The work for a problem's own scenarios, for all the variants of a design, and for its second uses. */
-const MAX_WORK = { scenarios: 350_000, variants: 100_000, secondUses: 150_000 } as const;
+const MAX_WORK = { scenarios: 420_000, variants: 110_000, secondUses: 180_000 } as const;
 
 /** Below this effort, a search gets no smaller, so that it still covers the usual scenarios in full. */
 const MIN_EFFORT = 0.3;
@@ -24,7 +24,7 @@ const LARGEST_PART = 0.7;
 const WRITTEN_PART = 0.015;
 
 /** A scenario of this size is always searched in full. */
-const MIN_SCENARIO_WORK = 350;
+const MIN_SCENARIO_WORK = 550;
 
 /** However great the effort, one scenario must fit in memory. */
 const MAX_SCENARIO_WORK = 400_000;

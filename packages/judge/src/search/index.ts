@@ -58,6 +58,9 @@ const STAGES = [
 
 const BYTES_PER_NODE = 100;
 
+/** Executing a step takes about as long as this many moves that are looked up. */
+const WORK_PER_EXECUTION = 10;
+
 /** A sampled run that is longer than this is left unfinished. */
 const MAX_WALK_MOVES = 500;
 
@@ -100,8 +103,7 @@ class ScenarioSearch {
   readonly #isReduced: boolean;
   readonly allowedDisturbances: number;
   spentBytes = 0;
-  /** The states so far, including those of the requests before and after the race. */
-  work = 0;
+  #moveCount = 0;
   /** The work at which the search stops trying every order. */
   maxWork = Infinity;
   isSampled = false;
@@ -123,7 +125,7 @@ class ScenarioSearch {
     this.#scenario = scenario;
     const spend = (bytes: number) => {
       this.spentBytes += bytes;
-      this.work++;
+      this.#moveCount++;
       budget.spend(bytes);
     };
     this.#machine = new Machine(program, scenario, { spend }, (this.allowedDisturbances & FAULT) !== 0);
@@ -135,6 +137,11 @@ class ScenarioSearch {
   /** The disturbances of the last layer that this scenario has. */
   get lastDisturbances(): number {
     return this.allowedDisturbances & ~JITTER || JITTER;
+  }
+
+  /** The states so far, including those of the requests before and after the race, and the steps that were executed for them. */
+  get work(): number {
+    return this.#moveCount + WORK_PER_EXECUTION * this.#machine.executionCount;
   }
 
   get stateCount(): number {
@@ -213,7 +220,7 @@ class ScenarioSearch {
     const random = createRandom(this.#disturbances);
     const sources = this.#listSources().filter((source) => source.start < source.end);
     const workEnd = this.work + getSamplingWork(this.maxWork);
-    for (; this.work < workEnd; this.work++) {
+    for (; this.work < workEnd; this.#moveCount++) {
       const source = draw(random, sources);
       // Without a disturbance, a run begins with the first node.
       let first = this.#disturbances === 0 ? 0 : NO_NODE;
@@ -232,7 +239,11 @@ class ScenarioSearch {
 
   /** Follows random moves from a node, until the run ends or joins one of an earlier layer. */
   #walk(first: number, layerStart: number, random: Random): Violation | undefined {
-    for (let node = first, count = 0; node >= layerStart && count < MAX_WALK_MOVES; count++, this.work++) {
+    for (
+      let node = first, count = 0;
+      node >= layerStart && count < MAX_WALK_MOVES;
+      count++, this.#moveCount++
+    ) {
       const violation = this.#expand(node, random);
       if (violation) return violation;
       node = this.#edges.get(this.#edges.length - 1);
