@@ -82,3 +82,36 @@ it('reads how long a visit is followed, and the bandwidth of the Region', () => 
   );
   expect(traffic).toMatchObject([{ withinSeconds: 4, maxEgressGbps: 10_000 }]);
 });
+
+it('still reads `processed`, `floor` and `schedule` as names', () => {
+  const { operations } = parse(`field floor: tested with 1 or 2
+operation schedule (id, floor): identified by id
+operation processed (id): only after schedule
+always "Work is scheduled first."
+  for each processed: exists (schedule with the same id where floor > 0)
+  for each schedule: not exists (processed with the same id) or exists (processed)`);
+  expect(Object.keys(operations)).toEqual(['schedule', 'processed']);
+});
+
+it('does not count the races with a refused call toward the limit on scenarios', () => {
+  const names = ['a', 'b', 'c', 'd'];
+  const createProblem = (count: number) => `operation buy (id, w, x, y, z): identified by id
+${names.map((name) => `call ${name} (id): can be refused`).join('\n')}
+when nothing fails "Nothing is late."
+${['w', 'x', 'y', 'z'].map((key) => `  for each buy: exists (buy with the same ${key})`).join('\n')}
+${Array.from({ length: count }, (_, index) => `  for each buy, within ${index + 1} min: true`).join('\n')}`;
+  expect(parse(createProblem(60)).scenarios.length).toBeGreaterThan(1500);
+  expect(parseProblem(createProblem(150)).errors[0]?.message).toContain('too many scenarios');
+});
+
+it("lets a follow-up use an earlier one's formula", () => {
+  const { followUps } = parse(`operation save (id)
+always "Saves succeed."
+  for each save: true
+follow-up first: "One."
+let is_saved = exists (save with the same id)
+follow-up second: "Two."
+always "A save is saved."
+  for each save: is_saved`);
+  expect(followUps).toHaveLength(2);
+});

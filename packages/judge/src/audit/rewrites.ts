@@ -11,6 +11,7 @@ import {
   listConjuncts,
   listOperands,
   listReferences,
+  mapBranches,
 } from '../notation/queries.ts';
 import type {
   Assignment,
@@ -59,9 +60,7 @@ function replaceStatements(
       (one) =>
         replace(one) ?? {
           ...one,
-          ...(one.exit && { exit: map(one.exit) }),
-          ...(one.otherwise && { otherwise: map(one.otherwise) }),
-          ...(one.onTimeout && { onTimeout: map(one.onTimeout) }),
+          ...mapBranches(one, map),
           ...(one.verb === 'transaction' && { statements: map(one.statements) }),
         },
     );

@@ -73,11 +73,17 @@ export function assertAffordable({ rules: [rule] }: ProblemModel, work: number):
     );
 }
 
+/** A race is also tried with each of this many calls refused. Those copies don't count toward the limits, since they are bounded by the races. */
+const MAX_REFUSED_RACES = 4;
+
+export const isRefusedRace = ({ kind, clients, refusedCall }: Outline): boolean =>
+  !kind && clients.length > 1 && refusedCall !== undefined;
+
 function* limitWork(outlines: Iterable<Outline>): Generator<Outline> {
   let work = 0;
   for (const outline of outlines) {
     const requestCount = sumBy([...outline.before, ...outline.clients], ({ sends }) => sends.length);
-    work += Math.max(estimateWork(requestCount), MAX_WORK / MAX_ATTEMPTS);
+    if (!isRefusedRace(outline)) work += Math.max(estimateWork(requestCount), MAX_WORK / MAX_ATTEMPTS);
     assertAffordable(outline.cast.model, work);
     yield outline;
   }
@@ -379,7 +385,7 @@ function* listRaces(model: ProblemModel, keys: readonly string[][]): Generator<O
       yield race;
       // What cleans up after a refusal can meet the other client's row.
       if (first === second && !model.isIdentifying(key) && !hasSequel(model, first))
-        yield* listRefusals(race);
+        yield* listRefusals(race).slice(0, MAX_REFUSED_RACES);
       // If the clients have different numbers, such as versions, either journey can have the higher one.
       const [a, b] = race.cast.actors as [Actor, Actor];
       if (!agreeOn(listFields(model.exampleSets), a.values, b.values))
@@ -479,13 +485,15 @@ export function listOutlines(model: ProblemModel, keys?: readonly string[][]): O
   if (model.rules.length === 0) return [];
   const outlines = new Map<string, Outline>();
   const scenariosEach = listTimings(model).length + 1;
+  let count = 0;
   for (const generated of limitWork(keys ? listRaces(model, keys) : generateOutlines(model))) {
     for (const outline of normalizeOutline(generated)) {
       const identity = identifyOutline(outline);
+      if (!outlines.has(identity) && !isRefusedRace(outline)) count++;
       if (Number(outline.hasFaults) > Number(outlines.get(identity)?.hasFaults ?? -1))
         outlines.set(identity, outline);
     }
-    assertAffordable(model, (MAX_WORK * outlines.size * scenariosEach) / MAX_SCENARIOS);
+    assertAffordable(model, (MAX_WORK * count * scenariosEach) / MAX_SCENARIOS);
   }
   return [...outlines.values()];
 }

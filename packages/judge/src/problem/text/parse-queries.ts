@@ -146,8 +146,24 @@ function acceptOrder(reader: ProblemReader): Query['order'] {
   });
 }
 
+/** The words that can follow the name of a table. */
+const CLAUSE_WORDS = 'refused as with in where group having order newest oldest limit allowing union'.split(
+  ' ',
+);
+
+/** An operation can be called `processed` too, so that word is a relation only before another table. */
+function acceptRelation(reader: ProblemReader): Query['relation'] {
+  const isBeforeTable = reader.peek(1)?.kind === 'word' && !CLAUSE_WORDS.some((word) => reader.isAt(word, 1));
+  return reader.acceptOneOf([
+    'other',
+    'earlier',
+    'later',
+    ...(isBeforeTable ? (['processed'] as const) : []),
+  ]);
+}
+
 export function readQuery(reader: ProblemReader): Query {
-  const relation = reader.acceptOneOf(['other', 'earlier', 'later', 'processed']);
+  const relation = acceptRelation(reader);
   const prefix = reader.acceptOneOf(['successful', 'acknowledged', 'refused', 'attempted']);
   const { at } = reader;
   const table = reader.accept(REPLY_TABLE) ? REPLY_TABLE : reader.readName('a table');

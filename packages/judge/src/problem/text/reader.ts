@@ -1,5 +1,7 @@
 /** Splits a problem's text into declarations, and reads the names, sentences and figures that they are made of. */
+
 import { formatRoundedCount, formatTruncatedInlineCode, pickTimeUnits, SECONDS_PER_DAY } from '@quorum/util';
+import { uniqWith } from 'es-toolkit';
 import { readDuration } from '../../notation/expressions.ts';
 import { type Slot, TokenReader } from '../../notation/token-reader.ts';
 import type { Token } from '../../notation/tokens.ts';
@@ -69,7 +71,8 @@ const defineSameFormula = (a: Tokens, b: Tokens): boolean =>
 
 /**
  * Returns the readers of the original problem, and then for each follow-up, those of the original and its own. A formula
- * is put in while the text is read, so a follow-up's `let` takes the place of the one that it replaces.
+ * is put in while the text is read, so a follow-up's `let` takes the place of the one that it replaces. A new
+ * one is known in the later follow-ups too.
  */
 export function* splitIntoVersions(text: string): Generator<ProblemReader[]> {
   const sections: Tokens[][] = [[]];
@@ -79,9 +82,17 @@ export function* splitIntoVersions(text: string): Generator<ProblemReader[]> {
   }
   const [original = [], ...followUps] = sections;
   yield createReaders(original);
-  for (const changes of followUps) {
+  for (const [index, changes] of followUps.entries()) {
     const changed = original.map((one) => changes.find((other) => defineSameFormula(one, other)) ?? one);
-    yield createReaders([...new Set([...changed, ...changes])]);
+    const own = [...original, ...changes];
+    const inherited = uniqWith(
+      followUps
+        .slice(0, index)
+        .flat()
+        .filter((one) => one[0]?.value === 'let' && !own.some((other) => defineSameFormula(one, other))),
+      defineSameFormula,
+    );
+    yield createReaders([...new Set([...changed, ...inherited, ...changes])]);
   }
 }
 

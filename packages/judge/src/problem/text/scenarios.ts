@@ -15,7 +15,7 @@ import { agreeOn } from './cast.ts';
 import { createObserver, findCallViolation, RunChecker } from './checker.ts';
 import { NO_OTHER_REFUSALS, type Obligation } from './checks.ts';
 import type { ProblemModel } from './model.ts';
-import { assertAffordable, estimateWork, listOutlines, type Outline } from './outlines.ts';
+import { assertAffordable, estimateWork, isRefusedRace, listOutlines, type Outline } from './outlines.ts';
 import { createPlan, type Plan } from './plan.ts';
 import { createRecords } from './records.ts';
 import { TIME } from './syntax.ts';
@@ -195,9 +195,10 @@ export function listScenarios(
         .map(({ part, timing }) => {
           const scenario = createScenario(part, timing, promiseDays);
           const { before = [], clients, later = [] } = scenario;
-          work += estimateWork(
-            sumBy([...before, ...clients, ...later], ([, ...requests]) => requests.length),
-          );
+          if (!isRefusedRace(part))
+            work += estimateWork(
+              sumBy([...before, ...clients, ...later], ([, ...requests]) => requests.length),
+            );
           assertAffordable(model, work);
           return scenario;
         });
