@@ -130,7 +130,7 @@ describe('a search that has too many states', () => {
   if found: return taken
   insert into desks (:desk, :visit, expires = now + 10 min) on conflict do update`,
     );
-    expect(search(text, 550 * DESKS.scenarios.length).violation?.broken?.rule.requirement).toBe(
+    expect(search(text, 1100 * DESKS.scenarios.length).violation?.broken?.rule.requirement).toBe(
       'A desk has one user for ten minutes.',
     );
   });

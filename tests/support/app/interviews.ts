@@ -9,9 +9,15 @@ import type { TestChatUser, VisibleMessage } from '../platforms/test-chat.ts';
 export const getProblem = (id: string): Problem =>
   requireDefined(getProblemCatalog().find(id), `the problem ${id}`);
 
-/** Returns the text of the last design in one of a problem's folders. */
-export async function getListedDesign(problemId: string, folder: ListedDesign['folder']): Promise<string> {
-  const design = (await loadJudgedProblem(problemId))?.designs.findLast((one) => one.folder === folder);
+/** Returns the text of the last design in one of a problem's folders whose name has this ending. */
+export async function getListedDesign(
+  problemId: string,
+  folder: ListedDesign['folder'],
+  name = '',
+): Promise<string> {
+  const design = (await loadJudgedProblem(problemId))?.designs.findLast(
+    (one) => one.folder === folder && one.name.endsWith(name),
+  );
   return requireDefined(design, `a design in content/problems/${problemId}/${folder}`).text;
 }
 

@@ -1,3 +1,4 @@
+import { judgeDesign } from '@quorum/judge';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
@@ -8,8 +9,8 @@ async function judgeText(problem: string, text: string) {
 }
 
 async function judgeListed(problem: string, name: string) {
-  const { designs } = (await loadJudgedProblem(problem))!;
-  return judgeText(problem, designs.find((design) => design.name.includes(name))!.text);
+  const { specification, designs } = (await loadJudgedProblem(problem))!;
+  return judgeDesign(specification, designs.find((design) => design.name.includes(name))!.text);
 }
 
 const WRITE_THEN_EVICT = `db: postgres, 16 vCPUs, standby

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { judgeDesign } from '@quorum/judge';
 import { getFollowUp } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { formatVerdict, listKeySteps } from '@quorum/judge/report';
@@ -33,7 +34,7 @@ const readSlip = (file: string) =>
 
 async function judgeEdited(name: string, edit = (text: string) => text) {
   const { specification } = (await loadJudgedProblem(basename(name).split('--')[0]!))!;
-  const verdict = judgeSampled(specification, edit(readSlip(`${name}.design`)));
+  const verdict = judgeDesign(specification, edit(readSlip(`${name}.design`)));
   const steps = listKeySteps(verdict);
   return { verdict, steps, story: steps.map(({ shortText, text }) => shortText ?? text).join('\n') };
 }

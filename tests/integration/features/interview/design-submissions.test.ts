@@ -22,7 +22,7 @@ beforeEach(async () => {
 const PROBLEM_ID = 'payments';
 const brief = createBrief((await loadJudgedProblem(PROBLEM_ID))!.specification);
 const ACCEPTED = await getListedDesign(PROBLEM_ID, 'accepted');
-const REJECTED = await getListedDesign(PROBLEM_ID, 'rejected');
+const REJECTED = await getListedDesign(PROBLEM_ID, 'rejected', 'save-then-send');
 
 async function startAtDesign(problemId = PROBLEM_ID): Promise<string> {
   await startInterview(ana, problemId);

@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 
 const ROOM = { interviewId: 1 };
-const DESIGN = await getListedDesign('payments', 'rejected');
+const DESIGN = await getListedDesign('payments', 'rejected', 'save-then-send');
 
 type Api = InterviewApi & AccountApi;
 
