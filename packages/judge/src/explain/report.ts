@@ -203,9 +203,9 @@ export function describeBounds({ verdict, bounds }: Verdict): string | undefined
     `The longest covered ${formatSpokenDuration(horizonSeconds)} of simulated time.`,
     secondUses &&
       `It searched ${secondUses.searched < secondUses.total ? `a sample of ${secondUses.searched} out of ` : ''}${secondUses.total} more that start where earlier requests left off.`,
-    sampledScenarios &&
-      `In ${formatCountWithNoun(sampledScenarios, 'scenario')}, there were too many orders of events to try them all, so it tried a sample.`,
     variants.length > 0 && `It also searched with ${joinWithAnd(variants)}.`,
+    sampledScenarios &&
+      `In ${formatCountWithNoun(sampledScenarios, 'scenario')}${variants.length > 0 ? ', counting each of those searches' : ''}, there were too many orders of events to try them all, so it tried a sample.`,
     simulation &&
       `Then it made ${formatCountWithNoun(simulation.runs, 'random run')}, with ${formatCountWithNoun(simulation.requests, 'request')} in all from up to ${formatCountWithNoun(simulation.clients, 'client')}.`,
     simulation?.undecidedRuns &&

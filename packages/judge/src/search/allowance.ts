@@ -21,7 +21,12 @@ const SHARES = { first: 8, second: 4 };
 /** The first stage has no fault or pause, and is much the smaller. */
 const FIRST_STAGE_PART = 0.6;
 const LARGEST_PART = 0.7;
-const WRITTEN_PART = 0.015;
+
+/**
+ * The scenarios that the author wrote come last, and each is about a known mistake. However little is left, each may take
+ * this part for its first stage, and those that have a second share the other part for it.
+ */
+const WRITTEN_PARTS = { first: 0.015, second: 0.12 };
 
 /** A scenario of this size is always searched in full. */
 const MIN_SCENARIO_WORK = 550;
@@ -52,6 +57,8 @@ export class Allowance {
   /** The first stage of each scenario that awaits its second. Its states predict the size of that. */
   readonly #firstStages = new Map<Scenario, Progress>();
   #firstStagesStateCount = 0;
+  /** How many of the author's scenarios have a second stage. */
+  #writtenCount = 0;
 
   constructor(maxWork: number, scenarios: readonly Scenario[]) {
     this.#maxWork = maxWork;
@@ -65,8 +72,8 @@ export class Allowance {
       first === undefined
         ? [FIRST_STAGE_PART * this.#maxWork - this.spent, SHARES.first / this.#unsearchedCount]
         : [this.#maxWork - this.spent, (SHARES.second * first.stateCount) / this.#firstStagesStateCount];
-    // A scenario that the author wrote may be about one fault, and have next to no states without it.
-    const least = first && scenario.isWritten ? WRITTEN_PART * this.#maxWork : 0;
+    const writtenPart = Math.max(WRITTEN_PARTS.first, first ? WRITTEN_PARTS.second / this.#writtenCount : 0);
+    const least = scenario.isWritten ? writtenPart * this.#maxWork : 0;
     const share = Math.max(least, left * Math.min(LARGEST_PART, part));
     return this.#maxWork === Infinity ? Infinity : clamp(share, MIN_SCENARIO_WORK, MAX_SCENARIO_WORK);
   }
@@ -79,5 +86,6 @@ export class Allowance {
     if (first || !hasSecondStage) return;
     this.#firstStages.set(scenario, { work, stateCount });
     this.#firstStagesStateCount += stateCount;
+    if (scenario.isWritten) this.#writtenCount++;
   }
 }

@@ -89,7 +89,10 @@ function* listSecondUses(
         const history = own.map((one) => `${one.request.as} ${one.status}`);
         // The same refusal can be right in one state and wrong in another.
         const view = hasWritten ? '' : explorer.getView(story, request.client);
-        if (!model.isRead(request.operation.name) && isNew(`${history} ${shape} ${view}`)) yield single;
+        // What a repeated write harms may show only where there is room for more, so each setting tries it.
+        const scope = request.isRepeat && hasWritten ? index : '';
+        if (!model.isRead(request.operation.name) && isNew(`${history} ${shape} ${view} ${scope}`))
+          yield single;
         for (const other of steps.slice(0, position)) {
           const pair = `${[shape, other.shape].sort()} ${request.client === other.request.client}`;
           if (canInterfere(other, step) && isNew(pair) && !explorer.isSerializable(story, other, step))
