@@ -107,13 +107,14 @@ on add:
   expect([verdict, warnings]).toMatchObject(['accepted', [{ kind: 'deadlock' }]]);
 });
 
-it('says what to change if a timer handles the same row on every tick', () => {
+it('rejects a timer whose transaction handles the same row on every tick', () => {
   const design = `${createCounterDesign(INCREMENT).replace('on add:\n', `on add:\n  ${ADD_JOB}\n`)}
 ${JOBS}
 every 1 s, for each row in jobs:
-  ${TRY_JOB}`;
+  transaction:
+    ${TRY_JOB}`;
   expect(judgeDesign(COUNTER_PROBLEM, design)).toMatchObject({
-    verdict: 'not-judged',
-    headline: expect.stringContaining('mark or delete the rows that it has handled'),
+    verdict: 'rejected',
+    headline: expect.stringContaining('The work never finishes'),
   });
 });

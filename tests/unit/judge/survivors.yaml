@@ -194,8 +194,6 @@ food-delivery/follow-up/1-count-the-orders:
 hotel-booking/accepted/1-conditional-decrement:
   An extra authorization lapses, and only a capture is a charge.:
     - line 13, drop `idempotency key`
-  The timer handles the same row forever, and the judge says so.:
-    - line 22, drop `update bookings set status = 'expired' where booking_id = :booking_id and status = 'held'` (no verdict)
   Both statements are in one transaction, which the exit rolls back.:
     - line 22, run `update nights set free = free + 1 where room_type = :room_type` first
 
@@ -210,8 +208,6 @@ inventory/accepted/1-split-counter:
     - line 9, run `update stock set free = free - 1 where sku = :sku and free > 0` first
     - line 19, run `update stock set free = free + 1 where sku = :sku` first
     - line 24, run `update stock set free = free + 1 where sku = :sku` first
-  The timer handles the same row forever, and the judge says so.:
-    - line 19, drop `update holds set status = 'expired' where order_id = :order_id and status = 'held'` (no verdict)
 
 job-scheduler/accepted/1-enqueue-then-advance:
   Only a paused tick overlaps another, and after a pause a run may start twice.:
@@ -364,8 +360,6 @@ promo-codes/accepted/1-split-counter:
     - line 19, run its statements without a transaction
   Only a pause makes the cleanup meet a newer hold, and a hold is promised only when nothing fails.:
     - line 20, clean up without checking `expires < now`
-  The timer handles the same row forever, and the judge says so.:
-    - line 20, drop `delete from uses where customer = :customer and code = :code and status = 'held' and expires < now` (no verdict)
   Both statements are in one transaction, which the exit rolls back.:
     - line 20, run `update codes set remaining = remaining + 1 where code = :code` first
 
@@ -439,6 +433,10 @@ sessions/accepted/1-redis-with-replay:
   The rows pile up, but the store has room for them.:
     - line 14, drop `ttl`
     - line 19, drop `ttl`
+
+ticket-sales/follow-up-3/1-now-serving:
+  There is one controller, and no scenario overlaps two of its requests.:
+    - line 20, read first, and then write without the check
 
 url-shortener/accepted/1-cache-and-batched-clicks:
   Only the reply to a repeated `create` changes, and the brief promises nothing about it.:

@@ -20,9 +20,9 @@ import type { Flow, FlowDesign } from '../notation/syntax.ts';
 function areCountingBlindly(design: FlowDesign, flows: readonly Flow[]): boolean {
   const tested = listTerms(flows.flatMap(listFlowConditions).flatMap(({ where }) => listOperands(where)));
   return flows
-    .flatMap(({ statements }) => statements)
+    .flatMap(({ statements }) => flattenStatements(statements))
     .every((statement) => {
-      if (statement.verb !== 'update') return statement.verb === 'send';
+      if (statement.verb !== 'update') return statement.verb === 'send' || statement.verb === 'transaction';
       const { checks = [], foreignKeys = [], uniqueKeys } = getTable(design, statement.table);
       return (
         [checks, foreignKeys, uniqueKeys, statement.outputs].every(({ length }) => length === 0) &&
