@@ -86,7 +86,9 @@ on online:
   it('is not found in a right design, whose verdict says what was searched', () => {
     const verdict = judgeDesign(DESKS, RIGHT);
     expect(verdict.verdict).toBe('accepted');
-    expect(formatVerdict(verdict)).toMatch(/It searched \d+ more that start where earlier requests left off/);
+    expect(formatVerdict(verdict)).toMatch(
+      /It searched \d+ more scenarios that start where earlier requests left off/,
+    );
   });
 });
 

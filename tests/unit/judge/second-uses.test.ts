@@ -22,6 +22,16 @@ it.each(listDesigns('wrong'))('rejects %s', { tags: 'slow' }, async (file) => {
   expect(requirement).toContain(/^# Breaks: (.+)/m.exec(text)![1]);
 });
 
+it('shows and marks a takeover that keeps the old expiry', { tags: 'slow' }, async () => {
+  const { specification, text } = await load('ticket-sales--takeover-keeps-old-expiry.wrong.design');
+  expect(judgeDesign(specification, text).counterexample.filter(({ cause }) => cause)).toMatchObject([
+    {
+      text: expect.stringContaining('(for B)'),
+      cause: expect.stringContaining('leaves `expires` in the past'),
+    },
+  ]);
+});
+
 it.each(listDesigns('right'))('accepts %s', { tags: 'slow' }, async (file) => {
   const { specification, text } = await load(file);
   expect(judgeSampled(specification, text).verdict).toBe('accepted');

@@ -83,7 +83,11 @@ describe('reading', () => {
     ['call charge\nif timed out:\n  return retry', 'put `on timeout:`'],
     ['call charge\ncatch timeout:\n  return retry', 'put `on timeout:`'],
     ['call charge timeout 5 s', 'It takes no duration'],
-    ['call charge on timeout 5 s: return retry', 'It takes no duration'],
+    ['call charge on timeout 5 s: return retry', '`on timeout` takes no duration'],
+    ['call charge\n  on timeout: 5 s', '`on timeout` takes no duration'],
+    ['call charge\n  on timeout after 5 s: return retry', '`on timeout` takes no duration'],
+    ['call charge else return declined; on timeout: return retry', 'Leave out the semicolon'],
+    ['select 1 from gifts where gift = :gift on timeout: return retry', 'belongs right after a `call`'],
     ['call charge else if timeout return retry', 'put `on timeout:`'],
     ['on timeout:\n  return retry', 'belongs right after a `call`'],
     ['select 1 as n\n  on timeout: return retry', 'belongs right after a `call`'],
@@ -92,9 +96,14 @@ describe('reading', () => {
     ['call charge on timeout: call charge else return declined', 'cannot branch'],
     ['call charge on timeout: return retry\non timeout: return ok', 'only one `on timeout`'],
     ['call charge on timeout: return lost', 'has no reply `lost`'],
-    ['call charge\n  on timeout:\nreturn ok', 'Expected'],
+    ['call charge\n  on timeout:\nreturn ok', 'needs at least one step'],
   ])('explains %j', (steps, message) => {
     expect(listErrors(steps)).toEqual([expect.stringContaining(message)]);
+  });
+
+  it('asks for a clause at the margin to be indented', () => {
+    const { errors } = readFlowDesign(brief, 'on give:\n  call charge\non timeout:\n  return retry');
+    expect(errors[0]).toEqual({ line: 3, message: 'Indent `on timeout` below its `call`.' });
   });
 });
 
@@ -116,6 +125,11 @@ describe('menus', () => {
     expect(reply?.text).toBe('return ok');
     expect(new LineForm(context, call!.text).isValid).toBe(true);
     expect(removeEntry(toFlow(USUAL), call!)).toBe(toFlow('return ok'));
+  });
+
+  it('offer nothing in place of the clause after a bare `return`', () => {
+    const fields = new LineForm(context, 'call charge else return on timeout: return retry').listFields();
+    expect(fields.find(({ text }) => text.startsWith('on'))?.options).toEqual([{ text: 'on timeout' }]);
   });
 
   it('add and remove the clause', () => {

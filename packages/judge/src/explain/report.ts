@@ -202,10 +202,9 @@ export function describeBounds({ verdict, bounds }: Verdict): string | undefined
     `The Races test searched ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}.`,
     `The longest covered ${formatSpokenDuration(horizonSeconds)} of simulated time.`,
     secondUses &&
-      `It searched ${secondUses.searched < secondUses.total ? `a sample of ${secondUses.searched} out of ` : ''}${secondUses.total} more that start where earlier requests left off.`,
-    variants.length > 0 && `It also searched with ${joinWithAnd(variants)}.`,
-    sampledScenarios &&
-      `In ${formatCountWithNoun(sampledScenarios, 'scenario')}${variants.length > 0 ? ', counting each of those searches' : ''}, there were too many orders of events to try them all, so it tried a sample.`,
+      `It searched ${secondUses.searched < secondUses.total ? `a sample of ${secondUses.searched} out of ` : ''}${secondUses.total} more scenarios that start where earlier requests left off, such as on an expired or reused row.`,
+    variants.length > 0 && `It searched the scenarios again with ${variants.join(', and again with ')}.`,
+    sampledScenarios && 'Where there were too many orders of events to try them all, it tried a sample.',
     simulation &&
       `Then it made ${formatCountWithNoun(simulation.runs, 'random run')}, with ${formatCountWithNoun(simulation.requests, 'request')} in all from up to ${formatCountWithNoun(simulation.clients, 'client')}.`,
     simulation?.undecidedRuns &&

@@ -167,7 +167,8 @@ function read(
   const advised = sortBy(distinct, ['line']).map((one) => {
     const tokens = listTokensOn(parsed.lines, one.line);
     const isInFlow = !parsed.lines.some(({ number }) => number === one.line);
-    const message = advice.get(one.line) ?? (isInFlow ? adviseOnTimeout(tokens) : undefined);
+    const isUnexpected = parsed.errors.some(({ line, unexpected }) => line === one.line && unexpected);
+    const message = advice.get(one.line) ?? adviseOnTimeout(tokens, { isInFlow, isUnexpected });
     return message ? { line: one.line, message } : one;
   });
   const otherErrors = parsed.errors.filter(({ line }) => !advice.has(line));

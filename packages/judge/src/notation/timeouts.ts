@@ -23,19 +23,32 @@ export const MISPLACED_TIMEOUT_MESSAGE =
   '`on timeout` belongs right after a `call` that has a line of its own. A read or a write that times out is tried as a crash, and a `wait` that runs out takes its `else`.';
 
 const ADVICE =
-  'To say what happens when a call times out, put `on timeout:` and the steps on the line below it, as in `on timeout: return retry`. It takes no duration, because the judge tries a timeout on every call.';
+  'To say what happens when a call times out, put `on timeout:` and its steps after the call, as in `on timeout: return retry`. It takes no duration, because the judge tries a timeout on every call.';
+
+/** @param index That of the word `timeout`, in a line that doesn't parse. */
+function adviseOnClause(tokens: readonly Token[], index: number): string | undefined {
+  const [next, afterNext] = tokens.slice(index + 1).filter((token) => !isWord(token, ':'));
+  if (isWord(tokens[0], 'select', 'insert', 'update', 'delete')) return MISPLACED_TIMEOUT_MESSAGE;
+  if (isWord(tokens[index - 2], ';')) return 'Leave out the semicolon before `on timeout`.';
+  if (!next) return '`on timeout:` needs at least one step, such as `return retry`.';
+  return next.kind === 'number' || (isWord(next, 'after', 'of', '(') && afterNext?.kind === 'number')
+    ? '`on timeout` takes no duration, because the judge tries a timeout on every call. Write only its steps, as in `on timeout: return retry`.'
+    : undefined;
+}
 
 /** Returns advice for a line that has a mistake, if it seems to be about a call's timeout. */
-export function adviseOnTimeout(tokens: readonly Token[]): string | undefined {
+export function adviseOnTimeout(
+  tokens: readonly Token[],
+  { isInFlow, isUnexpected }: { readonly isInFlow: boolean; readonly isUnexpected: boolean },
+): string | undefined {
+  if (!isInFlow) return startsTimeoutClause(tokens) ? 'Indent `on timeout` below its `call`.' : undefined;
   const index = tokens.findIndex(
     (token, position) =>
       isWord(token, 'timeout', 'timeouts', 'time-out', 'timed_out', 'timedout', 'timeouterror') ||
       (isWord(token, 'time', 'times', 'timed') && isWord(tokens[position + 1], 'out')),
   );
   if (index === -1) return undefined;
-  const isClause = isWord(tokens[index - 1], 'on');
-  const hasDuration = tokens.slice(index + 1, index + 3).some(({ kind }) => kind === 'number');
-  if (isClause) return hasDuration && !isWord(tokens[index + 1], 'return', ':') ? ADVICE : undefined;
+  if (isWord(tokens[index - 1], 'on')) return isUnexpected ? adviseOnClause(tokens, index) : undefined;
   const isBeforeSteps = !tokens
     .slice(0, index)
     .some((token) => isWord(token, ':', 'then', 'return', 'where'));

@@ -72,7 +72,7 @@ const NOTES = {
   handledTimeout:
     'A call that times out may have taken effect already, may take effect later, even after the steps that handle the timeout, or may never arrive.',
   timeout:
-    'A call to a third party that times out ends its flow as a crash does, and can still take effect later.',
+    'Without `on timeout`, a call to a third party that times out ends its flow as a crash does, and can still take effect later.',
 };
 
 const ISOLATION_NOTES = {

@@ -27,6 +27,7 @@ import { isEffect } from './kinds.ts';
 import {
   findIgnoredRefusal,
   findIgnoredResult,
+  findKeptDeadline,
   findMissingRow,
   findPartialRefusal,
   findSharedKey,
@@ -103,7 +104,8 @@ export function findCause(evidence: Evidence): Cause | undefined {
     findMissingRow(evidence) ??
     findIgnoredResult(evidence) ??
     findIgnoredRefusal(evidence) ??
-    findEarlyCall(evidence)
+    findEarlyCall(evidence) ??
+    findKeptDeadline(evidence)
   );
 }
 
