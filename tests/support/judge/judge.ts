@@ -59,6 +59,12 @@ export async function judgeEdited(problem: string, name: string, ...edits: Edit[
   return judgeSampled(specification, text);
 }
 
+/** Judges an edited design with the whole search, for a mistake that a smaller one can miss. */
+export async function judgeEditedInFull(problem: string, name: string, ...edits: Edit[]) {
+  const { specification, text } = await loadEdited(problem, name, ...edits);
+  return judgeDesign(specification, text, { alwaysFinishesRaces: true });
+}
+
 /** Lists copies of a design in which one flow does nothing but give one of these replies. */
 export const listEmptiedDesigns = (text: string, replies: readonly string[] = ['ok']): string[] =>
   [...text.matchAll(/^((?:on|every) .*:\n)(?: .*\n?)+/gm)].flatMap(([flow, header]) =>

@@ -9,14 +9,14 @@ import type { Specification } from '@quorum/judge/problem';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { type Edit, judgeEdited } from '../../support/judge/judge.ts';
+import { type Edit, judgeEdited, judgeEditedInFull } from '../../support/judge/judge.ts';
 
 type Case = [description: string, design: string, ...edits: Edit[]];
 
 /** Judges a case, whose design is named as `problem/design`. */
-function judgeCase(design: string, edits: readonly Edit[]) {
+function judgeCase(design: string, edits: readonly Edit[], judge = judgeEdited) {
   const [problem = '', name = ''] = design.split('/');
-  return judgeEdited(problem, name, ...edits);
+  return judge(problem, name, ...edits);
 }
 
 const expectToPassRaces = async (_: string, design: string, ...edits: Edit[]) => {
@@ -27,7 +27,7 @@ const expectToPassRaces = async (_: string, design: string, ...edits: Edit[]) =>
 const expectRejection =
   (pattern: RegExp) =>
   async (_: string, design: string, ...edits: Edit[]) => {
-    expect(await judgeCase(design, edits)).toMatchObject({
+    expect(await judgeCase(design, edits, judgeEditedInFull)).toMatchObject({
       verdict: 'rejected',
       test: 'Races',
       headline: expect.stringMatching(pattern),

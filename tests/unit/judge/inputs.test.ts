@@ -168,7 +168,12 @@ describe('a design that forgets an input', () => {
 
 describe('a design that comes close', () => {
   it.each<[description: string, design: string, ...edits: Edit[]]>([
-    ['skips a position that has not changed', COURIERS, storePositionIf('position != :position')],
+    [
+      'skips a position that has not changed, and never expires',
+      COURIERS,
+      storePositionIf('position != :position'),
+      [' ttl 1 min', ''],
+    ],
     [
       'refuses points that are older than the brief allows',
       METRICS,

@@ -162,7 +162,11 @@ const WRONG_MUTANTS: readonly (readonly [path: string, linePart: string, change:
   ['url-shortener/accepted/1', 'select url', 'return `ok` for `missing`'],
   ['video-streaming/accepted/1', 'select master', 'drop `where title = :title`'],
   ['video-upload/follow-up/1', 'into videos', "drop `status != 'deleted'`"],
-  ['video-upload/follow-up/1', "set status = 'published'", 'drop `revision = :revision`'],
+  [
+    'video-upload/follow-up/1',
+    "set status = 'published'",
+    'clean up without checking `revision = :revision`',
+  ],
   ['video-upload/follow-up/1', 'select original', 'drop `revision = :revision`'],
 ];
 

@@ -6,7 +6,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { type Edit, judgeEdited } from '../../support/judge/judge.ts';
+import { type Edit, judgeEdited, judgeEditedInFull } from '../../support/judge/judge.ts';
 
 type Design = [problem: string, name: string];
 type Case = [description: string, design: Design, ...edits: Edit[]];
@@ -78,7 +78,7 @@ describe('a threshold that the scenarios are too small for', () => {
     ],
   ];
   it.each(wrongCases)('rejects a design that %s', async (_, design, ...edits) => {
-    expect(await judgeEdited(...design, ...edits)).toMatchObject({
+    expect(await judgeEditedInFull(...design, ...edits)).toMatchObject({
       verdict: 'rejected',
       test: 'Races',
       headline: expect.stringMatching(/This run scales the number [\d,]+ on line \d+ down to [012]\.$/),

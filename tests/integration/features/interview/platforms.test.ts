@@ -477,7 +477,10 @@ describe.each([
       if (topic === 'design') {
         await ada.press(card, 'Write it down');
         await ada.getOpenForm();
-        await ada.submit({ text: await getListedDesign('ticket-sales', 'rejected'), next: 'submit' });
+        await ada.submit({
+          text: await getListedDesign('ticket-sales', 'rejected', 'decline-blocks-the-seat'),
+          next: 'submit',
+        });
         await bo.press(await see(/Can you still promise.*This is question/s), 'Show result');
         card = await see(/Rejected: wrong answer/);
         expect((await see(/what the judge found/)).images).toHaveLength(1);

@@ -59,8 +59,12 @@ async function findLessonQuiz(user: Member) {
   return user.findControl('Start the next task');
 }
 
-const submitListedDesign = async (user: Member, problemId: string, folder: 'accepted' | 'rejected') =>
-  user.run(`/design submit ${problemId}\n${await getListedDesign(problemId, folder)}`);
+const submitListedDesign = async (
+  user: Member,
+  problemId: string,
+  folder: 'accepted' | 'rejected',
+  name?: string,
+) => user.run(`/design submit ${problemId}\n${await getListedDesign(problemId, folder, name)}`);
 
 it.each([
   ['/schedule', 'plan'],
@@ -358,7 +362,7 @@ describe('following a plan', () => {
   }, async () => {
     const user = await submitGoal({ hours: '10' });
     const { openToday } = await loadPlan(user);
-    await submitListedDesign(user, 'payments', 'rejected');
+    await submitListedDesign(user, 'payments', 'rejected', 'save-then-send');
     const [{ verdict }] = (await group.services.store.designSubmissions.listUnaccepted(
       (
         await user.loadLearner()

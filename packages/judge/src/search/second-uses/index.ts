@@ -11,7 +11,7 @@
  * The search then tries every order of it, together with any work that has just come due.
  */
 import { SECONDS_PER_DAY } from '@quorum/util';
-import { intersection, sortBy } from 'es-toolkit';
+import { intersection, partition, sortBy } from 'es-toolkit';
 import type { Program } from '../../interpreter/program.ts';
 import { createSearchBudget } from '../../problem/budget.ts';
 import { getPromiseDays, type Scenario } from '../../problem/specification.ts';
@@ -30,7 +30,7 @@ import { LAST_MOMENT_SECONDS, OVERSHOOT_SECONDS, type Step, type Story, StoryExp
 
 /** The stories of the first setting, and of each other. */
 const MAX_STORIES = { first: 60, other: 30 };
-const MAX_SCENARIOS = 400;
+const MAX_SCENARIOS = { laterRequests: 290, laterRaces: 125 };
 
 /** A story leaves most of a promise for the work and the requests that follow it. */
 const PROMISE_SHARE = 1 / 8;
@@ -44,6 +44,10 @@ interface SecondUse {
   /** Otherwise, only its reply is new, because it leaves the state that the story did. */
   readonly hasWritten: boolean;
 }
+
+/** Whether a write meets another request, or work that has just come due. */
+const isRace = ({ story, requests, hasWritten }: SecondUse): boolean =>
+  requests.length > 1 || (hasWritten && story.dueWork !== undefined);
 
 function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
   // No newcomer writes to a period, such as a date, long after the first.
@@ -170,29 +174,27 @@ export function searchSecondUses(
     [...listSecondUses(program, model, options)],
     [({ story, requests }) => story.sent.length + requests.length],
   );
-  const all = uses.flatMap((use) =>
-    (use.hasWritten ? deadlines : deadlines.slice(0, 1)).map((timing) => ({ use, timing })),
-  );
-  const chosen = drawSample(all, Math.ceil(effort * MAX_SCENARIOS));
-  const scenarios = chosen
-    .map(({ use, timing }) =>
-      keepApplicableRules(model, use, createScenario(createOutline(use), timing, promiseDays)),
-    )
-    .filter(({ rules }) => rules.length > 0);
-  const maxWork = getMaxWork('secondUses', effort);
-  const { violation, stateCount, bounds } = searchForViolation(
-    program,
-    scenarios,
-    createSearchBudget(shouldStop),
-    {
-      maxWork,
-    },
-  );
-  return {
-    violation,
-    stateCount,
-    ...(all.length > 0 && {
-      bounds: { searched: chosen.length - (bounds?.sampledScenarios ?? 0), total: all.length },
-    }),
-  };
+  // The few races need far more work each than a lone request does, so they don't share a sample or an allowance.
+  const [laterRaces, laterRequests] = partition(uses, isRace);
+  const groups = { laterRequests, laterRaces };
+  let [stateCount, searched, total] = [0, 0, 0];
+  for (const part of ['laterRequests', 'laterRaces'] as const) {
+    const all = groups[part].flatMap((use) =>
+      (use.hasWritten ? deadlines : deadlines.slice(0, 1)).map((timing) => ({ use, timing })),
+    );
+    const chosen = drawSample(all, Math.ceil(effort * MAX_SCENARIOS[part]));
+    const scenarios = chosen
+      .map(({ use, timing }) =>
+        keepApplicableRules(model, use, createScenario(createOutline(use), timing, promiseDays)),
+      )
+      .filter(({ rules }) => rules.length > 0);
+    const result = searchForViolation(program, scenarios, createSearchBudget(shouldStop), {
+      maxWork: getMaxWork(part, effort),
+    });
+    stateCount += result.stateCount;
+    if (result.violation) return { violation: result.violation, stateCount };
+    searched += chosen.length - (result.bounds?.sampledScenarios ?? 0);
+    total += all.length;
+  }
+  return { stateCount, ...(total > 0 && { bounds: { searched, total } }) };
 }
