@@ -32,6 +32,14 @@ it('shows and marks a takeover that keeps the old expiry', { tags: 'slow' }, asy
   ]);
 });
 
+it('leaves out a later fan who buys another seat, and blames no call for a wrong refusal', async () => {
+  const { specification, designs } = (await loadJudgedProblem('ticket-sales'))!;
+  const { text } = designs.find(({ name }) => name.endsWith('decline-blocks-the-seat'))!;
+  const { headline, counterexample } = judgeDesign(specification, text);
+  expect([headline, ...counterexample.map((step) => step.text)].join()).not.toContain('seat-C1');
+  expect(counterexample.flatMap(({ cause }) => cause ?? []).join()).not.toContain('call issue');
+});
+
 it.each(listDesigns('right'))('accepts %s', { tags: 'slow' }, async (file) => {
   const { specification, text } = await load(file);
   expect(judgeSampled(specification, text).verdict).toBe('accepted');

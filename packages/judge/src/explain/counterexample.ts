@@ -36,6 +36,7 @@ import {
   type Relevance,
 } from './relevance.ts';
 import { findRepeats, type Repeat } from './repeats.ts';
+import { listSeparateVisits } from './separate-visits.ts';
 import {
   describeAccess,
   describeArguments,
@@ -835,9 +836,12 @@ export function describeViolation(violation: Violation): TestFailure {
   const told = new Set(cause ? trace.filter((one) => narrator.isTold(one)) : trace);
   // A rule in code that misses a call doesn't say whose, so a refusal may be the very reason.
   const canBlameRefusal = !broken.finding && relevance.callNames.size > 0;
-  const relevant = new Set(canBlameRefusal ? relevance.events : omitBystanders(relevance, kept));
-  const added = cause ? cited : listIgnoredWrites(relevance);
   const symptom = findSymptom(relevance, broken.rule);
+  const separate = broken.finding ? listSeparateVisits(machine, relevance, symptom, [...kept, ...cited]) : [];
+  const relevant = new Set(
+    difference(canBlameRefusal ? relevance.events : omitBystanders(relevance, kept), separate),
+  );
+  const added = cause ? cited : listIgnoredWrites(relevance);
   // What follows the symptom is folded, unless the explanation needs it.
   const end = Math.max(
     symptom?.index ?? Infinity,

@@ -386,7 +386,7 @@ describe('following a plan', () => {
       while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
     };
     await takeQuiz();
-    await submitListedDesign(user, 'payments', 'rejected');
+    await submitListedDesign(user, 'payments', 'rejected', 'save-then-send');
     await group.advance({ days: 1 });
     expect(await user.run('/plan')).toContain(`Refresher quiz: ${lesson.title}`);
     await takeQuiz();

@@ -42,7 +42,10 @@ function testsOnlyResults({ event: { statement, run } }: StatementEvent): boolea
 
 /** A run takes an exit before a call that the rule looks for, and nothing else makes that call for its client. */
 export function findSkippedCall(evidence: Evidence): Cause | undefined {
-  if (evidence.rule.checked !== 'at the end') return undefined;
+  const last = evidence.observed.at(-1);
+  // A rule about a later refusal looks at calls only for what could excuse it.
+  const isAboutRefusal = last?.phase === 'later' && last.event.kind === 'reply' && isRefused(evidence, last);
+  if (evidence.rule.checked !== 'at the end' || isAboutRefusal) return undefined;
   for (const at of evidence.events.filter(isStatementEvent).filter(takesExit).toReversed()) {
     const { statement } = at.event;
     if (!endsFlow(statement.exit) || testsOnlyResults(at)) continue;

@@ -47,7 +47,9 @@ interface SecondUse {
 
 /** Whether a write meets another request, or work that has just come due. */
 const isRace = ({ story, requests, hasWritten }: SecondUse): boolean =>
-  requests.length > 1 || (hasWritten && story.dueWork !== undefined);
+  requests.length > 1 ||
+  (hasWritten &&
+    (story.dueWork?.moves ?? []).some(({ events }) => events.some(({ kind }) => kind === 'statement')));
 
 function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
   // No newcomer writes to a period, such as a date, long after the first.

@@ -1,0 +1,56 @@
+/** Finds the visits that the judge makes after a scenario, and that have nothing to do with how it went wrong. */
+import { groupBy, intersection } from 'es-toolkit';
+import type { Machine } from '../interpreter/machine.ts';
+import { type Relevance, readsFrom } from './relevance.ts';
+import { isStatementEvent, listWrittenCells, type TraceEvent } from './trace.ts';
+
+/** Lists each later visit's requests, with the work that they lead to. */
+function listLaterVisits(trace: readonly TraceEvent[]): TraceEvent[][] {
+  const scripts = new Map(
+    trace.flatMap(({ event, attempt }) =>
+      attempt?.origin.phase === 'later' && 'run' in event && event.run.request
+        ? [[attempt.origin, event.run.request.script] as const]
+        : [],
+    ),
+  );
+  const getScript = ({ attempt }: TraceEvent) => attempt && scripts.get(attempt.origin);
+  const events = trace.filter((one) => getScript(one) !== undefined);
+  return Object.values(groupBy(events, (one) => String(getScript(one))));
+}
+
+const listCallValues = (events: readonly TraceEvent[]) =>
+  events
+    .filter(isStatementEvent)
+    .flatMap(({ event }) => (event.statement.verb === 'call' ? Object.values(event.values ?? {}) : []));
+
+/**
+ * Lists the events of the visits that only wrote rows of their own, such as a fan who buys another seat.
+ *
+ * @param kept The events that the explanation needs.
+ */
+export function listSeparateVisits(
+  machine: Machine,
+  { events, observed }: Relevance,
+  symptom: TraceEvent | undefined,
+  kept: readonly TraceEvent[],
+): TraceEvent[] {
+  const last = observed.at(-1);
+  // Otherwise, the rule may be about a call of any visit.
+  const outcome = symptom ?? (last?.event.kind === 'reply' ? last : undefined);
+  if (!outcome) return [];
+  // A rule may count other replies, as against a quota. But a visit that shares no row can't have caused a refusal.
+  const isRefusal = outcome.event.kind === 'reply' && outcome.event.reply.status !== 'ok';
+  const counted = isRefusal ? [] : observed.filter(({ event }) => event.kind === 'reply');
+  const needed = [outcome, ...kept, ...counted];
+  const isSeparate = (visit: readonly TraceEvent[]) => {
+    const own = visit.filter(isStatementEvent);
+    const others = events.filter(isStatementEvent).filter((one) => !own.includes(one));
+    return (
+      intersection(visit, needed).length === 0 &&
+      own.some((one) => 'table' in one.event.statement && listWrittenCells(one).length > 0) &&
+      intersection(listCallValues(visit), listCallValues([outcome])).length === 0 &&
+      !own.some((a) => others.some((b) => readsFrom(machine, a, b) || readsFrom(machine, b, a)))
+    );
+  };
+  return listLaterVisits(events).filter(isSeparate).flat();
+}
