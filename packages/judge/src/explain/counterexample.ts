@@ -841,7 +841,7 @@ export function describeViolation(violation: Violation): TestFailure {
   const relevant = new Set(
     difference(canBlameRefusal ? relevance.events : omitBystanders(relevance, kept), separate),
   );
-  const added = cause ? cited : listIgnoredWrites(relevance);
+  const added = cause ? cited : difference(listIgnoredWrites(relevance), separate);
   // What follows the symptom is folded, unless the explanation needs it.
   const end = Math.max(
     symptom?.index ?? Infinity,
