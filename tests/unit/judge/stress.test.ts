@@ -91,7 +91,9 @@ describe.each(sampleSweep(await loadAllJudgedProblems(), 4))('the stress test on
           ? ['outage']
           : [];
       });
-      if (verdict.test === 'Faults') expect(faultMistakes).toContain(verdict.mistake);
+      // The stress test shows an outage while it lasts, and not the backlog that follows it.
+      const failsAfterward = verdict.headline.includes('comes back, the backlog');
+      if (verdict.test === 'Faults' && !failsAfterward) expect(faultMistakes).toContain(verdict.mistake);
       else expect(faultMistakes).toEqual([]);
     },
   );
