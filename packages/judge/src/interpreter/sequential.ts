@@ -16,11 +16,9 @@ export class EndlessWorkError extends Error {
   readonly moves: readonly Move[];
 
   constructor(moves: readonly Move[]) {
-    const isTicking = moves.slice(moves.length / 2).some(({ events }) => events[0]?.kind === 'tick');
-    const advice = isTicking
-      ? 'A timer finds more to do on every tick. Have it mark or delete the rows that it has handled.'
-      : 'Give its loop a lower limit or a delay.';
-    super(`The work goes on for more steps than the judge can follow. ${advice}`);
+    super(
+      'The work goes on for more steps than the judge can follow. Give its loop a lower limit or a delay.',
+    );
     this.moves = moves;
   }
 }
