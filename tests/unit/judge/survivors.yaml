@@ -1,5 +1,5 @@
 # The mutants that the judge doesn't reject, by design and then by reason. A language model wrote the reasons.
-# A reason that begins with "A miss" is a mistake that is accepted. The others keep the brief, or get no verdict.
+# A reason that begins with "A miss." is a mistake that is accepted. The others keep the brief, or get no verdict.
 
 ad-clicks/accepted/1-deduplicate-and-count:
   The consumer's writes give the same result in any order.:
