@@ -30,13 +30,20 @@ const DRAFT_KINDS: readonly { readonly pattern: RegExp; load(...captures: string
   },
 ];
 
-async function isGone(error: unknown): Promise<boolean> {
-  if (!isRefusal(error) && !(error instanceof ApiResponseError && error.status === 404)) return false;
-  // A browser that has been signed out is refused too, and must keep its drafts.
-  return storyApi.call('mock/stories', {}).then(
-    () => true,
+const isRefused = (load: () => Promise<unknown>): Promise<boolean> =>
+  load().then(
     () => false,
+    (error) => isRefusal(error) || (error instanceof ApiResponseError && error.status === 404),
   );
+
+/** A browser that has been signed out is refused too, and may be let in again at any moment, so this asks twice. */
+async function isGone(load: () => Promise<unknown>): Promise<boolean> {
+  const isSignedIn = () =>
+    storyApi.call('mock/stories', {}).then(
+      () => true,
+      () => false,
+    );
+  return (await isRefused(load)) && (await isSignedIn()) && isRefused(load);
 }
 
 /** Deletes this browser's drafts of deleted stories and of their practice rounds. It never rejects. */
@@ -45,12 +52,13 @@ export async function deleteOrphanedDrafts(userId: string): Promise<void> {
   for (const key of listStoredKeys(prefix))
     for (const { pattern, load } of DRAFT_KINDS) {
       const captures = pattern.exec(key.slice(prefix.length))?.slice(1);
-      if (captures && (await load(...captures).then(() => false, isGone))) writeStoredText(key, undefined);
+      if (captures && (await isGone(() => load(...captures)))) writeStoredText(key, undefined);
     }
   for (const entry of readUnsentMessages(userId)) {
     const { event } = entry;
-    if (event.kind !== 'write' || !event.thread || !isPrivateChannel(event.channel)) continue;
-    if (!(await loadThread(event.channel, event.thread).then(() => false, isGone))) continue;
+    if (event.kind !== 'write') continue;
+    const { channel, thread } = event;
+    if (!thread || !isPrivateChannel(channel) || !(await isGone(() => loadThread(channel, thread)))) continue;
     removeFromOutbox(event.id);
     deleteUnsentMessage(userId, entry);
   }

@@ -279,3 +279,18 @@ it('keeps a story’s draft while the server refuses every request', async () =>
   await page.reload();
   expect(await page.getByLabel('Title').inputValue()).toBe('Payments in Brazil');
 }, 120_000);
+
+it('keeps a story’s draft if the server stops refusing while the browser checks that story', async () => {
+  const page = await openPage('Marisol', '/stories/new?principle=Ownership');
+  await writeStory(page);
+  await page.getByRole('link', { name: 'Edit' }).click();
+  await page.getByLabel('Title').fill('Payments in Brazil');
+  const editor = page.url();
+  await page.route('**/mock/story', (route) => route.fulfill({ status: 403, json: { error: 'Not now.' } }), {
+    times: 1,
+  });
+  await page.goto(new URL('/interviews', editor).href, { waitUntil: 'commit' });
+  await page.waitForResponse('**/mock/stories');
+  await page.goto(editor);
+  expect(await page.getByLabel('Title').inputValue()).toBe('Payments in Brazil');
+}, 120_000);
