@@ -10,6 +10,7 @@ import {
   getSlackErrorCode,
   type SlackWebClient,
 } from './api.ts';
+import { fetchChannel, type SlackChannel } from './channel-info.ts';
 import type { SlackBotIdentity } from './register.ts';
 
 const MEMBERS_PER_PAGE = 1000;
@@ -29,7 +30,7 @@ export async function findListeningLimit(
       ? { reason: formatMissingScopeError('im:history') }
       : undefined;
   try {
-    const { channel } = await client.conversations.info({ channel: channelRef.channel });
+    const channel = await fetchChannel(channelRef.channel, client);
     if (!channel?.is_member) return { reason: formatNotInChannelError(me.name) };
     const scope = channel.is_private ? 'groups:history' : 'channels:history';
     return me.missingScopes.includes(scope)
@@ -53,7 +54,7 @@ export async function findActiveUser(id: string, client: SlackWebClient) {
 /** Guests and users of other workspaces see only the channels that they were added to. */
 const isOpenTo = (
   user: NonNullable<webApi.UsersInfoResponse['user']>,
-  channel: webApi.ConversationsInfoResponse['channel'],
+  channel: SlackChannel,
   { workspaceId }: ChannelRef,
 ): boolean => user.team_id === workspaceId && !user.is_restricted && !channel?.is_private;
 
@@ -65,7 +66,7 @@ export async function fetchChannelAccess(
 ): Promise<ChannelAccess> {
   const user = await findActiveUser(person.id, client);
   if (!user) return 'departed';
-  const { channel } = await client.conversations.info({ channel: channelRef.channel });
+  const channel = await fetchChannel(channelRef.channel, client);
   if (isOpenTo(user, channel, channelRef)) return 'granted';
   return (await isChannelMember(person, channelRef, client)) ? 'granted' : 'denied';
 }
@@ -114,9 +115,9 @@ export async function findWriteRefusal(
   channelRef: ChannelRef,
   client: SlackWebClient,
 ): Promise<WriteRefusal | undefined> {
-  const [user, { channel }] = await Promise.all([
+  const [user, channel] = await Promise.all([
     findActiveUser(id, client),
-    client.conversations.info({ channel: channelRef.channel }),
+    fetchChannel(channelRef.channel, client),
   ]);
   if (!user) return 'departed';
   if (!isOpenTo(user, channel, channelRef) && !(await isChannelMember({ id }, channelRef, client)))
@@ -132,7 +133,7 @@ export async function findReasonMembersCannotWrite(
   userIds: readonly string[] | undefined,
   client: SlackWebClient,
 ): Promise<string | undefined> {
-  const { channel } = await client.conversations.info({ channel: channelRef.channel });
+  const channel = await fetchChannel(channelRef.channel, client);
   const restriction = readRestrictions(channel)?.threads_restricted_to;
   if (!restriction) return undefined;
   const unlisted = userIds?.filter((id) => !restriction.user.includes(id));

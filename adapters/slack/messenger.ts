@@ -21,6 +21,7 @@ import {
   type SlackApiClients,
 } from './api.ts';
 import { isForeignConversation } from './channel-access.ts';
+import { fetchChannel } from './channel-info.ts';
 import {
   type ImageIdLookup,
   packBlocksIntoSlackMessages,
@@ -350,7 +351,7 @@ export function createSlackMessenger(services: {
           ? FOREIGN_CONVERSATION_ERROR
           : undefined;
       try {
-        const { channel } = await client.conversations.info({ channel: channelRef.channel });
+        const channel = await fetchChannel(channelRef.channel, client);
         if (channel?.is_archived) return "This channel is archived, so I can't post in it.";
         const needsMembership =
           channel?.is_private || botIdentity.missingScopes.includes('chat:write.public');

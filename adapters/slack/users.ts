@@ -5,6 +5,7 @@ import { LRUCache } from 'lru-cache';
 import type { AppLogger } from '../../src/chat/adapter.ts';
 import type { ChatEvent, ChatUser } from '../../src/chat/index.ts';
 import type { SlackWebClient } from './api.ts';
+import { fetchChannel } from './channel-info.ts';
 
 /** How long user and channel information from Slack is cached. */
 const CACHE_TTL_MS = HOUR_MS;
@@ -66,7 +67,7 @@ export function createSlackUserDirectory(log: AppLogger, now: () => number): Sla
   const getProfile = memoizeLookup(now, fetchProfile, ({ isAdmin }) => !isAdmin);
   const getChannelCreator = memoizeLookup(
     now,
-    async (channel, { client }) => (await client.conversations.info({ channel })).channel?.creator ?? '',
+    async (channel, { client }) => (await fetchChannel(channel, client))?.creator ?? '',
   );
   const getDirectChannel = memoizeLookup(
     now,

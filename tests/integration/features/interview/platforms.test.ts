@@ -535,6 +535,19 @@ describe.each([
   });
 });
 
+it('starts an interview on Slack without looking up its channel for every check', async () => {
+  const { server, person } = await startOnSlack();
+  const ada = person('Ada');
+  const countLookups = () => server.calls.filter(({ method }) => method === 'conversations.info').length;
+  await ada.command(START);
+  await waitForMatch(ada, /is setting up/);
+  const before = countLookups();
+  await startFromLobby(ada, 'Ada');
+  await waitForMatch(ada, OPENING);
+  // It trusts no earlier request's answer, and on a busy machine, its own can expire.
+  expect(countLookups() - before).toBeOneOf([1, 2]);
+});
+
 it('ignores a press that opened a form, if Slack delivers it again after the form was sent', async () => {
   const { server, person } = await startOnSlack();
   const [ada, bo] = [person('Ada'), person('Bo')];
