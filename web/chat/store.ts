@@ -6,6 +6,8 @@ import type { ConversationRef, WebChatMessage, WebReplyInProgress } from '../../
 interface LoadedHistory {
   /** The `seq` of the oldest loaded message, or 0 if there are no earlier ones. */
   readonly oldestSeq: number;
+  /** Increases with every page that arrives. */
+  readonly loadCount: number;
 }
 
 interface ChatState {

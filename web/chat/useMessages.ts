@@ -64,7 +64,9 @@ export async function loadHistory(conversation: ConversationRef, before?: number
       messages.get(message.id) === message &&
       !(message.seq < oldestSeq && histories[getConversationKey({ channel, thread: message.id })]),
   );
-  useChatStore.setState({ histories: { ...histories, [getConversationKey(conversation)]: { oldestSeq } } });
+  const key = getConversationKey(conversation);
+  const loadCount = (histories[key]?.loadCount ?? 0) + 1;
+  useChatStore.setState({ histories: { ...histories, [key]: { oldestSeq, loadCount } } });
   updateMessages(
     page.messages,
     outdated.map(({ id }) => id),

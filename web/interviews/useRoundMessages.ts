@@ -26,17 +26,16 @@ function findNamedRound({ blocks }: WebChatMessage): string | undefined {
 export function useRoundMessages(venue: WebVenue, interviewId: number | undefined) {
   const { roundKey, since, until } = venue;
   const key = getConversationKey(venue);
-  const oldestSeq = useChatStore(({ histories }) => histories[key]?.oldestSeq);
+  const { oldestSeq, loadCount } = useChatStore(({ histories }) => histories[key]) ?? {};
   const streamEpoch = useChatStore((state) => state.streamEpoch);
   const oldestAt = useChatStore(
     (state) => listMessages(state, venue).find(({ thread }) => thread)?.at ?? since,
   );
   // The latest page may hold only a later round, and Load earlier messages would find only an earlier one.
   const needsEarlierPage = oldestSeq && (until !== undefined || oldestAt < since);
-  useSWRImmutable(
-    needsEarlierPage ? ['earlier messages', key, oldestSeq, streamEpoch] : null,
-    () => loadHistory(venue, oldestSeq),
-    { revalidateOnMount: true },
+  // The latest page replaces any earlier one that arrived before it, so the same page may be needed twice.
+  useSWRImmutable(needsEarlierPage ? ['earlier messages', key, loadCount, streamEpoch] : null, () =>
+    loadHistory(venue, oldestSeq),
   );
 
   // A finished room still has buttons, such as Give feedback, whose replies belong to it.

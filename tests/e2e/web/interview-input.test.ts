@@ -64,6 +64,32 @@ async function writeStory(page: Page): Promise<void> {
   await getButton(page, 'Practice this story').waitFor();
 }
 
+/**
+ * Leaves only the newest message on a thread's latest page. The event stream starts while the page before it is loading,
+ * so both load again, and the latest then waits for the returned function.
+ */
+async function delayLatestPage(page: Page): Promise<() => void> {
+  const earlierRequest = Promise.withResolvers<void>();
+  const repeatedRequest = Promise.withResolvers<void>();
+  const release = Promise.withResolvers<void>();
+  let latestCount = 0;
+  await page.route('**/api/stream*', (route) => earlierRequest.promise.then(() => route.continue()));
+  await page.route('**/api/history?*', async (route) => {
+    const json = await (await route.fetch()).json();
+    if (route.request().url().includes('before=')) {
+      earlierRequest.resolve();
+      await repeatedRequest.promise;
+      return route.fulfill({ json });
+    }
+    if (++latestCount > 1) {
+      repeatedRequest.resolve();
+      await release.promise;
+    }
+    return route.fulfill({ json: { messages: json.messages.slice(-1), more: true } });
+  });
+  return release.resolve;
+}
+
 it('gives each interview of a pair its own conversation', async () => {
   const { candidate: first, interviewer: second } = await startPair('Imani', 'Joaquin');
   await say(first, 'Said in the first interview');
@@ -90,13 +116,10 @@ it('gives each interview of a pair its own conversation', async () => {
   expect(await first.getByRole('log').innerText()).not.toContain('has arrived');
   expect(await getBox(first).inputValue()).toBe('');
 
-  // The second interview fills the thread's latest page.
-  await first.route('**/api/history?*', async (route) => {
-    const page = await (await route.fetch()).json();
-    const isLatest = !route.request().url().includes('before=');
-    await route.fulfill({ json: isLatest ? { messages: page.messages.slice(-1), more: true } : page });
-  });
+  const releaseLatestPage = await delayLatestPage(first);
   await first.goto(firstRoom);
+  await waitForText(first, 'Said in the first interview');
+  await Promise.all([first.waitForResponse(/history.*before=/), releaseLatestPage()]);
   await waitForText(first, 'Said in the first interview');
   await waitForText(first, 'Left in the first room');
   expect(await first.getByRole('log').innerText()).not.toContain('Said in the second');
@@ -281,7 +304,7 @@ it('keeps a story’s draft while the server refuses every request', async () =>
 }, 120_000);
 
 it('keeps a story’s draft if the server stops refusing while the browser checks that story', async () => {
-  const page = await openPage('Marisol', '/stories/new?principle=Ownership');
+  const page = await openPage('Sunniva', '/stories/new?principle=Ownership');
   await writeStory(page);
   await page.getByRole('link', { name: 'Edit' }).click();
   await page.getByLabel('Title').fill('Payments in Brazil');
