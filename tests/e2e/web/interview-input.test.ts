@@ -309,11 +309,16 @@ it('keeps a story’s draft if the server stops refusing while the browser check
   await page.getByRole('link', { name: 'Edit' }).click();
   await page.getByLabel('Title').fill('Payments in Brazil');
   const editor = page.url();
-  await page.route('**/mock/story', (route) => route.fulfill({ status: 403, json: { error: 'Not now.' } }), {
-    times: 1,
-  });
-  await page.goto(new URL('/interviews', editor).href, { waitUntil: 'commit' });
-  await page.waitForResponse('**/mock/stories');
+  await interceptRequests(
+    page,
+    '**/mock/story',
+    (route) => route.fulfill({ status: 403, json: { error: 'Not now.' } }),
+    { times: 1 },
+  );
+  await Promise.all([
+    page.waitForResponse((response) => response.url().endsWith('/mock/story') && response.ok()),
+    page.goto('/interviews'),
+  ]);
   await page.goto(editor);
   expect(await page.getByLabel('Title').inputValue()).toBe('Payments in Brazil');
 }, 120_000);
