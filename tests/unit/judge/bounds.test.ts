@@ -294,6 +294,20 @@ describe('a `limit` or `newest`', () => {
     expectRejection(/This run scales `(limit|newest) \d+` on line \d+ down to 1 row\.$/),
   );
 
+  const TRIM = [
+    'select post_id as kept from recent where author = :author order by post_id desc limit 50',
+    'delete from recent where author = :author and post_id not in (:kept)',
+  ];
+  const trimAfterInsert = (steps: string): Edit[] => [
+    [', newest 20', ''],
+    ['insert into recent (:author, :post_id) on conflict do nothing', `$&\n  ${steps}`],
+  ];
+
+  it('rejects a trim that deletes a post which arrived after its read', async () => {
+    const verdict = await judgeCase(FEED, trimAfterInsert(TRIM.join('\n  ')), judgeEditedInFull);
+    expect(verdict.requirement).toBe("A post is in its author's own feed at once.");
+  });
+
   it.each<Case>([
     ['a page with a cursor', CHAT],
     [
@@ -311,14 +325,7 @@ describe('a `limit` or `newest`', () => {
     [
       'a timeline that is trimmed by hand',
       FEED,
-      [', newest 20', ''],
-      [
-        'insert into recent (:author, :post_id) on conflict do nothing',
-        `$&
-  transaction:
-    select post_id as kept from recent where author = :author order by post_id desc limit 50
-    delete from recent where author = :author and post_id not in (:kept)`,
-      ],
+      ...trimAfterInsert(`transaction:\n    ${TRIM.join('\n    ')}`),
     ],
     ['a timeline that is trimmed to one page', FEED, ['newest 100', 'newest 20']],
     [

@@ -97,6 +97,12 @@ describe('a design that forgets an input', () => {
     ],
     ['stores a position only in a new cell', 'moves within it', COURIERS, storePositionIf('cell != :cell')],
     [
+      'lets a position expire while it does not change',
+      'returned no `position`',
+      COURIERS,
+      storePositionIf('position != :position'),
+    ],
+    [
       'keeps one player for each total',
       'does not match the results',
       BOARD,
