@@ -44,18 +44,3 @@ it('accepts an index that follows the changes, beside a log that a crash can lea
   const log = '  insert into old_names (:shop, at = uuid(), :name) on conflict do nothing';
   expect(judge(SHOPS, `${log}\n${FOLLOW_CHANGES}`).verdict).toBe('accepted');
 });
-
-it('gives each repeated request its own value of a field that belongs to its identifier', () => {
-  const { problem } = parseProblem(`
-problem "Posts"
-field body: belongs to post_id
-operation post (post_id, body): identified by post_id
-operation show (post_id): returns body
-always "A post is kept."
-  for each show, in the end: (select body from post with the same post_id) in reply
-scenario "A posts three times."
-  A sends post
-  repeat 2 times`);
-  const { before = [], clients } = problem!.specification.scenarios.find(({ isWritten }) => isWritten)!;
-  expect(new Set(JSON.stringify([before, clients]).match(/body-\w+/g)).size).toBe(3);
-});

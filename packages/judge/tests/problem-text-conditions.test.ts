@@ -76,6 +76,21 @@ scenario "A crowd."
   expect(new Set(rows.filter(({ reader }) => reader === 'ann').map(({ author }) => author)).size).toBe(20);
 });
 
+it('gives each repeated request its own value of a field that belongs to its identifier', () => {
+  const { scenarios } = parse(`
+problem "Posts"
+field body: belongs to post_id
+operation post (post_id, body): identified by post_id
+operation show (post_id): returns body
+always "A post is kept."
+  for each show, in the end: (select body from post with the same post_id) in reply
+scenario "A posts three times."
+  A sends post
+  repeat 2 times`);
+  const { before = [], clients } = scenarios.find(({ isWritten }) => isWritten)!;
+  expect(new Set(JSON.stringify([before, clients]).match(/body-\w+/g)).size).toBe(3);
+});
+
 it('reads how long a visit is followed, and the bandwidth of the Region', () => {
   const { traffic } = parse(
     'operation watch (title)\nload 5/s of watch, followed for 4 s, the Region sends at most 10,000 Gbps',
@@ -83,7 +98,7 @@ it('reads how long a visit is followed, and the bandwidth of the Region', () => 
   expect(traffic).toMatchObject([{ withinSeconds: 4, maxEgressGbps: 10_000 }]);
 });
 
-it('still reads `processed`, `floor` and `schedule` as names', () => {
+it('reads `processed`, `floor` and `schedule` as names', () => {
   const { operations } = parse(`field floor: tested with 1 or 2
 operation schedule (id, floor): identified by id
 operation processed (id): only after schedule

@@ -132,7 +132,10 @@ describe('a search that has too many states', () => {
   if found: return taken
   insert into desks (:desk, :visit, expires = now + 10 min) on conflict do update`,
     );
-    expect(search(text, 1100 * DESKS.scenarios.length).violation?.broken?.rule.requirement).toBe(
+    const maxWork = 1100 * DESKS.scenarios.length;
+    const right = RIGHT.replace(TAKE, `${'select 1 from desks where desk = :desk\n  '.repeat(40)}${TAKE}`);
+    expect(search(right, maxWork).bounds?.sampledScenarios).toBeGreaterThan(0);
+    expect(search(text, maxWork).violation?.broken?.rule.requirement).toBe(
       'A desk has one user for ten minutes.',
     );
   });

@@ -203,6 +203,7 @@ it('lets an eventually consistent read honor an opt-out within its minute', asyn
   const notifications = (await loadJudgedProblem('notifications'))!.specification;
   const text = readFileSync('content/problems/notifications/accepted/1-separate-queues.design', 'utf8');
   const scenarios = notifications.scenarios.filter(({ title }) => /opt(?:s|ed)?[ _]out/.test(title));
+  expect(scenarios).not.toEqual([]);
   expect(
     searchRaces({ ...notifications, scenarios }, text.replace(':customer consistent', ':customer'))?.outcome,
   ).toBe('passes');

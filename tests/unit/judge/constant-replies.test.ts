@@ -1,4 +1,4 @@
-/** No problem of the season accepts an operation that always gives the same reply, unless its brief allows that. */
+/** No problem of the season accepts an operation that always gives the same reply. */
 import { listConstantReplies } from '@quorum/judge/mutants';
 import { createBrief } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
@@ -7,9 +7,6 @@ import { expect, it } from 'vitest';
 import { listUnits } from '../../../src/content/syllabus.ts';
 import { judgeSampled, loadAllJudgedProblems } from '../../support/judge/judge.ts';
 import { sampleSweep } from '../../support/runner/sweep.ts';
-
-/** The mutants that are not rejected, by problem and folder. Each needs a comment that says why that is right. */
-const SURVIVORS: Readonly<Record<string, readonly string[]>> = {};
 
 const seasonIds = listUnits().flatMap(({ problem, secondProblem }) => [problem, secondProblem]);
 
@@ -30,7 +27,7 @@ const parts = (await loadAllJudgedProblems())
 it.each(sampleSweep(parts, 3))(
   '$path rejects constant replies',
   { tags: 'slow' },
-  ({ path, specification, text }) => {
+  ({ specification, text }) => {
     // A mutant that breaks no rule must not be rejected for its cost instead.
     const withoutTraffic = { ...specification, traffic: [] };
     const lines = text.split('\n');
@@ -40,6 +37,6 @@ it.each(sampleSweep(parts, 3))(
       return verdict === 'rejected' ? [] : `${lines[mutant.line - 1]} ${mutant.change} (${verdict})`;
     });
     expect(mutants).not.toEqual([]);
-    expect(survivors).toEqual(SURVIVORS[path] ?? []);
+    expect(survivors).toEqual([]);
   },
 );

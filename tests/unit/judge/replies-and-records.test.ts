@@ -144,11 +144,12 @@ describe('the reply `ok` to `pay`', () => {
   });
 });
 
-it.each<[string, Edit[]]>([
-  ['its author', []],
-  ['a follower', [["'ordinary'", "'normal'"]]],
-])('ends a counterexample, marked, at the first feed of %s that lacks a post', async (_, edits) => {
-  const { counterexample } = await judgeFixture('news-feed--no-own-post', ...edits);
+it.each<[string, string, Edit[]]>([
+  ['its author', "its author's own feed", []],
+  ['a follower', "its followers' feeds", [["'ordinary'", "'normal'"]]],
+])('ends a counterexample, marked, at the first feed of %s that lacks a post', async (_, feed, edits) => {
+  const { requirement, counterexample } = await judgeFixture('news-feed--no-own-post', ...edits);
+  expect(requirement).toContain(feed);
   const steps = counterexample.filter(({ event }) => event);
   expect(steps.filter(({ text }) => text.includes('to `feed`'))).toEqual([steps.at(-1)]);
   expect(steps.at(-1)?.text).toMatch(/^C gets.*the requirement is broken/);

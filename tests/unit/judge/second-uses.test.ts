@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { judgeDesign } from '@quorum/judge';
 import { expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge/judge.ts';
 
 const FOLDER = 'tests/fixtures/second-uses';
 
@@ -36,11 +35,12 @@ it('leaves out a later fan who buys another seat, and blames no call for a wrong
   const { specification, designs } = (await loadJudgedProblem('ticket-sales'))!;
   const { text } = designs.find(({ name }) => name.endsWith('decline-blocks-the-seat'))!;
   const { headline, counterexample } = judgeDesign(specification, text);
+  expect(counterexample.map((step) => step.text).join()).toMatch(/seat-A.*`taken`/);
   expect([headline, ...counterexample.map((step) => step.text)].join()).not.toContain('seat-C1');
   expect(counterexample.flatMap(({ cause }) => cause ?? []).join()).not.toContain('call issue');
 });
 
 it.each(listDesigns('right'))('accepts %s', { tags: 'slow' }, async (file) => {
   const { specification, text } = await load(file);
-  expect(judgeSampled(specification, text).verdict).toBe('accepted');
+  expect(judgeDesign(specification, text).verdict).toBe('accepted');
 });

@@ -14,6 +14,7 @@ async function judge(problem: string, title: RegExp | undefined, design: string,
     text = text.replace(from, to);
   }
   const scenarios = specification.scenarios.filter((scenario) => title?.test(scenario.title));
+  if (title) expect(scenarios).not.toEqual([]);
   const part: Specification = { ...specification, scenarios, ...(title && { traffic: [] }) };
   const verdict = judgeSampled(part, text);
   expect(verdict.errors).toEqual([]);

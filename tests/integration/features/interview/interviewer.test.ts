@@ -242,12 +242,10 @@ describe('an interview that a language model conducts', () => {
   it('sees the design and the judge’s verdict', async () => {
     const { model, server } = await startModel(['How will you fix that?']);
     const ana = await startAt('design', model);
-    const design = await getListedDesign(problem.id, 'rejected');
+    const design = await getListedDesign(problem.id, 'rejected', 'decline-blocks-the-seat');
     expect(await ana.say(design)).not.toContain('Rejected');
     expect(await ana.say(CLAIM)).toMatch(/Rejected.*How will you fix that\?/s);
-    expect(server.requests[0]!.messages.at(-1)!.content).toMatch(
-      /Rejected(: wrong answer| by the Races test)/,
-    );
+    expect(server.requests[0]!.messages.at(-1)!.content).toContain('Rejected: wrong answer');
     expect(server.requests[0]!.messages.at(-1)!.content).toContain(
       JSON.stringify(design.trim()).slice(1, -1),
     );
