@@ -360,6 +360,67 @@ on rating:
 });
 
 describe('popular keys', () => {
+  const createFeed = (reads: string) => `db: postgres, 32 vCPUs, 16 shards, standby
+lists: redis, 52 GB, 24 shards, 1 replica
+content: redis, 26 GB, 20 shards, 1 replica
+table posts in db, key (post_id)
+table followers in db, key (author, reader), starts with (:author, :reader)
+table following in db, key (reader, kind, author), starts with (:reader, :kind, :author)
+table inbox in lists, key (reader, post_id), newest 30
+table outbox in lists, key (author, post_id), newest 30
+cache bodies of posts in content, ttl 3 days
+on post:
+  insert into posts (:post_id, :author, :kind, :body) on conflict do nothing
+  insert into outbox (:author, :post_id) on conflict do nothing
+on change in posts where kind = 'ordinary', for each row in followers where author = :author:
+  insert into inbox (:reader, :post_id) on conflict do nothing
+on feed:
+  select post_id as pushed from inbox where reader = :reader order by post_id desc limit 20
+  select author as stars from following where reader = :reader and kind = 'celebrity'
+  select post_id as pulled from outbox where author in (:stars) order by post_id desc limit 20
+  select post_id as own from outbox where author = :reader order by post_id desc limit 20
+  select :pulled as again
+  ${reads}
+  return :a, :b, :c
+on view:
+  select body from bodies where post_id = :post_id
+  return :body`;
+
+  it.each([
+    [['pushed', 'pulled', 'own'], 'accepted'],
+    [['pulled', 'pulled', 'pulled'], 'overloaded-store'],
+    [['pulled', 'again', 'again'], 'overloaded-store'],
+  ])('charges the hottest key again only to a read of the same keys: %j', async (lists, outcome) => {
+    const reads = lists.map(
+      (list, i) => `select body as ${'abc'[i]} from bodies where post_id in (:${list})`,
+    );
+    expect(await judge('news-feed', createFeed(reads.join('\n  ')))).toMatchObject({ outcome });
+  });
+
+  it.each([
+    ['user', true],
+    ['viewer', false],
+  ])('charges the hottest user to a cached read by :%s: %s', async (field, isHot) => {
+    const { outcome, words } = await judge(
+      `problem "Profiles"
+field user: 1 million values
+field viewer: 1 million values
+operation rename (user, name)
+operation show (user, viewer): returns name
+load 1,000,000/s of show, 50% with the same user, after an earlier rename`,
+      `memory: redis, 2 shards
+table names in dynamodb, key (user)
+cache known of names in memory, ttl 1 h
+on rename:
+  insert into names (:user, :name) on conflict do update
+on show:
+  select name from known where user = :${field}
+  return :name`,
+    );
+    expect(outcome).not.toBe('accepted');
+    expect(words.includes('500,000/s on one key')).toBe(isHot);
+  });
+
   it.each([
     'select post_id as pulled from posts where author in :author',
     'for each :author:\n    select post_id as pulled from posts where author = :author',

@@ -27,6 +27,7 @@ import {
   spreadOverKeys,
 } from './popularity.ts';
 import type { FlowSample } from './sample.ts';
+import { countSiblingReads } from './sibling-reads.ts';
 import { type Access, countShards, countVisitedShards, isMostlyForRows, MANY_ROWS } from './stores.ts';
 import { getMaxUpdateRate } from './throttles.ts';
 
@@ -50,6 +51,8 @@ interface TableUsage extends Usage {
   readonly table: Table;
   readonly plan: Plan;
   readonly transaction: StatementOf<'transaction'> | undefined;
+  /** The reads of one run, with this one, among which the hottest key comes up only once. */
+  readonly readsPerRun: number;
 }
 
 /** Lists the names that these columns are equal to. */
@@ -123,10 +126,9 @@ function findOptimisticRead(
 }
 
 /** Counts the keys that a loop reads one by one. As with `in`, the hottest is only one of them. */
-function countLoopKeys({ statement, loop, plan: { path } }: TableUsage): number {
+function countLoopKeys(statement: TableStatement, bounds: readonly ColumnBound[], { loop }: Usage): number {
   if (!loop || statement.verb !== 'select') return 1;
-  const names = listBoundNames(path.partition ?? path.equalities);
-  return names.some((name) => loop.names.includes(name)) ? Math.max(1, loop.rounds) : 1;
+  return listBoundNames(bounds).some((name) => loop.names.includes(name)) ? Math.max(1, loop.rounds) : 1;
 }
 
 /** Returns the share (0 to 1) of the executions that go to the most popular partition. */
@@ -136,7 +138,7 @@ function getPartitionShare(context: TrafficContext, usage: TableUsage): number {
   if (!path.partition) return 0;
   const { program, lineage, traffic } = context;
   const getKeyShare = (popularity: Popularity) =>
-    getHottestShare(spreadOverKeys(popularity, countLoopKeys(usage)));
+    getHottestShare(spreadOverKeys(popularity, usage.readsPerRun));
   // A column can be looked up by another field than the one it holds, such as a reader's own posts by author.
   const getShare = (value: Expression) =>
     getKeyShare(getPopularity(program.specification, traffic, lineage.listOrigins(flow, value)));
@@ -297,10 +299,7 @@ function estimateIndexUse(
     const popularity = getColumnPopularity(context, table.name, getPartitionKey(index));
     // A read of several keys asks for the hottest at most once, whereas several written rows can all have it.
     const keys = statement.verb === 'select' ? Math.max(1, plan.keys) : 1;
-    const share = Math.min(
-      1 / keys,
-      getHottestShare(spreadOverKeys(popularity, keys * countLoopKeys(usage))),
-    );
+    const share = Math.min(1 / keys, getHottestShare(spreadOverKeys(popularity, keys * usage.readsPerRun)));
     return [[index.key.join(', '), (requests * share) / (table.pieces ?? 1)] as const];
   });
   return {
@@ -415,13 +414,16 @@ export function estimateAccesses(
 ): Access[] {
   const table = getTable(context.program.design, statement.table);
   const transaction = findLongestTransaction(usage.flow, statement);
-  const tableUsage = { ...usage, statement, table, plan, transaction };
+  const bounds = plan.path.partition ?? plan.path.equalities;
+  const siblings = countSiblingReads(context, statement, listBoundColumns(bounds), usage);
+  const readsPerRun = countLoopKeys(statement, bounds, usage) * (1 + siblings);
+  const tableUsage = { ...usage, statement, table, plan, transaction, readsPerRun };
   const direct = estimateDirectAccess(context, tableUsage);
   // A list that is empty in the sample has rows in reality, but a single row that is missing stays so.
   const isMissing = usage.foundShare === 0 && plan.matched <= plan.keys;
   const limit = ('limit' in statement && statement.limit) || 0;
   const hasManyRows = plan.examined / plan.keys > Math.max(MANY_ROWS, limit);
-  return passThroughCaches(context, statement, direct, isMissing, countLoopKeys(tableUsage)).map((one) => {
+  return passThroughCaches(context, statement, direct, isMissing, readsPerRun).map((one) => {
     // A cache holds the combined result, so only a read that reaches the table visits all the pieces.
     if (one.cache) return one;
     const access = visitPieces(context, table, statement, plan.path, one);

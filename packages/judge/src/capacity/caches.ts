@@ -178,14 +178,14 @@ function limitToMisses(context: CacheContext, statement: TableStatement, access:
  * Turns what a statement would ask of its table into the accesses to the caches in front of it, and to the table.
  *
  * @param isMissing It looks for a row that doesn't exist, and so has nothing to store.
- * @param loopKeys How many keys a loop reads with it, one by one, or 1 outside a loop.
+ * @param readsPerRun The reads of one run, with this one, among which the hottest key comes up only once.
  */
 export function passThroughCaches(
   context: CacheContext,
   statement: TableStatement,
   direct: Access,
   isMissing: boolean,
-  loopKeys: number,
+  readsPerRun: number,
 ): Access[] {
   const access = limitToMisses(context, statement, direct);
   const caches = listCacheChain(context.program.design, statement.table);
@@ -194,8 +194,12 @@ export function passThroughCaches(
   const usedCaches = caches.map((cache) =>
     isMissing || context.invalidatedCaches.has(cache.name) ? { ...cache, ttlSeconds: 0 } : cache,
   );
-  const popularity = spreadOverKeys(getEntryPopularity(context, statement), loopKeys);
-  const hottestPerSecond = access.perSecond * getHottestShare(popularity);
+  const popularity = spreadOverKeys(getEntryPopularity(context, statement), readsPerRun);
+  // No entry is hotter than its partition, which a lookup by another field than the column's spreads out.
+  const hottestPerSecond = Math.min(
+    access.perSecond * getHottestShare(popularity),
+    direct.hottestPartitionPerSecond || Infinity,
+  );
   return readThrough(context, usedCaches, access, spreadOverKeys(popularity, access.keys), hottestPerSecond);
 }
 

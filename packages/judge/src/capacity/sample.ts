@@ -47,6 +47,8 @@ interface StatementCounts {
   /** How many of the runs found a row. */
   readonly found: number;
   readonly isAfterReply: boolean;
+  /** The names that the first run knew. */
+  readonly names: Fields;
   /** Whether it found a row in a transaction that was then rolled back. */
   readonly isRolledBack?: true;
   /** What it wrote, if its table has sparse indexes. */
@@ -178,6 +180,7 @@ function countEvents(machine: Machine, from: State, moves: readonly Move[]): Flo
       runs: 0,
       found: 0,
       isAfterReply: hasReplied,
+      names: event.run.names,
       writes: [],
     };
     sample.statements.set(event.statement, {
