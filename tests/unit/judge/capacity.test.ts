@@ -233,6 +233,26 @@ describe('growth', () => {
     expect(await judge(EVENTS, `db: redis, 100 GB\n${log}\n${purge}`)).toMatchObject({ outcome });
   });
 
+  it.each([
+    [', ttl 3 s', 'accepted'],
+    [', ttl 20 days', 'stored-data'],
+    ['', 'stored-data'],
+  ])('counts the rows%s that only an earlier request inserts', async (ttl, outcome) => {
+    const text = `memory: redis, 13 GB, 24 shards, 1 replica
+table quotas in dynamodb, key (api_key), starts with (:api_key, :quota)
+table counts in memory, key (api_key, second)${ttl}
+cache known of quotas in local, ttl 40 s, consistent
+on set_quota:
+  update quotas set quota = :quota where api_key = :api_key
+on request:
+  select quota from known where api_key = :api_key
+  insert into counts (:api_key, :second, n = 0) on conflict do nothing
+  select n as seen from counts where api_key = :api_key and second = :second
+  if :seen >= :quota: return throttled
+  update counts set n = :seen + 1 where api_key = :api_key and second = :second and n = :seen else return retry`;
+    expect(await judge('rate-limiter', text)).toMatchObject({ outcome });
+  });
+
   it('says that nothing removes the rows', async () => {
     const { words } = await judge(EVENTS, `db: redis, 16 GB\n${LOG}`);
     expect(words).toContain('after 365 days in which nothing removes any');

@@ -40,7 +40,7 @@ export class RowEstimator {
   readonly #inflows: readonly Inflow[];
   readonly getStatistics: (table: Table) => TableStatistics;
 
-  /** @param inflows Without these, each table has the rows that the problem's figures give its key. */
+  /** @param inflows Without these, each table has the rows that the problem's figures give its key, less those that expire. */
   constructor(
     specification: Specification,
     design: FlowDesign,
@@ -140,8 +140,9 @@ export class RowEstimator {
     const inflows = this.#inflows.filter((one) => one.table === table.name);
     const growthDays = this.#getGrowthDays(table);
     const maxSeconds = growthDays * SECONDS_PER_DAY;
-    const isFilledByLoad = inflows.length > 0 && !table.initialRows && !table.loadedFrom;
-    const lifetime = isFilledByLoad ? this.getStatistics(table).findLifetime(maxSeconds) : undefined;
+    if (table.initialRows || table.loadedFrom) return { rows: Math.min(stated, newest) };
+    if (inflows.length === 0) return { rows: Math.min(stated * this.#getUnexpiredShare(table), newest) };
+    const lifetime = this.getStatistics(table).findLifetime(maxSeconds);
     if (lifetime === undefined) return { rows: Math.min(stated, newest) };
     const seconds = Math.min(lifetime, maxSeconds);
     const arrivals = seconds * sumBy(inflows, (inflow) => this.#getNewKeyRate(table, inflow, seconds));
@@ -151,6 +152,16 @@ export class RowEstimator {
     if (lifetime < Infinity) return { rows };
     return rows > stated ? { rows, growthDays } : { rows: Math.min(stated, newest) };
   });
+
+  /** The figures count the keys of a whole period, such as 30 days. Returns the share (0 to 1) that exist at one time. */
+  #getUnexpiredShare(table: Table): number {
+    const periods = table.key
+      .map((column) => this.#getStatedSeconds(table, column))
+      .filter((seconds) => seconds > 0 && seconds < Infinity);
+    return periods.length > 0
+      ? Math.min(1, this.getStatistics(table).findMaxAge() / Math.min(...periods))
+      : 1;
+  }
 
   /** Returns the time after which a column has had all the values that the figures give it, and goes on to new ones. */
   #getStatedSeconds(table: Table, column: string): number {

@@ -352,6 +352,20 @@ export class TableStatistics {
     return cohorts.map((one) => ({ ...one, minAge: 0, share: one.share / sum }));
   }
 
+  #listPurges(): Sweep[] {
+    return this.#sweeps.filter(({ statement, isTimed }) => statement.verb === 'delete' && isTimed);
+  }
+
+  /** Returns the age by which every sampled row has expired or been purged, or `Infinity`. */
+  findMaxAge(): number {
+    const ages = this.#histories.flatMap(({ versions }) => {
+      const { row, time = 0 } = versions.findLast((one) => one.row) ?? {};
+      const start = versions[0]?.time ?? 0;
+      return row ? time - start + this.#findSweptAge({ row, time }, undefined, this.#listPurges()) : [];
+    });
+    return ages.length > 0 ? Math.max(...ages) : Infinity;
+  }
+
   /**
    * Returns for how many seconds an inserted row stays in the table on average.
    *
@@ -363,7 +377,7 @@ export class TableStatistics {
     // If the visits only upsert rows that their setups have made, those stand for the new ones too.
     const insertRate = sumBy(inserted.length > 0 ? inserted : written, ({ perSecond }) => perSecond);
     if (insertRate === 0) return undefined;
-    const purges = this.#sweeps.filter(({ statement, isTimed }) => statement.verb === 'delete' && isTimed);
+    const purges = this.#listPurges();
     // A request that removes few of the rows, as logging out does, leaves the others to pile up.
     const removals = this.#sweeps.filter((sweep) => {
       const perSecond = this.#getRate(sweep.statement);
