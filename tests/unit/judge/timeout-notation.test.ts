@@ -132,6 +132,12 @@ describe('menus', () => {
     expect(fields.find(({ text }) => text.startsWith('on'))?.options).toEqual([{ text: 'on timeout' }]);
   });
 
+  it('keep the clause apart from the reply before it', () => {
+    const fields = new LineForm(context, 'call charge else return ok on timeout: return retry').listFields();
+    const offering = fields.filter(({ options }) => options.some(({ text }) => text === 'on timeout'));
+    expect(offering.map(({ text }) => text)).toEqual(['on timeout']);
+  });
+
   it('add and remove the clause', () => {
     const line = 'call charge else return declined';
     const results = (parts: { title: string; result: string }[]) =>

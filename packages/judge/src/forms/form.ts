@@ -137,6 +137,8 @@ export class LineForm {
         return { ...phrase, options: [phrase], typedSlots: phrase.slot ? [phrase.slot] : [] };
       const startsClause = this.#startsClause(index);
       const isAlternative = (option: Phrase) => {
+        // The clause can follow a bare `return`, but it is no reply.
+        if (option.text === 'on timeout') return false;
         const expected = findExpectation([...head, option]);
         // `or` is an alternative to `and`, but a different clause is not, and neither is a size that is out of range.
         if (

@@ -6,7 +6,6 @@ import { splitIntoLines } from '../notation/lines.ts';
 import { listStatements } from '../notation/names.ts';
 import { parseFlowDesign } from '../notation/parse.ts';
 import { VERBS } from '../notation/statements.ts';
-import { hasTimeoutClause } from '../notation/timeouts.ts';
 import type { Expectation, Slot } from '../notation/token-reader.ts';
 import type { Token } from '../notation/tokens.ts';
 
@@ -93,9 +92,7 @@ export function splitIntoPhrases(line: string): Phrase[] {
   for (let token = tokens[position]; token; token = tokens[position]) {
     const expected = findExpectation(phrases);
     const rest = `${words.slice(position).join(' ')} `;
-    // After a bare `return`, the parser finds `on timeout` by looking ahead, and `on` would pass for a reply.
-    const keywords = [...listKeywords(expected), ...(hasTimeoutClause(tokens) ? ['on timeout'] : [])];
-    const keyword = keywords.find((one) => rest.startsWith(`${one} `));
+    const keyword = listKeywords(expected).find((one) => rest.startsWith(`${one} `));
     const slot =
       token.kind === 'word'
         ? expected?.slots.find((one) => !Object.values(LITERAL_SLOTS).includes(one))

@@ -21,7 +21,7 @@ import {
   type StatementBody,
   type StatementOf,
 } from './syntax.ts';
-import { measureTimeoutKeyword } from './timeouts.ts';
+import { canAddTimeoutClause, measureTimeoutKeyword } from './timeouts.ts';
 import type { TokenReader } from './token-reader.ts';
 import { findWord, isWord, markAsSql } from './tokens.ts';
 import { WORKFLOW_FORMS, WORKFLOW_READERS } from './workflows.ts';
@@ -102,13 +102,17 @@ function readCall(reader: TokenReader): StatementBody {
 }
 
 function readReturn(reader: TokenReader): StatementBody {
-  const isAtStepEnd = () =>
-    reader.isAtEnd ||
-    reader.isAt(';') ||
-    reader.isAt('else') ||
-    measureTimeoutKeyword(reader.line.tokens, reader.position) > 0;
-  if (isAtStepEnd()) return { verb: 'return', status: 'ok', values: [] };
   const { tokens } = reader.line;
+  function isAtStepEnd(): boolean {
+    if (canAddTimeoutClause(tokens.slice(0, reader.position))) reader.offer('on timeout');
+    return (
+      reader.isAtEnd ||
+      reader.isAt(';') ||
+      reader.isAt('else') ||
+      measureTimeoutKeyword(tokens, reader.position) > 0
+    );
+  }
+  if (isAtStepEnd()) return { verb: 'return', status: 'ok', values: [] };
   if (
     reader.isAt('(') &&
     findWord(tokens, [',', ')'], reader.position + 1) < findWord(tokens, [')'], reader.position + 1)

@@ -19,6 +19,10 @@ export const hasTimeoutClause = (tokens: readonly Token[]): boolean =>
   startsTimeoutClause(tokens) ||
   (isWord(tokens[0], 'call') && tokens.some((_, index) => measureTimeoutKeyword(tokens, index) > 0));
 
+/** Whether the start of a line is a call that doesn't have the clause yet. */
+export const canAddTimeoutClause = (tokens: readonly Token[]): boolean =>
+  isWord(tokens[0], 'call') && !hasTimeoutClause(tokens);
+
 export const MISPLACED_TIMEOUT_MESSAGE =
   '`on timeout` belongs right after a `call` that has a line of its own. A read or a write that times out is tried as a crash, and a `wait` that runs out takes its `else`.';
 
