@@ -21,6 +21,7 @@ import type { VariantViolation } from '../search/bounds/index.ts';
 import type { Deadlock, Violation } from '../search/index.ts';
 import { formatSpokenDuration, formatWait } from '../units/spoken-duration.ts';
 import type { CounterexampleStep, TestFailure, VerdictWarning } from '../verdict/index.ts';
+import { listBystanders } from './bystanders.ts';
 import { findTableName } from './causes/evidence.ts';
 import { findRepeatedError } from './causes/faults.ts';
 import { findCause, listDecisiveEvents, listSuspects } from './causes/index.ts';
@@ -32,11 +33,9 @@ import {
   findSymptom,
   listIdleFlows,
   listIgnoredWrites,
-  omitBystanders,
   type Relevance,
 } from './relevance.ts';
 import { findRepeats, type Repeat } from './repeats.ts';
-import { listSeparateVisits } from './separate-visits.ts';
 import {
   describeAccess,
   describeArguments,
@@ -834,14 +833,11 @@ export function describeViolation(violation: Violation): TestFailure {
   const kept = [...decisive, ...disturbances];
   // Without a cause, the mistake may just as well be in the setup or in the last read.
   const told = new Set(cause ? trace.filter((one) => narrator.isTold(one)) : trace);
-  // A rule in code that misses a call doesn't say whose, so a refusal may be the very reason.
-  const canBlameRefusal = !broken.finding && relevance.callNames.size > 0;
   const symptom = findSymptom(relevance, broken.rule);
-  const separate = broken.finding ? listSeparateVisits(machine, relevance, symptom, [...kept, ...cited]) : [];
-  const relevant = new Set(
-    difference(canBlameRefusal ? relevance.events : omitBystanders(relevance, kept), separate),
-  );
-  const added = cause ? cited : difference(listIgnoredWrites(relevance), separate);
+  const hasFinding = broken.finding !== undefined;
+  const bystanders = listBystanders(machine, relevance, { hasFinding, symptom, kept, cited });
+  const relevant = new Set(difference(relevance.events, bystanders));
+  const added = cause ? cited : difference(listIgnoredWrites(relevance), bystanders);
   // What follows the symptom is folded, unless the explanation needs it.
   const end = Math.max(
     symptom?.index ?? Infinity,

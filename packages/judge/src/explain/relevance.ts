@@ -219,23 +219,6 @@ export function findSymptom({ observed, callNames, trace }: Relevance, rule: Rul
   return callNames.size === 0 || isOutcome ? last : undefined;
 }
 
-/** Leaves out the requests that the rule didn't look at, and that were refused without changing anything. */
-export function omitBystanders({ events, observed }: Relevance, kept: readonly TraceEvent[]): TraceEvent[] {
-  const listOrigins = (some: readonly TraceEvent[]) => new Set(some.map(({ attempt }) => attempt?.origin));
-  const refused = listOrigins(
-    events.filter(
-      ({ event, phase }) => phase !== 'clients' && event.kind === 'reply' && event.reply.status !== 'ok',
-    ),
-  );
-  const effects = events.filter(
-    ({ event }) =>
-      event.kind === 'fill cache' ||
-      (event.kind === 'statement' && event.isFound && isEffect(event.statement)),
-  );
-  const involved = listOrigins([...observed, ...kept, ...effects]);
-  return events.filter(({ attempt }) => !refused.has(attempt?.origin) || involved.has(attempt?.origin));
-}
-
 /**
  * Lists the runs of each write that fails in a request or a handler that the rule looked at. The slice lacks such a
  * write if nothing depends on its result, which may be the very mistake.

@@ -1,8 +1,26 @@
-/** Finds the visits that the judge makes after a scenario, and that have nothing to do with how it went wrong. */
+/** Finds the requests that a slice keeps, although they have nothing to do with how the scenario went wrong. */
 import { groupBy, intersection } from 'es-toolkit';
 import type { Machine } from '../interpreter/machine.ts';
+import { isEffect } from './causes/kinds.ts';
 import { type Relevance, readsFrom } from './relevance.ts';
 import { isStatementEvent, listWrittenCells, type TraceEvent } from './trace.ts';
+
+/** Lists the events of the requests that the rule didn't look at, and that were refused without changing anything. */
+function listRefusedRequests({ events, observed }: Relevance, kept: readonly TraceEvent[]): TraceEvent[] {
+  const listOrigins = (some: readonly TraceEvent[]) => new Set(some.map(({ attempt }) => attempt?.origin));
+  const refused = listOrigins(
+    events.filter(
+      ({ event, phase }) => phase !== 'clients' && event.kind === 'reply' && event.reply.status !== 'ok',
+    ),
+  );
+  const effects = events.filter(
+    ({ event }) =>
+      event.kind === 'fill cache' ||
+      (event.kind === 'statement' && event.isFound && isEffect(event.statement)),
+  );
+  const involved = listOrigins([...observed, ...kept, ...effects]);
+  return events.filter(({ attempt }) => refused.has(attempt?.origin) && !involved.has(attempt?.origin));
+}
 
 /** Lists each later visit's requests, with the work that they lead to. */
 function listLaterVisits(trace: readonly TraceEvent[]): TraceEvent[][] {
@@ -28,7 +46,7 @@ const listCallValues = (events: readonly TraceEvent[]) =>
  *
  * @param kept The events that the explanation needs.
  */
-export function listSeparateVisits(
+function listSeparateVisits(
   machine: Machine,
   { events, observed }: Relevance,
   symptom: TraceEvent | undefined,
@@ -53,4 +71,29 @@ export function listSeparateVisits(
     );
   };
   return listLaterVisits(events).filter(isSeparate).flat();
+}
+
+/** What an explanation rests on. */
+interface Explanation {
+  /** Whether the rule reported what it looked at, which one in code doesn't. */
+  readonly hasFinding: boolean;
+  readonly symptom: TraceEvent | undefined;
+  /** The decisive events and the faults. */
+  readonly kept: readonly TraceEvent[];
+  /** The events that its cause refers to. */
+  readonly cited: readonly TraceEvent[];
+}
+
+/** Lists the events that a counterexample can leave out. */
+export function listBystanders(
+  machine: Machine,
+  relevance: Relevance,
+  { hasFinding, symptom, kept, cited }: Explanation,
+): TraceEvent[] {
+  // A rule in code that misses a call doesn't say whose, so a refusal may be the very reason.
+  const canBlameRefusal = !hasFinding && relevance.callNames.size > 0;
+  return [
+    ...(canBlameRefusal ? [] : listRefusedRequests(relevance, kept)),
+    ...(hasFinding ? listSeparateVisits(machine, relevance, symptom, [...kept, ...cited]) : []),
+  ];
 }
