@@ -57,6 +57,24 @@ describe('a call that times out', () => {
     expect(tell(verdict)).toContain('The call never arrives.');
   });
 
+  it.each([
+    ['falls through', inRequest('select 1 as ignored'), true],
+    ['returns', `${inRequest('return ok')}\n  ${CHARGE}`, false],
+    ['ends the flow', inWorker('select 1 as ignored'), false],
+  ])('is said to go on as after a success only if its branch does: one that %s', (_, design, goesOn) => {
+    const verdict = judge(design);
+    expect(verdict.causeKind).toBe('unknown-outcome');
+    expect(tell(verdict).includes('`on timeout` has no `return`')).toBe(goesOn);
+  });
+
+  it('is not said to give up if a write in its branch has set `found`', () => {
+    const design = `table gifts in postgres, key (gift)
+on give:
+  ${CHARGE} on timeout: insert into gifts (:gift) on conflict do update
+  if not found: return declined`;
+    expect(judge(design).causeKind).toBe('unknown-outcome');
+  });
+
   it('takes effect twice if it is repeated with another key', () => {
     expect(judge(inRequest('call charge idempotency key uuid()')).requirement).toBe(
       'A gift is charged at most once.',
