@@ -12,9 +12,8 @@ import type { DailyViewServices } from '../services.ts';
 import { findReadablePost, getPostedQuestion, type MemberViewContext } from './find-post.ts';
 import { buildPuzzleBlocks } from './puzzle.ts';
 import {
-  buildClosedQuestionBlocks,
-  buildOpenQuestionBlocks,
   buildOwnAnswerButton,
+  buildPostedQuestionBlocks,
   buildSolutionButton,
   buildWithdrawnPostBlocks,
   type PostFrame,
@@ -83,8 +82,7 @@ async function buildFramedPost(
   if (puzzle) return buildPuzzleBlocks(post, puzzle, frame);
   const question = await getPostedQuestion(post, services.learning);
   if (!question) return buildWithdrawnPostBlocks(post);
-  const buildBlocks = frame.isOpen ? buildOpenQuestionBlocks : buildClosedQuestionBlocks;
-  return buildBlocks(post, question, frame, services);
+  return buildPostedQuestionBlocks(post, question, frame, services);
 }
 
 /**

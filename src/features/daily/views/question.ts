@@ -61,23 +61,26 @@ const buildQuestionText = (post: DailyPost, question: Question, status: string):
   footnote(status),
 ];
 
-export const buildOpenQuestionBlocks = async (
-  post: DailyPost,
-  question: Question,
-  { status, otherButtons }: PostFrame,
-  services: QuestionViewServices,
-): Promise<MessageBlock[]> => [
-  ...buildQuestionText(post, question, status),
-  ...(await renderRunUpToQuestionMoment(question, services)),
-  ...buildAnswerControls(post, question, otherButtons),
-];
-
 /** An old post can outlive its scenario, and then goes without its picture. */
 const renderOldRun: typeof renderRunUpToQuestionMoment = (question, services) =>
   renderRunUpToQuestionMoment(question, services).catch((error) => {
     if (error instanceof InvalidInputError) return [];
     throw error;
   });
+
+/** Builds a question as its channel sees it. Members can still play a closed one, so it gives nothing away. */
+export const buildPostedQuestionBlocks = async (
+  post: DailyPost,
+  question: Question,
+  { isOpen, status, otherButtons }: PostFrame,
+  services: QuestionViewServices,
+): Promise<MessageBlock[]> => [
+  ...buildQuestionText(post, question, status),
+  ...(await (isOpen ? renderRunUpToQuestionMoment : renderOldRun)(question, services)),
+  ...(isOpen
+    ? buildAnswerControls(post, question, otherButtons)
+    : [buttons({ ...buildOwnAnswerButton(post), label: 'Play for practice' }, ...otherButtons)]),
+];
 
 /** Builds a closed question for a member who missed it. */
 export const buildLateQuestionBlocks = async (
@@ -141,18 +144,6 @@ function buildAnswerControls(
         };
   return [controls, ...extraRows];
 }
-
-/** Builds the content that replaces a question at closing. Members can still play it, so it gives nothing away. */
-export const buildClosedQuestionBlocks = async (
-  post: DailyPost,
-  question: Question,
-  { status, otherButtons }: PostFrame,
-  services: QuestionViewServices,
-): Promise<MessageBlock[]> => [
-  ...buildQuestionText(post, question, status),
-  ...(await renderOldRun(question, services)),
-  buttons({ ...buildOwnAnswerButton(post), label: 'Play for practice' }, ...otherButtons),
-];
 
 /** Builds the content for a post whose question or puzzle no longer exists. */
 export const buildWithdrawnPostBlocks = ({ puzzle }: DailyPost): MessageBlock[] => [

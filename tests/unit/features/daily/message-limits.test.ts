@@ -13,10 +13,7 @@ import { createQuestionGeneratorRegistry } from '../../../../src/content/questio
 import type { Question } from '../../../../src/content/questions/question.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import type { DailyPost } from '../../../../src/features/daily/rules/post.ts';
-import {
-  buildClosedQuestionBlocks,
-  buildOpenQuestionBlocks,
-} from '../../../../src/features/daily/views/question.ts';
+import { buildPostedQuestionBlocks } from '../../../../src/features/daily/views/question.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
 import { createFakeWorkers } from '../../../support/app/workers.ts';
 import { sampleSweep } from '../../../support/runner/sweep.ts';
@@ -56,8 +53,10 @@ describe('a daily question fits in one plain message on every platform, both ope
     otherButtons: ['Previous', 'Study this unit'].map((label) => ({ action: 'daily:mine:1', label })),
   };
   async function expectBothToFit(question: Question): Promise<void> {
-    for (const build of [buildOpenQuestionBlocks, buildClosedQuestionBlocks])
-      expectSingleMessage(await build(dailyPost, question, frame, services));
+    for (const isOpen of [true, false])
+      expectSingleMessage(
+        await buildPostedQuestionBlocks(dailyPost, question, { ...frame, isOpen }, services),
+      );
   }
   it.each(sampleSweep(bank.questions, 60).map((question) => ({ id: question.id, question })))(
     'for the bank question $id',
