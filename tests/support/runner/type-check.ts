@@ -18,10 +18,17 @@ export function typeCheck(code: string): string {
       }),
     );
     const tsc = join(projectRoot, 'node_modules/typescript/bin/tsc');
-    const { stdout, stderr } = spawnSync(process.execPath, [tsc, '--pretty', 'false'], {
-      cwd: folder,
-      encoding: 'utf8',
-    });
+    const { stdout, stderr, status, signal, error } = spawnSync(
+      process.execPath,
+      [tsc, '--pretty', 'false'],
+      {
+        cwd: folder,
+        encoding: 'utf8',
+      },
+    );
+    // A compiler that was killed prints nothing, which would read as code without errors.
+    if (status !== 0 && !stdout && !stderr)
+      throw new Error(`The compiler stopped without a result (${signal ?? status}).`, { cause: error });
     return stdout + stderr;
   } finally {
     rmSync(folder, { recursive: true });
