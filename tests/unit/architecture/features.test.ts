@@ -79,6 +79,23 @@ describe('inside a feature', async () => {
       }),
     { 'src/features/daily/index.ts': (text) => text.replaceAll('`views/', '`') },
   );
+
+  // It has more folders than ARCHITECTURE.md lists, so that page sends the reader here for their order.
+  rule(
+    'interview’s index.ts lists each folder after those that it imports',
+    (project) => {
+      const listed: string[] = project
+        .read('src/features/interview/index.ts')
+        .match(/(?<=\d\. `)[\w-]+(?=\/`)/g)!;
+      const getPlace = (file: string) =>
+        getFeature(file) === 'interview' ? listed.indexOf(getRole(file)!) : -1;
+      return project.findImports(
+        (importer, target) => getPlace(importer) >= 0 && getPlace(target) > getPlace(importer),
+      );
+    },
+    { 'src/features/interview/parsing/planted.ts': "import '../rules/design.ts';" },
+    { 'src/features/interview/index.ts': (text) => text.replace('3. `store/`', '3. `lobby/`') },
+  );
 });
 
 describe('between features', () => {
