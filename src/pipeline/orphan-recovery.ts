@@ -102,6 +102,7 @@ export async function startOrphanedEventRecovery(
     // Liveness is checked after the rows are read, so a process that has just joined is not mistaken for a
     // dead one.
     const alive = rows.length > 0 ? await cluster.listLiveProcesses() : [];
+    // A database crash can undo a removal. Later events wait for that reply, or it would overwrite theirs.
     const forgotten = rows.filter(({ key, owner }) => owner === cluster.getSelf().id && !claims.has(key));
     for (const row of forgotten) if (!claims.has(row.key)) await requeue(row);
     const orphans = rows.filter(({ owner }) =>
@@ -112,8 +113,8 @@ export async function startOrphanedEventRecovery(
     for (const orphan of orphans) await enqueue(orphan);
     isFirstScan = false;
   };
-  const requeue = async ({ key, conversation, owner }: PendingChatDelivery) => {
-    if (!(await deliveries.transferOwnership(key, owner, UNCLAIMED_DELIVERY_OWNER, 'failed'))) return;
+  const requeue = async ({ key, conversation, owner }: PendingChatDelivery, reason?: 'failed') => {
+    if (!(await deliveries.transferOwnership(key, owner, UNCLAIMED_DELIVERY_OWNER, reason))) return;
     await send(conversation, { key, owner: UNCLAIMED_DELIVERY_OWNER }).catch((error) => {
       isFirstScan = true;
       throw error;
@@ -138,5 +139,5 @@ export async function startOrphanedEventRecovery(
   cluster.watch((hasProcessLeft) => hasProcessLeft && void requestScan());
   await requestScan();
   scheduleNextScan();
-  return requeue;
+  return (delivery: PendingChatDelivery) => requeue(delivery, 'failed');
 }

@@ -249,6 +249,25 @@ it('prunes inbox entries older than a day while running, even for a platform tha
   await vi.waitFor(async () => expect(await store.deliveries.isKnown(key)).toBe(false), 10_000);
 });
 
+it('repeats a reply whose completion a database crash undid before it answers the next event', async () => {
+  const [first, next] = [buildCommandEvent('Bo', 'do', ''), buildCommandEvent('Bo', 'do', '')];
+  const ackMode: AckMode = { type: 'reply', private: true };
+  const cluster = createStandaloneAppCluster();
+  const { consume } = cluster.queue;
+  // Postgres's queue is polled, so a job starts later than a new event can.
+  cluster.queue.consume = (name, handle) => consume(name, (job) => sleep(200).then(() => handle(job)));
+  const inbox = createInbox({ ...tools, log: silentLog }, cluster);
+  const shown = [];
+  const show = async ({ id }) => void shown.push(id);
+  const removal = vi.spyOn(store.deliveries, 'removeAnswered').mockResolvedValueOnce();
+  onTestFinished(() => cluster.close().then(() => removal.mockRestore()));
+
+  await inbox.accept(first, ackMode, {}, () => show(first)).done;
+  await inbox.resume(first.channelRef.platform, ({ event }) => show(event));
+  await inbox.accept(next, ackMode, {}, () => show(next)).done;
+  expect(shown.filter((id) => id === first.id || id === next.id)).toEqual([first.id, first.id, next.id]);
+});
+
 describe('an event that meets a full disk', () => {
   function failOnce(method: 'markHandled' | 'saveAndClaim') {
     const spy = vi.spyOn(store.deliveries, method);
