@@ -83,6 +83,33 @@ on online:
     );
   });
 
+  it('is found if it takes two of a stock, of which each guest can have one', () => {
+    const { specification } = parseProblem(`
+field rooms: tested with 1 or 2
+data hotels (hotel, rooms)
+operation hold (id, hotel, guest): identified by id, can refuse with refused
+when nothing fails "A hold is refused only while the hotel is full or the guest has one."
+  for each refused hold: (select count(*) from hold with the same hotel in the last 11 min) >= rooms
+    or exists (hold with the same hotel and guest in the last 11 min)`).problem!;
+    const findViolation = (lock: string) => {
+      const text = `db: postgres
+table hotels in db, key (hotel), starts with (:hotel, free = :rooms)
+table holds in db, key (hotel, guest)
+on hold:
+  transaction:
+    insert into holds (:hotel, :guest, expires = now + 10 min) else return refused
+    update hotels set free = free - 1 where hotel = :hotel and free > 0 else return refused
+every 1 s, for each row in holds where expires < now:
+  transaction:
+    delete from holds where hotel = :hotel and guest = :guest and expires < now else return
+    select free from hotels where hotel = :hotel ${lock}
+    update hotels set free = :free + 1 where hotel = :hotel`;
+      return searchSecondUses(compileDesign(specification, text)!, { effort: 1 }).violation;
+    };
+    expect(findViolation('for update')).toBeUndefined();
+    expect(findViolation('')?.scenario.title).toBe('A sends `hold`. Then B sends `hold`. `rooms` is 2.');
+  });
+
   it('is not found in a right design, whose verdict says what was searched', () => {
     const verdict = judgeDesign(DESKS, RIGHT);
     expect(verdict.verdict).toBe('accepted');
@@ -111,6 +138,43 @@ on message in shipments:
   expect(formatVerdict(judgeDesign(specification, poll(8)))).toContain(
     'A timer can tick anywhere in its period.',
   );
+});
+
+describe('a timer whose period is longer than a deadline', () => {
+  const { specification } = parseProblem(`
+operation score (id, player): identified by id
+operation total (player): returns a number
+when nothing fails "A total is at most five seconds old."
+  for each total, allowing 5 s of lag: reply = (select count(*) from score with the same player)`).problem!;
+  const COPY = 'insert into board (:player, :n) on conflict do update';
+  const judgeCopies = (onChange: string, hourly: string) =>
+    judgeDesign(
+      specification,
+      `table totals in postgres, key (player)
+table board in redis, key (player)
+cache recent of board in local, ttl 1 s
+on score:
+  insert into totals (:player, n = 1) on conflict do update set n = n + 1
+on change in totals:
+  ${onChange}
+every 1 h, for each row in totals:
+  ${hourly}
+on total:
+  select n from recent where player = :player else return 0
+  return :n`,
+    );
+
+  it('can tick during a race', () => {
+    expect(judgeCopies(COPY, COPY).requirement).toBe('A total is at most five seconds old.');
+  });
+
+  it("doesn't make a cache a whole period old if it does", () => {
+    expect(judgeCopies(`${COPY} where n < :n`, `${COPY} where n < :n`).verdict).toBe('accepted');
+  });
+
+  it("can't be counted on", () => {
+    expect(judgeCopies('return', `${COPY} where n < :n`).verdict).toBe('rejected');
+  });
 });
 
 describe('a search that has too many states', () => {

@@ -1,5 +1,5 @@
 # The mutants that the judge doesn't reject, by design and then by reason. A language model wrote the reasons.
-# A reason that begins with "A miss." is a mistake that is accepted. The others keep the brief, or get no verdict.
+# Each of them keeps the brief, or gets no verdict.
 
 ad-clicks/accepted/1-deduplicate-and-count:
   The consumer's writes give the same result in any order.:
@@ -255,9 +255,8 @@ leaderboard/accepted/1-totals-and-a-sorted-set:
 leaderboard/follow-up/1-copy-the-totals-again:
   A lost message leaves the board behind, which the brief allows after a fault until the next copy.:
     - line 15, send a message after each write, in place of the change stream
-  A miss. The copy can overwrite a newer score, but only if its tick races with two results.:
+  It can overwrite a newer total from the copy, but the change with that total is still to come, and restores it.:
     - line 16, read first, and then write without the check
-    - line 19, read first, and then write without the check
 
 metrics/accepted/1-stream-and-batches:
   The consumer's writes give the same result in any order.:
@@ -372,8 +371,6 @@ promo-codes/follow-up/1-unique-card:
     - line 8, read first, and then write without the check (no verdict)
   Only a pause makes the cleanup meet a newer hold, and a hold is promised only when nothing fails.:
     - line 20, clean up without checking `expires < now`
-  A miss. The race is not in the sample of second uses, and `--deep` rejects it.:
-    - line 21, read first, and then write without the check
 
 proximity-search/accepted/1-cell-index:
   The order of the key changes only the cost, which still fits.:
@@ -445,10 +442,6 @@ url-shortener/accepted/1-cache-and-batched-clicks:
     - line 16, run `send to events` first
   A missing row gives null, which counts as zero.:
     - line 28, drop `else`
-
-url-shortener/follow-up-2/2-sequence:
-  A miss. No scenario races a custom alias with the generated code that equals it.:
-    - line 11, read first, and then write without the check
 
 video-streaming/accepted/1-cdn-with-shield:
   The repeated write has the same values.:

@@ -1,6 +1,6 @@
 /**
  * The Races test: a breadth-first search of every order in which a scenario's steps can happen, with up to one fault
- * and one pause. A run that has neither can have slow work, one late tick, one slow clock, one stale poll or one collision. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
+ * and one pause. A run that has neither can have slow work, one early or late tick, one slow clock, one stale poll or one collision. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
  *
  * It is fast for two reasons. A state is a few integers (`state-set.ts`) that refer to an interned world (`world.ts`) and
  * interned runs. And a step is executed only once for the values that it reads (`access.ts`), so nearly every move is a

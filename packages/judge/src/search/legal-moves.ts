@@ -26,7 +26,7 @@ import { TIMING } from '../problem/timing.ts';
 /** The disturbances that a run has had, as bits. */
 export const FAULT = 1;
 export const PAUSE = 2;
-/** Slow work, a late tick, clock skew, a stale poll or a collision of two codes or two timestamps. Every rule must hold under it, since nothing has failed. */
+/** Slow work, an early or late tick, clock skew, a stale poll or a collision of two codes or two timestamps. Every rule must hold under it, since nothing has failed. */
 export const JITTER = 4;
 
 /** The disturbances under which each kind of rule must hold. */
@@ -108,7 +108,7 @@ export function listDisturbances(
     if (bit === PAUSE) return delays;
     return [
       ...delays,
-      ...(independent ? [] : machine.listStaleTicks(state)),
+      ...(independent ? [] : [...machine.listStaleTicks(state), ...machine.listTicks(state, 'early')]),
       ...(ready.length === 0 ? listLateTicks(machine, state) : []),
       ...listSkews(machine, state, next),
       ...listCollisions(machine, state, next),

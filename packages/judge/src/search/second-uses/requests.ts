@@ -1,5 +1,5 @@
 /** The requests from which stories are made: each operation, as each of three clients who contend for one key would send it. */
-import { difference, intersection, omit, pick, uniqBy } from 'es-toolkit';
+import { difference, intersection, isSubset, minBy, omit, pick, uniqBy } from 'es-toolkit';
 import type { Program } from '../../interpreter/program.ts';
 import { listStatements } from '../../notation/names.ts';
 import { CLIENTS, getReplyKey, type History } from '../../problem/history.ts';
@@ -90,9 +90,17 @@ function createSetting(
   return { cast, requests, refusedCall, hasContrast: Object.keys(contrast).length > 0 };
 }
 
+/** If these values are amounts, such as a stock, returns the key with which clients share them and the least else. */
+function findKeyOfAmount(keys: readonly string[][], values: Fields): string[] | undefined {
+  if (Object.values(values).some((value) => typeof value !== 'number')) return undefined;
+  const candidates = keys.filter((key) => isSubset(key, Object.keys(values)));
+  return minBy(candidates, ({ length }) => length);
+}
+
 /**
  * The clients first share all the keys, and then each alone. The first of those also comes with each call refused, and
- * with the next example of what exists from the start, such as two rooms in place of one.
+ * with the next example of what exists from the start, such as two rooms in place of one. Another key, such as the guest,
+ * can keep the second room from being taken, so such an amount also comes with only its own key.
  */
 export function listSettings({ design }: Program, model: ProblemModel): Setting[] {
   const contended = model.keys.filter((key) => !model.isIdentifying(key));
@@ -105,13 +113,16 @@ export function listSettings({ design }: Program, model: ProblemModel): Setting[
         canBeRefused && listStatements(design).some((one) => one.verb === 'call' && one.name === name),
     );
   const existing = intersection([...listDataFields(model), ...first], listFields(model.list('data')));
+  const variations = listVariations(model, existing).slice(0, 1);
   return [
     createSetting(model, first),
     ...refusable.map(({ name }) => createSetting(model, first, undefined, name)),
-    ...listVariations(model, existing)
-      .slice(0, 1)
-      .map((fields) => createSetting(model, first, fields)),
+    ...variations.map((fields) => createSetting(model, first, fields)),
     ...others.map((key) => createSetting(model, key)),
+    ...variations.flatMap((fields) => {
+      const key = findKeyOfAmount(others, fields);
+      return key ? createSetting(model, key, fields) : [];
+    }),
   ];
 }
 
