@@ -292,3 +292,12 @@ on cancel:
   delete from jobs where job_id = :job_id`;
   expect(await searchJobs(/^B's job is due/, design, 660)).toBe('accepted');
 });
+
+it('accepts a timer that only clears a cache', async () => {
+  const timer = `every 1 h, for each row in links where status = 'removed':
+  delete from recent where code = :code`;
+  const edit: Edit = ['on remove:', `${timer}\n\n$&`];
+  expect(
+    await judge('url-shortener', /removes a link while/, '1-cache-and-batched-clicks', edit),
+  ).toMatchObject(ACCEPTED);
+});

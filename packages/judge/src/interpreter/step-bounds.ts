@@ -2,7 +2,7 @@
 
 import { getElementOrThrow } from '@quorum/util';
 import { usesSequence } from '../notation/ids.ts';
-import { listStatements } from '../notation/names.ts';
+import { findCache, listStatements } from '../notation/names.ts';
 import {
   findFixedDelay,
   findTtl,
@@ -59,10 +59,8 @@ export function listExpiringTables(design: FlowDesign): Set<string> {
     return trigger.kind === 'timer' && work.every(({ verb }) => verb === 'delete') ? work : [];
   });
   const withTtl = listStatements(design).filter(findTtl);
-  return new Set([
-    ...[...swept, ...withTtl].filter(isTableStatement).map(({ table }) => table),
-    ...listExecutionTables(design),
-  ]);
+  const names = [...swept, ...withTtl].filter(isTableStatement).map(({ table }) => table);
+  return new Set([...names.filter((name) => !findCache(design, name)), ...listExecutionTables(design)]);
 }
 
 interface Flows {
