@@ -80,7 +80,7 @@ it.each([
   expect(formatVerdictTitle(await judgeEdited(problem, name))).toBe(title);
 });
 
-it('tells of no upload that was never sent, and explains a comparison with null', async () => {
+it('tells only of the read of a video that nobody uploaded, and explains a comparison with null', async () => {
   const { specification } = (await loadJudgedProblem('video-upload'))!;
   const text = readFileSync(
     new URL('../../fixtures/video-upload--missing-row.design', import.meta.url),
@@ -88,8 +88,9 @@ it('tells of no upload that was never sent, and explains a comparison with null'
   );
   const { headline, counterexample } = judgeDesign(specification, text);
   expect(headline).toBe(
-    "A uploads original-A as video-A. C's `play` for video-Z returned no `renditions`, but a reply of `ok` must have the renditions of video-Z, and no others.",
+    "C plays video-Z. C's `play` for video-Z returned no `renditions`, but nobody had uploaded video-Z, so it should have been refused.",
   );
+  expect(counterexample[0]?.text).toBe('C sends `play` to `api` with `video_id = video-Z`.');
   expect(counterexample.find(({ line }) => line === 25)?.text).toContain('`:status` is null');
 });
 

@@ -1,8 +1,10 @@
 /** Finds the requests that a slice keeps, although they have nothing to do with how the scenario went wrong. */
-import { groupBy, intersection } from 'es-toolkit';
+import { difference, groupBy, intersection, partition } from 'es-toolkit';
 import type { Machine } from '../interpreter/machine.ts';
+import { isStranger } from '../problem/text/plan.ts';
 import { isEffect } from './causes/kinds.ts';
 import { type Relevance, readsFrom } from './relevance.ts';
+import { getArguments } from './step-values.ts';
 import { isStatementEvent, listWrittenCells, type TraceEvent } from './trace.ts';
 
 /** Lists the events of the requests that the rule didn't look at, and that were refused without changing anything. */
@@ -73,6 +75,22 @@ function listSeparateVisits(
   return listLaterVisits(events).filter(isSeparate).flat();
 }
 
+/** Lists all other events if a read of something that nobody wrote breaks the rule by itself, as `play` of an unknown video can. */
+function listAroundStranger(
+  machine: Machine,
+  { events, observed }: Relevance,
+  symptom: TraceEvent | undefined,
+  kept: readonly TraceEvent[],
+): TraceEvent[] {
+  if (symptom?.event.kind !== 'reply') return [];
+  if (!isStranger(getArguments(machine, symptom.event.run, symptom.world))) return [];
+  const [own, others] = partition(events, ({ attempt }) => attempt?.origin === symptom.attempt?.origin);
+  const needed = [...kept, ...observed.filter(({ event }) => event.kind === 'reply')];
+  const isAlone =
+    difference(needed, own).length === 0 && !own.some((a) => others.some((b) => readsFrom(machine, a, b)));
+  return isAlone ? others : [];
+}
+
 /** What an explanation rests on. */
 interface Explanation {
   /** Whether the rule reported what it looked at, which one in code doesn't. */
@@ -95,5 +113,6 @@ export function listBystanders(
   return [
     ...(canBlameRefusal ? [] : listRefusedRequests(relevance, kept)),
     ...(hasFinding ? listSeparateVisits(machine, relevance, symptom, [...kept, ...cited]) : []),
+    ...(hasFinding ? listAroundStranger(machine, relevance, symptom, [...kept, ...cited]) : []),
   ];
 }

@@ -655,8 +655,8 @@ function introduceLaterSteps(
 ): ToldStep[] {
   const first = steps.find(({ events }) => events[0]?.phase === 'later');
   if (first?.step.event?.kind !== 'request') return [...steps];
-  if (withinSeconds === undefined && steps[steps.indexOf(first) - 1]?.step.event?.kind === 'time')
-    return [...steps];
+  const previous = steps[steps.indexOf(first) - 1];
+  if (withinSeconds === undefined && (!previous || previous.step.event?.kind === 'time')) return [...steps];
   const isExtended =
     !isWindow && steps.some(({ events }) => events.some(({ event }) => event.kind === 'time' && event.delay));
   const time =

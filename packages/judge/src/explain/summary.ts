@@ -81,7 +81,7 @@ function tellRequests(model: ProblemModel | undefined, requests: readonly SentRe
   const turns: { opening: string; actions: string[] }[] = [];
   for (const [index, { client, operation, values, phase, start }] of requests.entries()) {
     const previous = requests[index - 1];
-    const isLater = phase === 'later' && previous?.phase !== phase;
+    const isLater = phase === 'later' && previous !== undefined && previous.phase !== phase;
     if (isLater || previous?.client !== client) {
       const link = isLater ? 'Later, ' : !previous ? '' : previous.end > start ? 'Meanwhile, ' : 'Then ';
       turns.push({ opening: link + client, actions: [] });

@@ -25,6 +25,10 @@ export const SETTLED_SECONDS = 1e11;
 /** Marks the values that nobody writes. Reading them shows whether a query leaves out its key. */
 const STRANGER_TAG = 'Z';
 
+/** Whether a request with these arguments asks about something that nobody writes. */
+export const isStranger = (values: Fields): boolean =>
+  Object.entries(values).some(([field, value]) => value === nameValue(field, STRANGER_TAG));
+
 export interface PlannedRequest {
   /** The key of its reply in the history. */
   readonly key: string;
@@ -159,9 +163,11 @@ function listReaderFields({ kind, clients, cast }: Outline, requests: readonly P
     .listImmediateChecks(clients[0]?.sends.at(-1)?.operation.name ?? '')
     .every(({ lagSeconds, afterSeconds }) => lagSeconds ?? afterSeconds);
   if (kind === 'reader' && (clients.length > 1 || canLag)) return [];
-  const isStranger = ({ operation, values }: PlannedRequest) =>
-    operation.fields.some((field) => values[field] === nameValue(field, STRANGER_TAG));
-  return requests.filter((one) => one.phase !== 'before' && !isStranger(one)).map(({ values }) => values);
+  return requests
+    .filter(
+      ({ phase, operation, values }) => phase !== 'before' && !isStranger(pick(values, operation.fields)),
+    )
+    .map(({ values }) => values);
 }
 
 export function createPlan(outline: Outline, timing: Timing | undefined, settlingSeconds: number): Plan {
