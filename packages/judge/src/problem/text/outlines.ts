@@ -48,7 +48,7 @@ export interface Outline {
 type Journey = readonly Operation[];
 
 /** The most requests that a scenario sends to fill a page, and to reach a number in a rule. */
-const MAX_PAGE_ROWS = 30;
+const MAX_PAGE_ROWS = 50;
 const MAX_COUNT = 100;
 
 /** Each request multiplies a search, so in a race, a client sends the start of a longer journey beforehand. */
