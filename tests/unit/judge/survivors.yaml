@@ -18,7 +18,7 @@ amazon-locker/accepted/1-door-at-checkout:
   A package that has a reservation always has its door.:
     - line 12, drop `else`
     - line 12, return `ok` for `full`
-  The message is sent before the reply, also on a retry, and only an acknowledged request is promised anything.:
+  The message is sent before the reply, also on a retry, and without a reply the driver has no door, so no package is waiting.:
     - line 15, send a message after each write, in place of the change stream
   The brief allows an empty reply in place of that refusal.:
     - line 19, drop `else`
@@ -27,7 +27,7 @@ amazon-locker/accepted/1-door-at-checkout:
     - line 19, drop `status = 'occupied'`
 
 amazon-locker/follow-up/1-smallest-that-fits:
-  The message is sent before the reply, also on a retry, and only an acknowledged request is promised anything.:
+  The message is sent before the reply, also on a retry, and without a reply the driver has no door, so no package is waiting.:
     - line 16, send a message after each write, in place of the change stream
 
 autocomplete/accepted/1-sorted-index:
@@ -42,7 +42,7 @@ best-sellers/accepted/1-batched-counts:
     - line 20, drop `category = :category`
   The order of the key changes only the cost, which still fits.:
     - line 5, reverse the columns of the key
-  No scenario has that many rows, and the larger reply still fits.:
+  The brief says that a page is enough, but doesn't forbid a longer reply, which still fits.:
     - line 16, drop `limit`
   A missing row gives null, which counts as zero.:
     - line 20, drop `else`
@@ -68,7 +68,7 @@ checkout/accepted/2-state-machine:
     - line 31, read first, and then write without the check
   Every status that can follow the read needs the same undo.:
     - line 19, read first, and then write without the check
-  It takes two pauses to break, and the search has one.:
+  It can break the brief, but only with at least two pauses in one run, which is beyond the documented bound of one fault and one pause.:
     - line 30, clean up without checking `due = :due`
 
 coding-contest/accepted/1-solves-and-totals:
@@ -89,8 +89,6 @@ coding-contest/accepted/1-solves-and-totals:
     - line 24, drop `where points < :points`
   A missing row gives null, which counts as zero.:
     - line 31, drop `else`
-  No scenario has that many rows, and the larger reply still fits.:
-    - line 35, drop `limit`
 
 coding-contest/follow-up/1-keep-the-earliest:
   The message is sent before the reply, also on a retry, and only an acknowledged request is promised anything.:
@@ -110,7 +108,7 @@ dating-app/accepted/1-write-then-read:
   The brief doesn't care which of the two comes first.:
     - line 11, run `insert into matches (user = :target, target = :user) on conflict do nothing` first
     - line 12, run `call announce` first
-  No scenario has that many rows, and the larger reply still fits.:
+  A miss. The reply can have more than 50 people, but 51 matches take 102 swipes, and a scenario has at most 100 requests.:
     - line 16, drop `limit`
 
 dating-app/accepted/2-row-per-pair:
@@ -175,7 +173,7 @@ file-sync/accepted/1-compare-and-set:
 file-sync/follow-up-3/1-counter-per-folder:
   The transaction already holds the lock on the folder's counter.:
     - line 11, read first, and then write without the check
-  The message is sent before the reply, also on a retry, and only an acknowledged request is promised anything.:
+  The brief says that a notification may be lost in a crash.:
     - line 15, send a message after each write, in place of the change stream
 
 food-delivery/accepted/1-unique-courier:
@@ -225,7 +223,7 @@ job-scheduler/accepted/4-naive-launch-from-the-poller:
     - line 15, read first, and then write without the check
 
 job-scheduler/follow-up/1-key-per-run:
-  Only a paused tick overlaps another, and after a pause a run may start twice.:
+  A paused tick can set the job back, but the idempotency key keeps a run that is sent again from starting twice.:
     - line 15, read first, and then write without the check
 
 job-scheduler/follow-up-2/1-lease-with-heartbeats:
@@ -279,7 +277,7 @@ news-feed/accepted/1-hybrid:
     - line 19, update on conflict
   The brief doesn't care which of the two comes first.:
     - line 22, run `select author from following where reader = :reader and kind = 'celebrity'` first
-  No scenario has that many rows, and the larger reply still fits.:
+  The brief says that a page is enough, but doesn't forbid a longer reply, which still fits.:
     - line 25, drop `limit`
 
 notifications/accepted/1-separate-queues:
@@ -303,21 +301,11 @@ online-auction/accepted/1-row-lock:
     - line 5, drop `auction` from `(auction, bid_id)`
   The order of the key changes only the cost, which still fits.:
     - line 5, reverse the columns of the key
-  Only a copy that overlaps the first attempt is affected, and the brief promises nothing about its reply.:
-    - line 11, read first, and then write without the check
   Both statements are in one transaction, which the exit rolls back.:
     - line 11, run `select status, amount as highest from auctions where auction = :auction for update` first
     - line 14, run `update auctions set amount = :amount, bidder = :bidder where auction = :auction` first
   Either refusal is true.:
     - line 13, run `if :amount <= :highest` first
-  The message is sent before the reply, also on a retry, and only an acknowledged request is promised anything.:
-    - line 22, send a message after each write, in place of the change stream
-
-online-auction/follow-up/1-mark-the-beaten-bid:
-  Only a copy that overlaps the first attempt is affected, and the brief promises nothing about its reply.:
-    - line 11, read first, and then write without the check
-  The message is sent before the reply, also on a retry, and only an acknowledged request is promised anything.:
-    - line 26, send a message after each write, in place of the change stream
 
 order-fulfillment/accepted/1-latest-scan-on-read:
   The repeated write has the same values.:
@@ -345,7 +333,7 @@ payments/accepted/4-reconcile-unknown-charges:
     - line 13, read first, and then write without the check
 
 product-search/accepted/1-versioned-writes:
-  No scenario has that many rows, and the larger reply still fits.:
+  The brief says that a page is enough, but doesn't forbid a longer reply, which still fits.:
     - line 16, drop `limit`
 
 promo-codes/accepted/1-split-counter:
@@ -390,7 +378,7 @@ proximity-search/follow-up/1-lock-and-adjust:
 rag-assistant/accepted/1-filter-and-recheck:
   The message is sent before the reply, also on a retry, and only an acknowledged request is promised anything.:
     - line 15, send a message after each write, in place of the change stream
-  No scenario has that many rows, and the larger reply still fits.:
+  The brief says that a page is enough, but doesn't forbid a longer reply, which still fits.:
     - line 19, drop `limit`
     - line 20, drop `limit`
 
@@ -414,8 +402,6 @@ ride-hailing/accepted/1-reserve-in-the-database:
     - line 13, return `ok` for `no_driver`
     - line 16, return `ok` for `no_driver`
     - line 12, do the work, but always `return ok`
-  It strands only a driver who has answered, and the retry completes the trip.:
-    - line 21, run its statements without a transaction
   Both statements are in one transaction, which the exit rolls back.:
     - line 22, run `insert into trips (:ride_id, :driver) on conflict do update where driver = :driver` first
   Only the reply to a repeated `accept` changes, and the brief promises nothing about it.:
