@@ -444,7 +444,8 @@ export function searchForViolation(
   }
 
   // A scenario without concurrent clients is a long script, so any other counterexample is easier to read, even with a fault.
-  for (const group of partition(chosen, ({ clients }) => clients.length > 0))
+  // One that has a retry waits too, because a retry counts as a fault.
+  for (const group of partition(chosen, ({ clients, retryCount }) => clients.length > 0 && !retryCount))
     for (const stage of STAGES) {
       const violation = searchStage(group, stage);
       if (violation) return { violation, stateCount, work: allowance.spent };
