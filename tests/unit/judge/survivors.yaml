@@ -1,5 +1,5 @@
 # The mutants that the judge doesn't reject, by design and then by reason. A language model wrote the reasons.
-# Each of them keeps the brief, or gets no verdict.
+# Each of them keeps the brief or gets no verdict, unless its reason names a bound of the search.
 
 ad-clicks/accepted/1-deduplicate-and-count:
   The consumer's writes give the same result in any order.:
@@ -108,7 +108,7 @@ dating-app/accepted/1-write-then-read:
   The brief doesn't care which of the two comes first.:
     - line 11, run `insert into matches (user = :target, target = :user) on conflict do nothing` first
     - line 12, run `call announce` first
-  A miss. The reply can have more than 50 people, but 51 matches take 102 swipes, and a scenario has at most 100 requests.:
+  The reply can have more than 50 people, but 51 matches take 102 swipes, and a scenario has at most 100 requests.:
     - line 16, drop `limit`
 
 dating-app/accepted/2-row-per-pair:
