@@ -101,6 +101,30 @@ describe('reading', () => {
     expect(listErrors(steps)).toEqual([expect.stringContaining(message)]);
   });
 
+  it.each([
+    ['call charge else return on timout: return', 'Did you mean `timeout`?'],
+    ['call charge\n  else return\n  on timout: return', 'Did you mean `timeout`?'],
+    ['call charge\n  else return\n  on timout:\n    return', 'Did you mean `timeout`?'],
+    ['call charge on timeout: retry', 'Write `return retry`'],
+    ['call charge\n  on timeout:\n    retry', 'Write `return retry`'],
+    ['call charge else retry', 'Write `return retry`'],
+  ])('corrects %j', (steps, message) => {
+    expect(listErrors(steps)).toEqual([expect.stringContaining(message)]);
+  });
+
+  it.each(['  if timeout: return', 'on timeout: return'])('reports %j once', (line) => {
+    const { errors } = readFlowDesign(brief, `on give:\n  call charge\n${line}`);
+    expect(errors).toEqual([{ line: 3, message: expect.not.stringContaining('The same goes') }]);
+  });
+
+  it('mentions `wait` only if the clause follows one', () => {
+    expect(listErrors('select 1 as n on timeout: return')).toEqual([expect.not.stringContaining('wait')]);
+    for (const gap of [' ', '\n'])
+      expect(listErrors(`wait for paid up to 1 h${gap}on timeout: return`)).toEqual([
+        expect.stringContaining('A `wait` that runs out'),
+      ]);
+  });
+
   it('asks for a clause at the margin to be indented', () => {
     const { errors } = readFlowDesign(brief, 'on give:\n  call charge\non timeout:\n  return retry');
     expect(errors[0]).toEqual({ line: 3, message: 'Indent `on timeout` below its `call`.' });

@@ -19,7 +19,7 @@ import { FlowScope, findFields, type Outcome } from './sql/scope.ts';
 import { negate } from './sql/values.ts';
 import { FORMS, readIsolation, readStep, VERBS } from './statements.ts';
 import type { Condition, Statement } from './syntax.ts';
-import { MISPLACED_TIMEOUT_MESSAGE, measureTimeoutKeyword, startsTimeoutClause } from './timeouts.ts';
+import { explainMisplacedTimeout, measureTimeoutKeyword, startsTimeoutClause } from './timeouts.ts';
 import { collectError, NotationSyntaxError } from './token-reader.ts';
 import { findWord, isWord, markAsSql, type Token } from './tokens.ts';
 
@@ -220,7 +220,7 @@ class BlockReader {
       collectError(this.#errors, () => acceptEnd(pending, 'if'));
       return this.#readIf(reader, others);
     }
-    if (startsTimeoutClause(line.tokens)) fail(line, MISPLACED_TIMEOUT_MESSAGE);
+    if (startsTimeoutClause(line.tokens)) fail(line, explainMisplacedTimeout(earlier.at(-1)?.verb));
     const loop = this.#acceptLoop(reader, pending);
     if (loop) return loop;
     const stray = explainStrayLine(line);
@@ -438,7 +438,7 @@ class BlockReader {
         readers.reduce<Statement>((call, one) => this.#readCallBranches(call, one), fallible),
       );
     }
-    if (isAtTimeout(reader)) reader.fail(MISPLACED_TIMEOUT_MESSAGE);
+    if (isAtTimeout(reader)) reader.fail(explainMisplacedTimeout(first?.verb));
     if (fallible && canHaveElse(fallible) && reader.accept('else')) {
       const [exit] = this.#readBranches(
         () => this.#readElse(reader),
@@ -492,7 +492,7 @@ class BlockReader {
       steps.push(...this.#readStep(reader));
     } while (reader.accept(';'));
     if (isAtTimeout(reader)) {
-      if (follower !== 'on timeout') reader.fail(MISPLACED_TIMEOUT_MESSAGE);
+      if (follower !== 'on timeout') reader.fail(explainMisplacedTimeout(reader.line.tokens[0]?.value));
     } else if (reader.isAt('else')) {
       if (follower !== 'else') reader.fail(NESTING_MESSAGE);
     } else if (follower !== 'on timeout') reader.expectEnd();

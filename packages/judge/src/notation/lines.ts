@@ -11,6 +11,9 @@ export interface Line {
   readonly block: Line[];
 }
 
+export const flattenLines = (lines: readonly Line[]): Line[] =>
+  lines.flatMap((line) => [line, ...flattenLines(line.block)]);
+
 export const ELSE_IF_WORDS = ['elsif', 'elseif', 'elif'];
 
 const startsBranch = (line: Line | undefined) =>

@@ -1,9 +1,9 @@
 /** The parser and the checks report symptoms. This names the mistake behind them, once. */
 import { findClosestMatch, formatTruncatedInlineCode, joinWithAnd } from '@quorum/util';
 import type { Brief } from '../problem/brief.ts';
-import { ELSE_IF_WORDS, type Line } from './lines.ts';
+import { ELSE_IF_WORDS, flattenLines, type Line } from './lines.ts';
 import { VERBS } from './statements.ts';
-import { COMPONENT_TYPES, type Mistake } from './syntax.ts';
+import { COMPONENT_TYPES, type Mistake, RETRY_STATUS } from './syntax.ts';
 import { startsTimeoutClause } from './timeouts.ts';
 import type { NotationSyntaxError } from './token-reader.ts';
 import { findWord, isWord, joinTokens, type Token } from './tokens.ts';
@@ -32,9 +32,6 @@ export function findLostLineBreaks({ operations }: Brief, text: string): Mistake
   };
 }
 
-const flattenLines = (lines: readonly Line[]): Line[] =>
-  lines.flatMap((line) => [line, ...flattenLines(line.block)]);
-
 /** Lists the tokens on one line of the text. */
 export const listTokensOn = (lines: readonly Line[], number: number): Token[] =>
   flattenLines(lines).flatMap(({ tokens }) => tokens.filter(({ line }) => line === number));
@@ -51,7 +48,8 @@ function explainIndentedTopLevel(
     isWord(first, ...FLOW_WORDS) &&
     isWord(tokens.at(-1), ':') &&
     !isWord(second, 'conflict', 'duplicate', 'replica') &&
-    !startsTimeoutClause(tokens);
+    !startsTimeoutClause(tokens) &&
+    !(isWord(first, 'on') && findClosestMatch(second?.value ?? '', ['timeout']));
   const isDeclaration =
     (isWord(first, 'table', 'cache') && isWord(third, 'in', 'of')) ||
     (isWord(second, ':') && isWord(third, ...COMPONENT_TYPES));
@@ -135,7 +133,7 @@ const LOGICAL_OPERATORS = new Map([
   ['|', 'or'],
 ]);
 
-/** Corrects the habits of programming languages: `&&`, `||`, and a call without `call`. */
+/** Corrects the habits of programming languages: `&&`, `||`, a call without `call`, and `retry` without `return`. */
 function correctCodeSyntax(
   { calls }: Brief,
   { line, column, unexpected }: NotationSyntaxError,
@@ -146,6 +144,8 @@ function correctCodeSyntax(
   const operator = LOGICAL_OPERATORS.get(symbol);
   if (operator && keywords.includes(operator))
     return { line, column, message: `Write \`${operator}\` instead of \`${symbol.repeat(2)}\`.` };
+  if (isWord(token, RETRY_STATUS) && keywords.includes('return'))
+    return { line, column, message: 'Write `return retry`, because `retry` is a reply and not a step.' };
   return Object.hasOwn(calls, source) && keywords.includes('call')
     ? { line, column, message: `Write \`call ${source}\`. A call takes its fields from the flow.` }
     : undefined;
@@ -282,8 +282,9 @@ export function mergeSymptoms(mistakes: readonly Mistake[]): Mistake[] {
       ? `Nothing receives from \`${subject}\`. Did you mean \`${meant}\`?`
       : mistake.message;
     const key = UNKNOWN_NAME_KINDS.includes(kind) ? message : `${line} ${message}`;
-    if (merged.has(key)) merged.get(key)?.otherLines.push(String(line));
-    else merged.set(key, { ...mistake, message, otherLines: [] });
+    const first = merged.get(key);
+    if (!first) merged.set(key, { ...mistake, message, otherLines: [] });
+    else if (line !== first.line) first.otherLines.push(String(line));
   }
   return [...merged.values()].map(({ otherLines, ...mistake }) => ({
     ...mistake,

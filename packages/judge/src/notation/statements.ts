@@ -104,11 +104,13 @@ function readCall(reader: TokenReader): StatementBody {
 function readReturn(reader: TokenReader): StatementBody {
   const { tokens } = reader.line;
   function isAtStepEnd(): boolean {
-    if (canAddTimeoutClause(tokens.slice(0, reader.position))) reader.offer('on timeout');
+    const canHaveTimeout = canAddTimeoutClause(tokens.slice(0, reader.position));
+    if (canHaveTimeout) reader.offer('on timeout');
     return (
       reader.isAtEnd ||
       reader.isAt(';') ||
       reader.isAt('else') ||
+      (canHaveTimeout && reader.isAt('on')) ||
       measureTimeoutKeyword(tokens, reader.position) > 0
     );
   }

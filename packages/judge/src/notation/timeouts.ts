@@ -23,8 +23,13 @@ export const hasTimeoutClause = (tokens: readonly Token[]): boolean =>
 export const canAddTimeoutClause = (tokens: readonly Token[]): boolean =>
   isWord(tokens[0], 'call') && !hasTimeoutClause(tokens);
 
-export const MISPLACED_TIMEOUT_MESSAGE =
-  '`on timeout` belongs right after a `call` that has a line of its own. A read or a write that times out is tried as a crash, and a `wait` that runs out takes its `else`.';
+/** @param verb That of the statement that the clause follows. */
+export function explainMisplacedTimeout(verb: string | undefined): string {
+  const rule = '`on timeout` belongs right after a `call` that has a line of its own.';
+  return verb === 'wait'
+    ? `${rule} A \`wait\` that runs out takes its \`else\`.`
+    : `${rule} A read or a write that times out is tried as a crash.`;
+}
 
 const ADVICE =
   'To say what happens when a call times out, put `on timeout:` and its steps after the call, as in `on timeout: return retry`. It takes no duration, because the judge tries a timeout on every call.';
@@ -32,7 +37,8 @@ const ADVICE =
 /** @param index That of the word `timeout`, in a line that doesn't parse. */
 function adviseOnClause(tokens: readonly Token[], index: number): string | undefined {
   const [next, afterNext] = tokens.slice(index + 1).filter((token) => !isWord(token, ':'));
-  if (isWord(tokens[0], 'select', 'insert', 'update', 'delete')) return MISPLACED_TIMEOUT_MESSAGE;
+  if (isWord(tokens[0], 'select', 'insert', 'update', 'delete'))
+    return explainMisplacedTimeout(tokens[0]?.value);
   if (isWord(tokens[index - 2], ';')) return 'Leave out the semicolon before `on timeout`.';
   if (!next) return '`on timeout:` needs at least one step, such as `return retry`.';
   return next.kind === 'number' || (isWord(next, 'after', 'of', '(') && afterNext?.kind === 'number')
