@@ -15,6 +15,8 @@ import {
   type Entry,
   findLineForStep,
   flattenEntries,
+  isOwnLine,
+  LineForm,
   listEntries,
   moveToFlow,
   type PatternDraft,
@@ -71,15 +73,19 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
   const context = useMemo(() => ({ brief, design, line }), [brief, design, line]);
 
   function apply(edited: string): string {
+    if (edited === entry?.text) return text;
     if (entry) return addMissingConsumers(replaceEntry(text, entry, edited), edited);
     if (stepFlow) return addMissingConsumers(addSteps(text, stepFlow, [edited]), edited);
     return addDeclaration(text, [edited]);
   }
   function listMistakes(edited: string): string[] {
     const result = apply(edited);
-    const lines = result.split('\n');
+    const index = flattenEntries(listEntries(text)).findIndex((one) => one.line === entry?.line);
+    const saved = flattenEntries(listEntries(result)).filter((one, i) =>
+      entry ? i === index : one.text === edited,
+    );
     return readFlowDesign(brief, result)
-      .errors.filter((error) => lines[error.line - 1]?.trimStart().startsWith(edited))
+      .errors.filter((error) => saved.some((one) => isOwnLine(one, error.line)))
       .map(({ message }) => message);
   }
   function addPattern({ steps, flow: added }: PatternDraft) {
@@ -163,7 +169,7 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
         <DraftList
           drafts={DRAFTERS[task.kind](context).filter(isWanted)}
           patterns={stepFlow ? draftPatterns(context).filter(isWanted) : []}
-          onChoose={setChosenLine}
+          onChoose={(draft) => setChosenLine(new LineForm(context, draft).complete())}
           onChoosePattern={addPattern}
         />
       ) : (

@@ -1,6 +1,6 @@
 import './builder.css';
 import { COMPONENT_SIZES } from '@quorum/judge/catalog';
-import { type Entry, LineForm, moveEntry, removeEntry } from '@quorum/judge/forms';
+import { type Entry, isOwnLine, LineForm, moveEntry, removeEntry } from '@quorum/judge/forms';
 import type { Brief, FlowDesign, NotationError } from '@quorum/judge/notation';
 import { ArrowDown, ArrowUp, Plus, Trash2, Undo2 } from 'lucide-react';
 import { useEffect, useRef } from 'react';
@@ -33,8 +33,8 @@ export function DesignMenus({
 }: DesignMenusProps) {
   const { entries, flows, flow, open, highlightedLine = 0 } = builder;
   const container = useRef<HTMLElement>(null);
-  const listMistakes = (first: number, last: number) =>
-    errors.filter(({ line }) => line >= first && line <= last).map(({ message }) => message);
+  const listMistakes = (entry: Entry) =>
+    errors.filter(({ line }) => isOwnLine(entry, line)).map(({ message }) => message);
   const declarations = entries.filter(({ kind }) => kind !== 'flow');
   const implied = design.components.filter(
     ({ type, line }) =>
@@ -42,9 +42,6 @@ export function DesignMenus({
       Object.keys(COMPONENT_SIZES[type]).length > 0,
   );
 
-  const findLastOwnLine = ({ children, lastLine }: Entry) => (children[0] ? children[0].line - 1 : lastLine);
-  const isHighlighted = (entry: Entry) =>
-    highlightedLine >= entry.line && highlightedLine <= findLastOwnLine(entry);
   useEffect(() => {
     if (highlightedLine)
       container.current?.querySelector('[aria-current=true]')?.scrollIntoView({ block: 'nearest' });
@@ -90,7 +87,7 @@ export function DesignMenus({
   const renderRows = (rows: readonly Entry[]) =>
     rows.map((entry, i) => (
       <li key={`${entry.text} ${rows.slice(0, i).filter((one) => one.text === entry.text).length}`}>
-        <div className="entry" aria-current={isHighlighted(entry)}>
+        <div className="entry" aria-current={isOwnLine(entry, highlightedLine)}>
           {entry.kind === 'transaction' ? (
             <code className="text">{entry.text}</code>
           ) : (
@@ -106,7 +103,7 @@ export function DesignMenus({
             onClick={() => onChange(removeEntry(text, entry))}
           />
         </div>
-        <Mistakes messages={listMistakes(entry.line, findLastOwnLine(entry))} />
+        <Mistakes messages={listMistakes(entry)} />
         {entry.children.length > 0 && <ol>{renderRows(entry.children)}</ol>}
       </li>
     ));
@@ -157,7 +154,7 @@ export function DesignMenus({
               {flows.map(({ text: trigger, line, lastLine, children }, i) => (
                 <option key={line} value={i}>
                   {trigger.replace(/:$/, '')}
-                  {listMistakes(line, lastLine).length > 0
+                  {errors.some((error) => error.line >= line && error.line <= lastLine)
                     ? ' (has a mistake)'
                     : children.length === 0
                       ? ' (no steps)'

@@ -89,7 +89,7 @@ export function LineFormView({
   onEdit,
   renderActions,
 }: LineFormViewProps) {
-  const [line, setLine] = useState(() => new LineForm(context, initialLine).complete());
+  const [line, setLine] = useState(initialLine);
   /** The slot in which the learner is typing a value that the line can't take yet, or has just chosen to type one. */
   const [typing, setTyping] = useState<{ index: number; slot: Slot; value: string; isValid: boolean }>();
   const { form, fields, additions, removals } = useMemo(() => {

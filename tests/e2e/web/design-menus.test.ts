@@ -274,6 +274,59 @@ describe('designing with menus', () => {
     await page.context().close();
   }, 110_000);
 
+  it.each(['desktop', 'phone'] as const)(
+    'changes only the chosen part of a call, on a %s',
+    async (device) => {
+      const design = readFileSync(
+        'content/problems/payments/accepted/4-reconcile-unknown-charges.design',
+        'utf8',
+      )
+        .replace('    on timeout:\n', '$&      # Nobody knows yet.\n')
+        .replace('  return ok', '  call unlock else return\n$&');
+      const page = await workspace.openPage(`Ida ${device}`, '/problems/payments?tab=design', {
+        viewport: VIEWPORTS[device],
+      });
+      const user = new MouseUser(page);
+      const editor = page.getByRole('textbox', { name: 'Design text' });
+      async function save(expected: string) {
+        await user.click('Save', 'Text');
+        const lines = expected.split('\n').slice(4, 16);
+        await expect
+          .poll(async () => (await editor.locator('.cm-line').allTextContents()).slice(4, 16))
+          .toEqual(lines);
+        await user.click('Menus');
+      }
+      if (device === 'desktop') await user.click('Start from scratch');
+      await user.click('Text');
+      await editor.press('ControlOrMeta+a');
+      await page.keyboard.press('Backspace');
+      await page.keyboard.insertText(design);
+      await user.click('Menus', 'call unlock else return');
+      await save(design);
+
+      await user.choose('Flow', "on change in payments where status = 'pending'");
+      await user.click(/^call charge/);
+      await save(design);
+      await user.click(/^call charge/);
+      await user.choose(/^Text after status =$/, "'paid'");
+      await page.getByText('Remove a part').click();
+      expect(await auditViewOn(device, page, 'menus-timeout-block')).toEqual([]);
+      await save(design.replace("and status = 'pending'", "and status = 'paid'"));
+
+      await user.click(/^call charge/);
+      await user.changePart('Remove', /^on timeout/);
+      const without = design.replace(/ {4}on timeout:.*?return\n/s, '');
+      await save(without);
+      await user.click(/^call charge/);
+      await user.changePart('Add', 'on timeout: return retry');
+      expect(await auditViewOn(device, page, 'menus-timeout-added')).toEqual([]);
+      await user.choose(/^Reply/, 'ok');
+      await save(without.replace('    else return\n', '$&    on timeout: return ok\n'));
+      await page.context().close();
+    },
+    110_000,
+  );
+
   it('works from the keyboard', async () => {
     const { page } = await openProblem('Cleo', 'payments');
     // Undo must take back one edit, however quickly it followed the last.

@@ -160,8 +160,9 @@ describe('edits', () => {
   it('treats a statement and the block of its exit as one line', () => {
     const entry = find(DESIGN, 'call charge');
     expect(entry.text).toBe('call charge else call unlock; return');
-    expect(replaceEntry(DESIGN, entry, 'call charge')).toContain(
-      '  call charge\n    # Nothing was taken.\n  return ok',
+    expect(replaceEntry(DESIGN, entry, 'call charge')).toContain('  call charge\n  return ok');
+    expect(replaceEntry(DESIGN, entry, 'call charge else call unlock; return retry')).toBe(
+      DESIGN.replace('    return\n', '    return retry\n'),
     );
   });
 

@@ -1,9 +1,10 @@
 /** Adds, changes, moves and removes the lines of a design. The rest of the text, with its comments, stays as written. */
 import { partition } from 'es-toolkit';
 import { AwsTranslation } from '../notation/aws/translate.ts';
-import { type Line, splitIntoLines, startsTransaction } from '../notation/lines.ts';
+import { flattenLines, type Line, splitIntoLines, startsTransaction } from '../notation/lines.ts';
 import { hasTimeoutClause, startsTimeoutClause } from '../notation/timeouts.ts';
-import { COMMENT, isWord, joinTokens } from '../notation/tokens.ts';
+import { isWord, joinTokens } from '../notation/tokens.ts';
+import { layOut } from './layout.ts';
 import { formatPhrases, splitIntoPhrases } from './phrases.ts';
 
 /** A declaration, a trigger or a statement with its exit, however many lines it is written on. */
@@ -76,7 +77,7 @@ function joinCallBranches(lines: readonly Line[]): Entry[] {
     const branches = pending.splice(0, end === -1 ? pending.length : end).map((one) => toEntry(one, false));
     // The `else` must come first, because after the steps of `on timeout` it could belong to the last of them.
     const [elses, timeouts] = partition(branches, ({ text }) => /^else\b(?! on time)/i.test(text));
-    if (!hasTimeoutClause(line.tokens) && [call, ...branches].every(({ kind }) => kind === 'statement'))
+    if ([call, ...branches].every(({ kind }) => kind === 'statement'))
       entries.push({
         ...call,
         text: [call, ...elses, ...timeouts].map(({ text }) => text).join(' '),
@@ -92,6 +93,10 @@ export const listEntries = (text: string): Entry[] => splitIntoLines(text).map((
 
 export const flattenEntries = (entries: readonly Entry[]): Entry[] =>
   entries.flatMap((entry) => [entry, ...flattenEntries(entry.children)]);
+
+/** Whether a line of the text belongs to an entry, and not to one of its children. */
+export const isOwnLine = ({ line, lastLine, children }: Entry, number: number): boolean =>
+  number >= line && number < (children[0]?.line ?? lastLine + 1);
 
 const splitText = (text: string) => text.split(/\r\n?|\n/);
 const readLines = (text: string, { line, lastLine }: Entry) => splitText(text).slice(line - 1, lastLine);
@@ -174,18 +179,10 @@ export function addMissingConsumers(text: string, step: string): string {
     .reduce((result, queue) => addDeclaration(result, [`on message in ${queue}:`]), text);
 }
 
-function rewriteEntry(text: string, entry: Entry, line: string): string {
-  const hasChildren = entry.kind === 'flow' || entry.kind === 'transaction';
-  const own = readLines(text, entry).slice(
-    0,
-    hasChildren && entry.children[0] ? entry.children[0].line - entry.line : undefined,
-  );
-  const [first = '', ...others] = own;
-  const comments = others.flatMap((one) =>
-    COMMENT.test(one) ? one.replace(/\S.*/, one.match(COMMENT)?.[0].replaceAll('$', '$$$$') ?? '') : [],
-  );
-  const rewritten = `${' '.repeat(entry.indent)}${line} ${first.match(COMMENT)?.[0] ?? ''}`.trimEnd();
-  return spliceLines(text, entry.line, own.length, [rewritten, ...comments]);
+function rewriteEntry(text: string, entry: Entry, edited: string): string {
+  const own = flattenLines(splitIntoLines(text)).filter(({ number }) => isOwnLine(entry, number));
+  const lastLine = own.at(-1)?.tokens.at(-1)?.line ?? entry.line;
+  return spliceLines(text, entry.line, lastLine - entry.line + 1, layOut(splitText(text), own, edited));
 }
 
 const usesAwsWords = ({ text, indent }: Entry) =>
@@ -212,6 +209,7 @@ function renameInAwsLine(
 
 /** If the line gives a component, a table or a cache another name, the lines that refer to it follow. */
 export function replaceEntry(text: string, entry: Entry, line: string): string {
+  if (line === entry.text) return text;
   let result = rewriteEntry(text, entry, line);
   if (!['component', 'table', 'cache'].includes(entry.kind)) return result;
   const [oldName, newName] = [entry.text, line].map(

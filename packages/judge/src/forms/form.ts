@@ -60,7 +60,7 @@ const SUGGESTIONS: Partial<Record<Slot, readonly string[]>> = {
 };
 const TYPED_SLOTS: readonly Slot[] = ['a new name', 'a column', 'a queue', "a 'string'", 'a number'];
 /** Where the grammar requires one of several keywords, the first of these that it accepts is the default. */
-const DEFAULT_KEYWORDS = ['=', 'min', 'nothing', 'vcpus'];
+const DEFAULT_KEYWORDS = ['=', 'min', 'nothing', 'vcpus', 'return'];
 const VALUE_KEYWORDS = [
   'now',
   'uuid ( )',
@@ -90,6 +90,14 @@ const LIST_SEPARATORS: Readonly<Partial<Record<string, readonly string[]>>> = {
 const OPERATORS: readonly string[] = [...COMPARISON_OPERATORS, 'in', 'not in', 'is'];
 /** The longest clause, an `update` in an exit, needs fewer defaults than this. */
 const MAX_DEFAULTS = 12;
+
+const startsBranch = (phrase: Phrase | undefined) => phrase?.text === 'else' || phrase?.text === 'on timeout';
+
+/** Counts the phrases before the next branch. An edit stays within them, so that it leaves other branches alone. */
+function countUntilBranch(phrases: readonly Phrase[]): number {
+  const index = phrases.findIndex(startsBranch);
+  return index === -1 ? phrases.length : index;
+}
 
 function isBalanced(phrases: readonly Phrase[]): boolean {
   let depth = 0;
@@ -124,7 +132,7 @@ export class LineForm {
     return isComplete(this.#phrases);
   }
 
-  /** Returns the line, with defaults for whatever it still needs. */
+  /** Returns a draft with defaults for whatever it still needs. They would change the meaning of an existing line. */
   complete(): string {
     return formatPhrases(this.#join(this.#phrases, []) ?? this.#phrases);
   }
@@ -133,12 +141,11 @@ export class LineForm {
     return this.#phrases.map((phrase, index) => {
       const [head, tail] = [this.#phrases.slice(0, index), this.#phrases.slice(index + 1)];
       // A table can't do without its key.
-      if (index < this.#fixedCount || (phrase.text === 'key' && !phrase.slot))
+      if (index < this.#fixedCount || (phrase.text === 'key' && !phrase.slot) || startsBranch(phrase))
         return { ...phrase, options: [phrase], typedSlots: phrase.slot ? [phrase.slot] : [] };
       const startsClause = this.#startsClause(index);
       const isAlternative = (option: Phrase) => {
-        // The clause can follow a bare `return`, but it is no reply.
-        if (option.text === 'on timeout') return false;
+        if (startsBranch(option)) return false;
         const expected = findExpectation([...head, option]);
         // `or` is an alternative to `and`, but a different clause is not, and neither is a size that is out of range.
         if (
@@ -171,7 +178,11 @@ export class LineForm {
   /** Returns the line with one phrase replaced and as much of the rest as still fits, or undefined if it can't go there. */
   replace(index: number, phrase: Phrase): string | undefined {
     const [head, tail] = [this.#phrases.slice(0, index), this.#phrases.slice(index + 1)];
-    const joined = this.#join([...head, phrase], tail, tail.length);
+    const joined = this.#join([...head, phrase], tail, {
+      maxDropped: countUntilBranch(tail),
+      // A step that takes the place of a `return` is followed by the same one.
+      addsReply: this.#phrases[index]?.text !== 'return',
+    });
     return joined && formatPhrases(joined);
   }
 
@@ -197,11 +208,12 @@ export class LineForm {
       // A part either starts with the keyword of its clause, or is the first item of a list, with its separator.
       const startsClause = this.#startsClause(start);
       const separators = LIST_SEPARATORS[head.at(-1)?.text ?? ''] ?? [];
+      const last = start + 1 + countUntilBranch(phrases.slice(start + 1));
       const canEndAt = (end: number) =>
         startsClause
-          ? end === phrases.length || this.#startsClause(end)
+          ? end === last || (!startsBranch(phrases[start]) && this.#startsClause(end))
           : separators.includes(phrases[end - 1]?.text ?? '');
-      const end = range(start + 1, phrases.length + 1).find(
+      const end = range(start + 1, last + 1).find(
         (one) =>
           canEndAt(one) &&
           isBalanced(phrases.slice(start, one)) &&
@@ -241,7 +253,7 @@ export class LineForm {
     const [previous, phrase] = [this.#phrases[index - 1], this.#phrases[index]];
     if (!phrase || phrase.slot || OPERATORS.includes(phrase.text)) return false;
     if (phrase.text === ':' && previous?.text === 'on timeout') return false;
-    if ([...SEPARATORS, ')', ':', 'else', 'on timeout'].includes(phrase.text)) return true;
+    if (startsBranch(phrase) || [...SEPARATORS, ')', ':'].includes(phrase.text)) return true;
     const head = this.#phrases.slice(0, index);
     if (['(', ',', ';', ':', 'else', 'return', 'on conflict do'].includes(previous?.text ?? '')) return false;
     return findExpectation(head)?.slots.length === 0 && (previous?.slot !== 'a number' || isComplete(head));
@@ -258,6 +270,7 @@ export class LineForm {
     const wantsValue = expected?.slots.some((slot) => slot === 'a column' || slot === 'a number');
     const isOpening = ({ text, slot }: Phrase) => {
       if (slot) return slot === 'a reply' && !next?.slot;
+      if (text === 'on timeout') return !next;
       if (wantsValue || last?.text === ',' || text === next?.text || OPERATORS.includes(text)) return false;
       if (SIGNS.includes(text)) return last?.slot !== "a 'string'" && !OPERATORS.includes(next?.text ?? '');
       // What remains of the rare keywords are units, and a number needs one only when it is added to a time.
@@ -389,34 +402,35 @@ export class LineForm {
   }
 
   /** Joins two pieces into a line that parses, by putting defaults between them and dropping the start of `tail`. */
-  #join(start: readonly Phrase[], tail: readonly Phrase[], maxDropped = 0): Phrase[] | undefined {
-    const lines: { phrases: Phrase[]; cost: number }[] = [];
+  #join(
+    start: readonly Phrase[],
+    tail: readonly Phrase[],
+    { maxDropped = 0, addsReply = true } = {},
+  ): Phrase[] | undefined {
+    const lines: { head: Phrase[]; kept: Phrase[]; cost: number }[] = [];
     const head = [...start];
     for (let added = 0; added <= MAX_DEFAULTS; added++) {
       const dropped = range(maxDropped + 1).find((count) => isComplete([...head, ...tail.slice(count)]));
       if (dropped !== undefined)
-        lines.push({ phrases: [...head, ...tail.slice(dropped)], cost: added + 3 * dropped });
+        lines.push({ head: [...head], kept: tail.slice(dropped), cost: added + 3 * dropped });
       const next = dropped === 0 || isComplete(head) ? undefined : this.#chooseDefault(head);
       if (!next) break;
       head.push(next);
     }
-    const phrases = minBy(lines, ({ cost }) => cost)?.phrases;
-    return phrases && tail.length === 0 ? this.#addReply(phrases) : phrases;
+    const best = minBy(lines, ({ cost }) => cost);
+    if (!best) return undefined;
+    const isBare = best.head.at(-1)?.text === 'return' && countUntilBranch(best.kept) === 0;
+    const reply = addsReply && isBare ? this.#chooseReply(best.head) : undefined;
+    return [...best.head, ...(reply ? [{ text: reply, slot: 'a reply' } as const] : []), ...best.kept];
   }
 
-  /** A new exit from a request names its reply, so that there is a menu to change it with. */
-  #addReply(phrases: Phrase[]): Phrase[] {
+  /** A new exit from a request or a timeout names its reply, so that there is a menu to change it with. */
+  #chooseReply(head: readonly Phrase[]): string | undefined {
     const { brief, design, line } = this.#context;
     const flow = findEnclosingFlow(design, line);
-    const trigger = flow?.trigger;
-    if (phrases.at(-1)?.text !== 'return') return phrases;
     // Neither success nor a refusal is known after a timeout.
-    if (phrases.at(-3)?.text === 'on timeout' && !flow?.workflow)
-      return [...phrases, { text: RETRY_STATUS, slot: 'a reply' }];
-    if (trigger?.kind !== 'operation') return phrases;
-    return [
-      ...phrases,
-      { text: brief.operations[trigger.operation]?.refusals?.[0] ?? 'ok', slot: 'a reply' },
-    ];
+    if (head.findLast(startsBranch)?.text === 'on timeout' && !flow?.workflow) return RETRY_STATUS;
+    if (flow?.trigger.kind !== 'operation') return undefined;
+    return brief.operations[flow.trigger.operation]?.refusals?.[0] ?? 'ok';
   }
 }

@@ -22,6 +22,7 @@ export {
   type Entry,
   findLineForStep,
   flattenEntries,
+  isOwnLine,
   listEntries,
   moveEntry,
   moveToFlow,

@@ -6,8 +6,9 @@ import { splitIntoLines } from '../notation/lines.ts';
 import { listStatements } from '../notation/names.ts';
 import { parseFlowDesign } from '../notation/parse.ts';
 import { VERBS } from '../notation/statements.ts';
+import { measureTimeoutKeyword } from '../notation/timeouts.ts';
 import type { Expectation, Slot } from '../notation/token-reader.ts';
-import type { Token } from '../notation/tokens.ts';
+import { isWord, type Token } from '../notation/tokens.ts';
 
 /** A keyword such as `on conflict do`, a symbol, or the content of a slot. */
 export interface Phrase {
@@ -42,11 +43,16 @@ function parsePhrases(phrases: readonly Phrase[], ending = '') {
   return parseFlowDesign(isStatement(phrases) ? `every 1 s:\n  ${line}` : line);
 }
 
+/** The parser accepts these pairs, but as a reply that is called `return`, and as a spelling of `on timeout`. */
+const MISREAD_PAIRS = ['return return', 'else on timeout'];
+
 /**
  * The parser ignores a semicolon at the end of a line, but a form must not stop there. Forms leave the spellings of SQL and AWS alone,
  * and branches that rejoin too, so that a new `if` or `else` always gets its `return`.
  */
 export function isComplete(phrases: readonly Phrase[]): boolean {
+  if (phrases.some(({ text }, index) => MISREAD_PAIRS.includes(`${text} ${phrases[index + 1]?.text}`)))
+    return false;
   const { design, errors, usesSql, usesAws } = parsePhrases(phrases);
   const branches = listStatements(design).flatMap(listBranches);
   const hasOnlyExits = branches.every((branch) =>
@@ -90,6 +96,14 @@ export function splitIntoPhrases(line: string): Phrase[] {
       : words.slice(0, 1).map((text) => ({ text }));
   let position = phrases.length;
   for (let token = tokens[position]; token; token = tokens[position]) {
+    // A branch has several spellings, and after a bare `return` its keyword would pass for the reply.
+    const timeoutLength = words[0] === 'call' ? measureTimeoutKeyword(tokens, position) : 0;
+    if (timeoutLength || isWord(token, 'else')) {
+      phrases.push(...(timeoutLength ? [{ text: 'on timeout' }, { text: ':' }] : [{ text: 'else' }]));
+      position += timeoutLength || 1;
+      if (isWord(tokens[position], ':')) position++;
+      continue;
+    }
     const expected = findExpectation(phrases);
     const rest = `${words.slice(position).join(' ')} `;
     const keyword = listKeywords(expected).find((one) => rest.startsWith(`${one} `));
