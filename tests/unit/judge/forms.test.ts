@@ -135,6 +135,26 @@ describe('forms', () => {
     expect(JSON.stringify(design.flows)).toContain(`"ttlSeconds":${90 * 86_400}`);
   });
 
+  it('names the reply of a new exit, wherever it goes, and of no other', () => {
+    const listResults = (line: string) =>
+      createForm(line)
+        .listAdditions()
+        .map(({ result }) => result);
+    expect(listResults('call charge else return')).toContain(
+      'call charge else return on timeout: return retry',
+    );
+    expect(listResults('call charge on timeout: return')).toContain(
+      'call charge else return declined on timeout: return',
+    );
+  });
+
+  it('offers an exit below a transaction', () => {
+    const { design } = readFlowDesign(brief, wrapInTransaction(DESIGN, find(DESIGN, 'insert')));
+    expect(new LineForm({ brief, design, line: 7 }, 'call charge').listAdditions()).toContainEqual(
+      expect.objectContaining({ code: 'else return declined' }),
+    );
+  });
+
   it('adds and removes the steps of an exit', () => {
     expect(
       createForm('call unlock else return')

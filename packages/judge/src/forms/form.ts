@@ -72,6 +72,7 @@ const VALUE_KEYWORDS = [
   'true',
   'false',
 ];
+const TABLE_VERBS = ['insert', 'update', 'delete', 'select'];
 const SIGNS = ['+', '-'];
 const SEPARATORS = [',', ';', 'and', 'or'];
 /** By the phrase before a list, the separators that can follow its first item. */
@@ -322,6 +323,8 @@ export class LineForm {
         (!text.endsWith('found') || head[0]?.text === 'if') &&
         (!/^(, )?consistent$/.test(text) || this.#hasEventualReads(head)) &&
         (text !== 'on replica' || !this.#hasEventualReads(head)) &&
+        (!TABLE_VERBS.includes(text) || this.#context.design.tables.length > 0) &&
+        (text !== 'call' || Object.keys(this.#context.brief.calls).length > 0) &&
         (text !== 'run' || this.#context.design.namedSteps.length > 0) &&
         (!['commit', 'rollback'].includes(text) || this.#followsTransaction()) &&
         // The statements of workflows are written in the text editor, which keeps the menu of an exit short.
@@ -355,9 +358,7 @@ export class LineForm {
     const flow = slot === 'a table' && isStatement(head) ? findEnclosingFlow(design, line) : undefined;
     if (flow && findLease(flow)) return [...known, 'leases'];
     if (slot !== 'a column') return uniq([...known, ...suggested]);
-    const verb = head.findLast(({ text }) =>
-      ['return', 'if', 'call', 'insert', 'update', 'select', 'delete'].includes(text),
-    );
+    const verb = head.findLast(({ text }) => ['return', 'if', 'call', ...TABLE_VERBS].includes(text));
     if (verb && ['return', 'if', 'call'].includes(verb.text)) return [];
     // Writing a column creates it, so any name that the flow knows can become one.
     const names = (candidates['a :name']?.[1] ?? []).map((name) => name.slice(1));

@@ -43,16 +43,19 @@ function parsePhrases(phrases: readonly Phrase[], ending = '') {
   return parseFlowDesign(isStatement(phrases) ? `every 1 s:\n  ${line}` : line);
 }
 
-/** The parser accepts these pairs, but as a reply that is called `return`, and as a spelling of `on timeout`. */
-const MISREAD_PAIRS = ['return return', 'else on timeout'];
+/** The parser would take a `return` in mid-step for a name, and an `else` before `on timeout` for a part of that keyword. */
+function isMisread({ text, slot }: Phrase, previous: Phrase | undefined): boolean {
+  if (slot || !previous) return false;
+  if (text === 'on timeout') return previous.text === 'else';
+  return text === 'return' && ![';', ':', ')', 'else'].includes(previous.text);
+}
 
 /**
  * The parser ignores a semicolon at the end of a line, but a form must not stop there. Forms leave the spellings of SQL and AWS alone,
  * and branches that rejoin too, so that a new `if` or `else` always gets its `return`.
  */
 export function isComplete(phrases: readonly Phrase[]): boolean {
-  if (phrases.some(({ text }, index) => MISREAD_PAIRS.includes(`${text} ${phrases[index + 1]?.text}`)))
-    return false;
+  if (phrases.some((phrase, index) => isMisread(phrase, phrases[index - 1]))) return false;
   const { design, errors, usesSql, usesAws } = parsePhrases(phrases);
   const branches = listStatements(design).flatMap(listBranches);
   const hasOnlyExits = branches.every((branch) =>
