@@ -70,7 +70,6 @@ export function findTimeoutAsFailure(evidence: Evidence): Cause | undefined {
   return {
     at,
     kind: 'timeout-as-failure',
-    line: call.onTimeout?.[0]?.line,
     cited: landing && !isLost ? [landing] : [],
     explain: (step) =>
       step === undefined
@@ -97,7 +96,6 @@ export function findLostCall(evidence: Evidence): Cause | undefined {
     timeout && {
       at: timeout.at,
       kind: 'unknown-outcome',
-      line: timeout.call.onTimeout?.[0]?.line,
       cited: [],
       explain: () =>
         fallsThrough(timeout)
