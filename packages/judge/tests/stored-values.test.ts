@@ -12,3 +12,11 @@ it('gives a time relative to the start, without a sign', () => {
     '3 days after the start',
   ]);
 });
+
+it('leaves out the moment by which a wait overshoots, but not the microseconds of a timestamp', () => {
+  expect([960 + 1 / 32, 960 + 4e-6, 1.05].map((seconds) => formatValue(START_TIME + seconds))).toEqual([
+    '16 minutes after the start',
+    '16 minutes after the start (+4 µs)',
+    '1 second and 50 ms after the start',
+  ]);
+});

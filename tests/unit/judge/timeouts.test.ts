@@ -51,6 +51,13 @@ describe('a call that times out', () => {
     );
   });
 
+  it('is marked at the line of the call', () => {
+    const marked = ['return declined', 'select 1 as ignored'].map((steps) =>
+      judge(inRequest(steps)).counterexample.find(({ cause }) => cause),
+    );
+    expect(marked).toMatchObject([{ line: 2 }, { line: 2 }]);
+  });
+
   it('can be lost', () => {
     const verdict = judge(inRequest('select 1 as ignored'));
     expect(verdict.causeKind).toBe('unknown-outcome');

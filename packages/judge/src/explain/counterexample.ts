@@ -24,7 +24,7 @@ import type { CounterexampleStep, TestFailure, VerdictWarning } from '../verdict
 import { listBystanders } from './bystanders.ts';
 import { findTableName } from './causes/evidence.ts';
 import { findRepeatedError } from './causes/faults.ts';
-import { findCause, listDecisiveEvents, listSuspects } from './causes/index.ts';
+import { findCause, listDecisiveEvents, listSourceWrites, listSuspects } from './causes/index.ts';
 import { describeKind } from './causes/kinds.ts';
 import { findPlainRead } from './causes/stale-reads.ts';
 import { describeGap, type EqualTimes, findEqualTimes } from './equal-times.ts';
@@ -717,6 +717,17 @@ function markIfDecisive(told: ToldStep, decisive: readonly TraceEvent[]): ToldSt
   return { ...told, step: { ...told.step, isDecisive: true, ...(values ? { values } : {}) } };
 }
 
+/** Marks the time that passes between decisive steps, without which a row would seem to expire at once. */
+function markWaits(steps: readonly ToldStep[]): ToldStep[] {
+  const first = steps.findIndex(({ step }) => step.isDecisive);
+  const last = steps.findLastIndex(({ step }) => step.isDecisive);
+  return steps.map((told, index) =>
+    index > first && index < last && told.events[0]?.event.kind === 'time'
+      ? { ...told, step: { ...told.step, isDecisive: true } }
+      : told,
+  );
+}
+
 /** The mark is not a `cause`, because that would blame a line that may only pass on a wrong result. */
 const markAsSymptom = (step: CounterexampleStep): CounterexampleStep => ({
   ...omit(step, ['isImplied']),
@@ -829,7 +840,8 @@ export function describeViolation(violation: Violation): TestFailure {
     ? listSuspects(cause, relevance, core).filter((one) => !narrator.isOmitted(one))
     : [];
   const cited = cause ? [cause.at, ...cause.cited, ...suspects] : [];
-  const decisive = [...core, ...suspects];
+  const sources = cause ? listSourceWrites(cause, evidence).filter((one) => narrator.isTold(one)) : [];
+  const decisive = [...core, ...suspects, ...sources];
   const kept = [...decisive, ...disturbances];
   // Without a cause, the mistake may just as well be in the setup or in the last read.
   const told = new Set(cause ? trace.filter((one) => narrator.isTold(one)) : trace);
@@ -861,7 +873,7 @@ export function describeViolation(violation: Violation): TestFailure {
     broken.finding?.elapsedLag,
   );
   const steps = cause
-    ? story.map((one) => markIfDecisive(one, decisive))
+    ? markWaits(story.map((one) => markIfDecisive(one, decisive)))
     : [
         ...describeInitialRows(machine, shown),
         ...story.map((one) => markIfImplied(one, { ...relevance, events: shown })),

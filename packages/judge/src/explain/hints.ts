@@ -101,6 +101,10 @@ const HINTS: Readonly<Partial<Record<CauseKind | DesignMistake, readonly string[
     'A call that times out may have taken effect, may do so later, or may never arrive. How can the design find out which?',
     'Repeat the call with the same idempotency key until it answers, at once or from a row that records the outcome as unknown.',
   ],
+  'missing-owner-check': [
+    'A request or a message can arrive after its row has passed to someone else. How can the marked write tell whose the row is now?',
+    'Add the owner to the write’s `where`, so that it changes nothing once the row has a new one.',
+  ],
   race: ['Another run can act between any two statements. Can the check and the write be a single step?'],
   'repeated-request': [
     'A client that gets no reply sends its request again. Which value is the same both times, and what remembers it?',

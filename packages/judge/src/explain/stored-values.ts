@@ -6,8 +6,11 @@ import { getTableName } from '../interpreter/storage.ts';
 import { toClockTime } from '../interpreter/timestamps.ts';
 import { isList } from '../interpreter/values.ts';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
-import { formatSpokenDuration } from '../units/spoken-duration.ts';
+import { formatSpokenDuration, formatWait } from '../units/spoken-duration.ts';
 import type { CounterexampleStep, RowChange } from '../verdict/index.ts';
+
+/** From here on, a time leaves out the moment by which it misses a whole second, as a wait does. */
+const MIN_ROUNDED_SECONDS = 10;
 
 /** Formats a value. A time is given relative to the scenario's start, such as `5 seconds after the start`. */
 export function formatValue(value: Value): string {
@@ -15,14 +18,16 @@ export function formatValue(value: Value): string {
   if (typeof value !== 'number' || value <= START_TIME / 2 || value >= START_TIME * 10) return String(value);
   const clockTime = toClockTime(value);
   const microseconds = Math.round((value - clockTime) * 1e6);
-  if (microseconds > 1)
+  // A wait for a second use ends on a binary fraction of a second, whose last digits are no timestamp's.
+  if (microseconds > 1 && !Number.isInteger(value * 1024))
     return clockTime === START_TIME
       ? `${microseconds} µs after the start`
       : `${formatValue(clockTime)} (+${microseconds} µs)`;
   if (clockTime === START_TIME) return 'the start';
   // Simulated requests are a fraction of a millisecond apart, which is only noise beside a second or more.
   const seconds = Math.abs(value - START_TIME);
-  return `${formatSpokenDuration(seconds < 1 ? seconds : Math.round(seconds * 20) / 20)} ${value < START_TIME ? 'before' : 'after'} the start`;
+  const format = seconds < MIN_ROUNDED_SECONDS ? formatSpokenDuration : formatWait;
+  return `${format(seconds < 1 ? seconds : Math.round(seconds * 20) / 20)} ${value < START_TIME ? 'before' : 'after'} the start`;
 }
 
 const formatRow = (row: Fields) =>

@@ -14,6 +14,7 @@ import type { TestFailure } from '../verdict/index.ts';
 import { describeGap, type EqualTimes } from './equal-times.ts';
 import { isWrongAnswer } from './one-at-a-time.ts';
 import { getArguments } from './step-values.ts';
+import { formatValue } from './stored-values.ts';
 import { isStatementEvent, type TraceEvent } from './trace.ts';
 
 /** A story tells each of this many requests, and only counts more. */
@@ -56,8 +57,17 @@ function listRequests(
 }
 
 function describeClients({ senders = {} }: Specification, requests: readonly SentRequest[]): string {
-  const listRoles = (client: string) =>
-    uniq(requests.flatMap((one) => (one.client === client && senders[one.operation]) || []));
+  function listRoles(client: string): string[] {
+    const own = requests.filter((one) => one.client === client);
+    return uniq(own.flatMap(({ operation }) => senders[operation] || [])).flatMap((role) => {
+      // One client can play several people, as "a fan" does whose requests differ in `fan`.
+      const field = role.split(' ').at(-1) ?? '';
+      const people = uniq(
+        own.flatMap(({ operation, values }) => (senders[operation] === role && values[field]) || []),
+      );
+      return people.length > 1 ? people.map(formatValue) : role;
+    });
+  }
   const clients = uniq(requests.map(({ client }) => client)).filter((client) => listRoles(client).length > 0);
   return Object.entries(groupBy(clients.sort(), (client) => joinWithAnd(listRoles(client))))
     .map(([roles, alike]) => `${joinWithAnd(alike)} ${alike.length > 1 ? 'each act' : 'acts'} as ${roles}.`)

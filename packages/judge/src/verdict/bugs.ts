@@ -29,6 +29,8 @@ const BUGS = {
   'timestamp-order': ['Timestamps out of commit order', 'api-design', 'Pitfall: cursors that skip rows'],
   'clock-skew': ['Ordering by skewed clocks', 'clocks', 'How clock skew loses writes'],
   'unfenced-lease': ['Work that outlives its lease', 'lock', 'Process pauses'],
+  'missing-owner-check': ['Write without an owner check', 'lock', 'Fencing tokens'],
+  'kept-expiry': ['Takeover that keeps the old expiry', 'lock', 'Leases'],
 
   // Retries and crashes.
   'unsafe-retry': ['Non-idempotent request', 'api-design', 'Making POST safe to retry'],

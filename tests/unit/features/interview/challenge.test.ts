@@ -8,3 +8,10 @@ it('doesn’t contradict the story of a wrong answer', () => {
   const summary = { ...verdict.summary!, story: 'A and B sign up at once.' };
   expect(formatChallenge({ ...verdict, summary }, '')).toContain('at once. Nothing fails. Walk me through');
 });
+
+it('doesn’t take a decisive wait for a fault', () => {
+  const verdict = judgeSampled(tutorial, 'on sign_up:\n  call welcome\n  call welcome');
+  const event = { kind: 'time', label: '8 minutes later' } as const;
+  const counterexample = [{ text: 'Time passes: 8 minutes.', event, isDecisive: true }];
+  expect(formatChallenge({ ...verdict, counterexample }, '')).toContain('Nothing fails.');
+});

@@ -1,14 +1,19 @@
 import { uniq, uniqBy } from 'es-toolkit';
-import type { Relevance } from '../relevance.ts';
-import { isStatementEvent, type TraceEvent } from '../trace.ts';
+import { type Relevance, readsFrom } from '../relevance.ts';
+import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
 import {
   type Cause,
   type Evidence,
+  findChangingStep,
+  findCommit,
   findTableName,
   isNewCall,
   isRead,
   isTableWrite,
   isUnchecked,
+  listChanges,
+  listCommittedRows,
+  listStatements,
 } from './evidence.ts';
 import {
   findAbandonedRepeat,
@@ -27,7 +32,6 @@ import { isEffect } from './kinds.ts';
 import {
   findIgnoredRefusal,
   findIgnoredResult,
-  findKeptDeadline,
   findMissingRow,
   findPartialRefusal,
   findSharedKey,
@@ -44,6 +48,7 @@ import {
   findOverwrite,
   findSkippedRow,
 } from './ordering.ts';
+import { findKeptDeadline, findMissingOwnerCheck } from './second-uses.ts';
 import {
   findDoubleCall,
   findOutdatedCheck,
@@ -59,12 +64,14 @@ import {
 import { findLostCall, findTimeoutAsFailure } from './timeouts.ts';
 
 /**
- * A fault explains more than the order of steps does, so the patterns that need one come first.
+ * A fault explains more than the order of steps does, so the patterns that need one come first. Only a missing owner
+ * check comes before them, because it is the mistake whichever fault has made the write late.
  *
  * @returns Undefined if no pattern fits. There is no fallback, because a guess mostly marks a correct line.
  */
 export function findCause(evidence: Evidence): Cause | undefined {
   return (
+    findMissingOwnerCheck(evidence) ??
     findStalePoll(evidence) ??
     findRepeatedEffect(evidence) ??
     findTimeoutAsFailure(evidence) ??
@@ -148,6 +155,36 @@ export function listDecisiveEvents(
   return [...decisive, ...context, ...writes, ...requests, ...ignored.slice(-1)];
 }
 
+/** Returns the last write by another run to the rows that a statement meets. */
+function findSource(evidence: Evidence, one: StatementEvent): TraceEvent | undefined {
+  const change =
+    isRead(one) &&
+    listChanges(evidence, one)
+      .filter(({ index }) => index < one.index)
+      .map((last) => findChangingStep(evidence, one, last))
+      .findLast(isTableWrite);
+  if (change) return change;
+  const rows = isTableWrite(one) ? listCommittedRows(evidence, one) : [];
+  return evidence.events
+    .filter(isTableWrite)
+    .filter((write) => write.index < one.index && write.attempt !== one.attempt)
+    .filter((write) => findTableName(write) === findTableName(one))
+    .findLast((write) =>
+      rows.length > 0
+        ? listCommittedRows(evidence, write).some((row) => rows.includes(row))
+        : readsFrom(evidence.machine, one, findCommit(evidence, write) ?? write),
+    );
+}
+
+/** Lists the earlier writes whose values the marked step meets, itself or through the reads that it relies on. */
+export function listSourceWrites({ at, cited }: Cause, evidence: Evidence): TraceEvent[] {
+  if (!isStatementEvent(at)) return [];
+  // A branch or a call has no rows, so it meets those of the access before it.
+  const access = listStatements(evidence, at).findLast((one) => one.index <= at.index && findTableName(one));
+  const reads = cited.filter(isRead).filter(({ attempt }) => attempt === at.attempt);
+  return [...(access ? [access] : []), ...reads].flatMap((one) => findSource(evidence, one) ?? []);
+}
+
 /** Suspects are added only while the key steps stay this few. */
 const MAX_KEY_STEPS = 10;
 
@@ -157,10 +194,11 @@ const MAX_KEY_STEPS = 10;
  * weak evidence, so it also gets the other statements that the failure depends on, latest first.
  */
 export function listSuspects(
-  { kind, cited }: Cause,
+  { kind, cited, isMistake }: Cause,
   { trace, events }: Relevance,
   decisive: readonly TraceEvent[],
 ): TraceEvent[] {
+  if (isMistake) return [];
   const isInvolved = (one: TraceEvent) =>
     decisive.some(({ attempt }) => attempt?.origin === one.attempt?.origin);
   const statements = events.filter(isStatementEvent).toReversed();

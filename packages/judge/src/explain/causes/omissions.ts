@@ -5,14 +5,10 @@ import { endsFlow } from '../../notation/branches.ts';
 import { findStore } from '../../notation/names.ts';
 import {
   flattenStatements,
-  hasNow,
   isTableStatement,
   listExpressions,
-  listOperands,
   listReferences,
-  listTestedColumns,
 } from '../../notation/queries.ts';
-import { START_TIME } from '../../problem/specification.ts';
 import { readsFrom } from '../relevance.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
 import { describeUnindexedRow } from '../unindexed-rows.ts';
@@ -26,11 +22,10 @@ import {
   isRefused,
   isTableWrite,
   isUnchecked,
-  listCommittedRows,
   listStatements,
   takesExit,
 } from './evidence.ts';
-import { isEffect, isRequest, isUnconditional } from './kinds.ts';
+import { isEffect, isUnconditional } from './kinds.ts';
 
 /** Whether a branch tests only what earlier statements found, any of which is as likely to be the mistake. */
 function testsOnlyResults({ event: { statement, run } }: StatementEvent): boolean {
@@ -237,32 +232,4 @@ export function findIgnoredRefusal(evidence: Evidence): Cause | undefined {
       explain: () => 'The call is refused, but the run goes on as if it had succeeded.',
     }
   );
-}
-
-/** A request takes over a row whose time is up and leaves that time as it is, so that the next one takes the row too. */
-export function findKeptDeadline(evidence: Evidence): Cause | undefined {
-  const writes = evidence.events.filter(isTableWrite).filter(isRequest);
-  for (const at of writes) {
-    const { statement, writtenRows: [row] = [] } = at.event;
-    if (!isTableStatement(statement) || !hasNow(listOperands(statement.where))) continue;
-    const isPast = (value: unknown) =>
-      typeof value === 'number' && value > START_TIME && value < evidence.machine.layout.getTime(at.world);
-    const column = listTestedColumns(statement.where).find((name) => isPast(row?.[name]));
-    const rows = listCommittedRows(evidence, at);
-    const next = writes.find(
-      (one) =>
-        one.index > at.index &&
-        one.event.statement === statement &&
-        one.attempt?.client !== at.attempt?.client &&
-        listCommittedRows(evidence, one).some((cell) => rows.includes(cell)),
-    );
-    if (column && next)
-      return {
-        at,
-        cited: [next],
-        explain: (step) =>
-          `It takes the row but leaves \`${column}\` in the past, so step ${step} takes it again.`,
-      };
-  }
-  return undefined;
 }
