@@ -87,7 +87,7 @@ it.each([
   [2.39e16, '24 quadrillion'],
 ])('says %d as %s', (amount, text) => expect(formatAmount(amount)).toBe(text));
 
-it('counts the write that a pause exposes among the decisive steps', async () => {
+it('marks the write that a pause exposes, and counts the pause among the decisive steps', async () => {
   const { specification, designs } = (await loadJudgedProblem('ticket-sales'))!;
   const sale = "update seats set status = 'sold' where seat = :seat";
   const check = 'select 1 from seats where seat = :seat and order_id = :order_id and expires > now';
@@ -95,7 +95,8 @@ it('counts the write that a pause exposes among the decisive steps', async () =>
     .replace(`${sale} and order_id = :order_id`, sale)
     .replace('send to orders', `${check} else return expired\n  $&`);
   const decisive = judgeSampled(specification, text).counterexample.filter(({ isDecisive }) => isDecisive);
-  expect(decisive.find(({ cause }) => cause)?.text).toContain('pauses');
+  expect(decisive.find(({ cause }) => cause)?.text).toContain(sale);
+  expect(decisive.map((step) => step.text).join()).toContain('pauses');
   expect(decisive.filter((step) => step.text.includes(sale))).toHaveLength(2);
 });
 
