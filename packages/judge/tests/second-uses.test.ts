@@ -62,6 +62,19 @@ describe('a mistake in the second use of a row', () => {
     expect(searchSecondUses(compile(text), { effort: 1 }).violation?.scenario.title).toBe(title);
   });
 
+  it('is found if work that begins at the last moment outlasts the deadline', () => {
+    const findViolation = (owner: string) => {
+      const leave = `select 1 from desks where desk = :desk and visit = :visit and expires > now else return ok
+  delete from desks where desk = :desk ${owner}`;
+      const text = RIGHT.replace('delete from desks where desk = :desk and visit = :visit', leave);
+      return searchSecondUses(compile(text), { effort: 1 }).violation;
+    };
+    expect(findViolation('and visit = :visit')).toBeUndefined();
+    expect(findViolation('')?.scenario.title).toBe(
+      'A sends `take`. After just under 10 minutes, A sends `leave` while B sends `take`.',
+    );
+  });
+
   it('is found if a write at the last moment fails to renew a TTL', () => {
     const { specification } = parseProblem(`
 operation ping (device)

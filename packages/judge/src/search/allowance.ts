@@ -6,12 +6,13 @@ import { clamp } from 'es-toolkit';
 import type { Scenario } from '../problem/specification.ts';
 import { drawSample } from '../simulation/random.ts';
 
-/** The work for a problem's own scenarios, for all the variants of a design, and for its two kinds of second use. */
+/** The work for a problem's own scenarios, for all the variants of a design, and for its three kinds of second use. */
 const MAX_WORK = {
   scenarios: 420_000,
   variants: 110_000,
   laterRequests: 160_000,
   laterRaces: 90_000,
+  staggered: 90_000,
 } as const;
 
 /** Below this effort, a search gets no smaller, so that it still covers the usual scenarios in full. */

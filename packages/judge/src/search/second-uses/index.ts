@@ -9,9 +9,11 @@
  *
  * Each request that does something new in some state becomes a scenario, and so does each new pair that can interfere.
  * The search then tries every order of it, together with any work that has just come due.
+ *
+ * Two kinds are staggered in time: a request that sets a timer halfway to another, and one whose work outlasts a deadline.
  */
-import { SECONDS_PER_DAY } from '@quorum/util';
-import { intersection, partition, sortBy } from 'es-toolkit';
+import { getElementOrThrow, SECONDS_PER_DAY } from '@quorum/util';
+import { intersection, sortBy } from 'es-toolkit';
 import type { Program } from '../../interpreter/program.ts';
 import { createSearchBudget } from '../../problem/budget.ts';
 import { getPromiseDays, type Scenario } from '../../problem/specification.ts';
@@ -25,12 +27,26 @@ import { formatWait } from '../../units/spoken-duration.ts';
 import type { SearchBounds } from '../../verdict/index.ts';
 import { getMaxWork } from '../allowance.ts';
 import { searchForViolation, type Violation } from '../index.ts';
-import { canFollow, listSettings, type Setting, type StoryRequest, toVisit } from './requests.ts';
-import { LAST_MOMENT_SECONDS, OVERSHOOT_SECONDS, type Step, type Story, StoryExplorer } from './stories.ts';
+import {
+  canFollow,
+  isPredecessor,
+  listSettings,
+  type Setting,
+  type StoryRequest,
+  toVisit,
+} from './requests.ts';
+import {
+  hasDueWork,
+  LAST_MOMENT_SECONDS,
+  OVERSHOOT_SECONDS,
+  type Step,
+  type Story,
+  StoryExplorer,
+} from './stories.ts';
 
 /** The stories of the first setting, and of each other. */
 const MAX_STORIES = { first: 60, other: 30 };
-const MAX_SCENARIOS = { laterRequests: 290, laterRaces: 125 };
+const MAX_SCENARIOS = { laterRequests: 290, laterRaces: 125, staggered: 60 };
 
 /** A story leaves most of a promise for the work and the requests that follow it. */
 const PROMISE_SHARE = 1 / 8;
@@ -43,13 +59,19 @@ interface SecondUse {
   readonly requests: readonly StoryRequest[];
   /** Otherwise, only its reply is new, because it leaves the state that the story did. */
   readonly hasWritten: boolean;
+  /** These follow the race, before the requests that observe its result. */
+  readonly later?: readonly StoryRequest[];
 }
 
 /** Whether a write meets another request, or work that has just come due. */
 const isRace = ({ story, requests, hasWritten }: SecondUse): boolean =>
-  requests.length > 1 ||
-  (hasWritten &&
-    (story.dueWork?.moves ?? []).some(({ events }) => events.some(({ kind }) => kind === 'statement')));
+  requests.length > 1 || (hasWritten && hasDueWork(story));
+
+/** Races need far more work each than a lone request does, and staggered requests are few, so each part has its own sample and allowance. */
+function getPart(use: SecondUse): keyof typeof MAX_SCENARIOS {
+  if (use.story.isStaggered || (use.story.isLastMoment && isRace(use))) return 'staggered';
+  return isRace(use) ? 'laterRaces' : 'laterRequests';
+}
 
 function getMaxSeconds(model: ProblemModel, promiseDays: number): number {
   // No newcomer writes to a period, such as a date, long after the first.
@@ -67,6 +89,36 @@ const canInterfere = (a: Step, b: Step): boolean =>
   a.targets.length + b.targets.length > 2 &&
   intersection(a.targets, b.targets).length > 0 &&
   canFollow(b.request, [a.request]);
+
+/** Work of several steps that begins at the last moment can outlast the deadline. Lists the requests that then get in. */
+function listRivals(
+  explorer: StoryExplorer,
+  story: Story,
+  slow: Step,
+  steps: readonly Step[],
+): StoryRequest[] {
+  if (!slow.hasWritten || slow.targets.length < 2) return [];
+  return steps
+    .filter((step) => step.request.client !== slow.request.client && canInterfere(slow, step))
+    .filter((step) => explorer.isAboutToSucceed(story, step))
+    .map(({ request }) => request);
+}
+
+/** The race starts within one statement's time of the deadline. If the rival gets in, the call that it causes gets its response. */
+function addRival(use: SecondUse, rival: StoryRequest): SecondUse {
+  const { setting, story, requests } = use;
+  const isResponse = (one: StoryRequest) =>
+    one.operation.awaitedCall &&
+    !one.isRepeat &&
+    one.client === rival.client &&
+    isPredecessor(setting.cast.model, rival, one);
+  return {
+    ...use,
+    story: { ...story, seconds: story.seconds + LAST_MOMENT_SECONDS / 2 },
+    requests: [...requests, rival],
+    later: setting.requests.filter(isResponse),
+  };
+}
 
 function* listSecondUses(
   program: Program,
@@ -90,6 +142,14 @@ function* listSecondUses(
         if (story.isLastMoment) {
           const canMatter = !model.isRead(request.operation.name) && (hasWritten || story.waitCount > 1);
           if (canMatter && isNew(`last moment ${story.waitCount} ${shape}`)) yield single;
+          if (own.length > 0 && story.waitCount === 1)
+            for (const rival of listRivals(explorer, story, step, steps))
+              if (isNew(`overtaken ${shape} ${rival.as}`)) yield addRival(single, rival);
+          continue;
+        }
+        if (story.isStaggered) {
+          const { request: last, status } = getElementOrThrow(story.sent, story.sent.length - 1);
+          if (isNew(`staggered ${last.as} ${status} ${shape}`)) yield single;
           continue;
         }
         const history = own.map((one) => `${one.request.as} ${one.status}`);
@@ -127,9 +187,14 @@ function describeStory({ setting, story, requests }: SecondUse, cast: Cast): str
   return `${sentences.join(' ')}${describeSetup(cast)}${refusal}`;
 }
 
+const listRequests = ({ story, requests }: SecondUse): StoryRequest[] => [
+  ...story.sent.map(({ request }) => request),
+  ...requests,
+];
+
 function createOutline(use: SecondUse): Outline {
   const { setting, story, requests } = use;
-  const senders = [...story.sent.map(({ request }) => request), ...requests].map(({ actor }) => actor);
+  const senders = listRequests(use).map(({ actor }) => actor);
   const cast = new Cast(setting.cast.model, intersection(setting.cast.actors, senders));
   return {
     kind: 'second use',
@@ -137,6 +202,7 @@ function createOutline(use: SecondUse): Outline {
     cast,
     before: story.sent.map(({ request, seconds }) => ({ ...toVisit(request), atSeconds: seconds })),
     clients: requests.map(toVisit),
+    later: use.later?.map(toVisit),
     startSeconds: story.seconds,
     dueSeconds: story.dueWork && 3 * OVERSHOOT_SECONDS,
     refusedCall: setting.refusedCall,
@@ -146,8 +212,8 @@ function createOutline(use: SecondUse): Outline {
 }
 
 /** Only a fault makes a client repeat a request, so only the rules that hold `always` apply then. */
-function keepApplicableRules(model: ProblemModel, { requests }: SecondUse, scenario: Scenario): Scenario {
-  if (!requests.some(({ isRepeat }) => isRepeat)) return scenario;
+function keepApplicableRules(model: ProblemModel, use: SecondUse, scenario: Scenario): Scenario {
+  if (!listRequests(use).some(({ isRepeat }) => isRepeat)) return scenario;
   const names = model.rules.filter(({ holds }) => holds === 'always').map(({ name }) => name);
   return { ...scenario, rules: scenario.rules.filter(({ requirement }) => names.includes(requirement)) };
 }
@@ -176,14 +242,13 @@ export function searchSecondUses(
     [...listSecondUses(program, model, options)],
     [({ story, requests }) => story.sent.length + requests.length],
   );
-  // The few races need far more work each than a lone request does, so they don't share a sample or an allowance.
-  const [laterRaces, laterRequests] = partition(uses, isRace);
-  const groups = { laterRequests, laterRaces };
   let [stateCount, searched, total] = [0, 0, 0];
-  for (const part of ['laterRequests', 'laterRaces'] as const) {
-    const all = groups[part].flatMap((use) =>
-      (use.hasWritten ? deadlines : deadlines.slice(0, 1)).map((timing) => ({ use, timing })),
-    );
+  for (const part of ['laterRequests', 'laterRaces', 'staggered'] as const) {
+    const all = uses
+      .filter((use) => getPart(use) === part)
+      .flatMap((use) =>
+        (use.hasWritten ? deadlines : deadlines.slice(0, 1)).map((timing) => ({ use, timing })),
+      );
     const chosen = drawSample(all, Math.ceil(effort * MAX_SCENARIOS[part]));
     const scenarios = chosen
       .map(({ use, timing }) =>

@@ -1,5 +1,6 @@
 /** Finds the states that a design's rows can reach, by sending requests one at a time and waiting for its own deadlines. */
 import { getElementOrThrow } from '@quorum/util';
+import { difference, partition, uniqBy } from 'es-toolkit';
 import { Machine } from '../../interpreter/machine.ts';
 import type { Move, State } from '../../interpreter/move.ts';
 import type { Program } from '../../interpreter/program.ts';
@@ -26,6 +27,9 @@ const MAX_DEADLINES = 4;
 /** How long a request may take to get its reply. */
 const PATIENCE_SECONDS = 60;
 
+/** When nothing fails, a request and its background work take up to about this long. */
+const SLOW_WORK_SECONDS = 10;
+
 /** A retry comes at least this long before its window ends. */
 const RETRY_MARGIN_SECONDS = 30;
 
@@ -43,6 +47,8 @@ export interface Story {
   readonly waitCount: number;
   /** It ends with a wait until just before a deadline. */
   readonly isLastMoment?: boolean;
+  /** It has a request halfway to a timer, or the next one comes then. */
+  readonly isStaggered?: boolean;
   /** If it ends with a wait: the state before the work that came due at its end, and that work. */
   readonly dueWork?: { readonly state: State; readonly moves: readonly Move[] };
 }
@@ -52,6 +58,14 @@ export interface Step extends Effect {
   readonly request: StoryRequest;
   readonly next: Story;
 }
+
+/** Whether a story ends with a wait after which a timer or a delayed message ran a statement. */
+export const hasDueWork = ({ dueWork }: Story): boolean =>
+  (dueWork?.moves ?? []).some(({ events }) => events.some(({ kind }) => kind === 'statement'));
+
+/** Whether a request was accepted for the first time, as opposed to refused or repeated. */
+const hasSucceeded = ({ request, next }: Step): boolean =>
+  !request.isRepeat && next.sent.at(-1)?.status === 'ok';
 
 /** The search reports work that never ends, so a story that has any is left out. */
 function unlessEndless<Result>(run: () => Result | undefined): Result | undefined {
@@ -155,6 +169,15 @@ export class StoryExplorer {
     };
   }
 
+  /** Whether a request that is refused now would succeed a few seconds later. */
+  isAboutToSucceed(story: Story, step: Step): boolean {
+    const later = !hasSucceeded(step) && this.#advance(story, story.seconds + SLOW_WORK_SECONDS);
+    if (!later) return false;
+    this.#current = later;
+    const retried = unlessEndless(() => this.#send(later, step.request));
+    return retried !== undefined && hasSucceeded(retried);
+  }
+
   #listSteps(story: Story): Step[] {
     this.#current = story;
     return this.#setting.requests.flatMap(
@@ -221,6 +244,43 @@ export class StoryExplorer {
     }
   }
 
+  /** Returns a story as it is at a later time, once the work that is due by then has finished. */
+  #advance(story: Story, seconds: number): Story | undefined {
+    const moves = unlessEndless(() => runUntil(this.#machine, story.state, START_TIME + seconds));
+    return moves && { ...story, state: getLastState(story.state, moves), seconds };
+  }
+
+  /** Lists the next writes that set a new deadline, which comes after this time. */
+  #listDeadlineSetters(story: Story, seconds: number): Step[] {
+    const { clock } = this.#machine;
+    const known = clock.listDeadlines(story.state);
+    return this.#listSteps(story).filter(
+      ({ request, next }) =>
+        !this.#model.isRead(request.operation.name) &&
+        difference(clock.listDeadlines(next.state), known).some((time) => time > START_TIME + seconds),
+    );
+  }
+
+  /**
+   * Timers that are set together also fire together, so each request that sets a deadline is sent halfway to a timer too.
+   * If it succeeds, that timer meets its row. If not, its own timer meets the row of whoever comes once the first has fired.
+   */
+  *#exploreHalfway(story: Story, waits: readonly Story[]): Generator<[Story, Step[]]> {
+    const fired = story.waitCount === 0 && waits.find(hasDueWork);
+    const halfway = fired && this.#advance(story, Math.floor((story.seconds + fired.seconds) / 2));
+    if (!halfway || halfway.seconds <= story.seconds) return;
+    const [successes, strays] = partition(this.#listDeadlineSetters(halfway, fired.seconds), hasSucceeded);
+    yield [{ ...halfway, isStaggered: true }, successes];
+    for (const { next } of uniqBy(strays, ({ shape }) => shape)) {
+      const later = this.#advance(next, fired.seconds);
+      if (!later) continue;
+      yield [
+        { ...later, isStaggered: true },
+        this.#listDeadlineSetters(later, later.seconds).filter(hasSucceeded),
+      ];
+    }
+  }
+
   /** Yields up to this many stories that end in different states, each with its next steps. Those that did something new come first. */
   *explore(maxStories: number): Generator<[Story, Step[]]> {
     const start = { sent: [], state: this.#machine.initialState, seconds: 0, waitCount: 0 };
@@ -240,7 +300,10 @@ export class StoryExplorer {
       yield [story, steps];
       const waits = this.#listWaits(story);
       for (const waited of waits) if (!waited.isLastMoment) add(waited, isNovel);
-      if (isNovel) yield* this.#exploreLastMoments(waits);
+      if (isNovel) {
+        yield* this.#exploreLastMoments(waits);
+        yield* this.#exploreHalfway(story, waits);
+      }
       for (const step of steps) {
         if (this.#canGoOn(story, step)) add(step.next, !shapes.has(step.shape));
         shapes.add(step.shape);
