@@ -8,12 +8,15 @@ import {
   listEntries,
   replaceEntry,
 } from '@quorum/judge/forms';
-import { createBrief, readFlowDesign } from '@quorum/judge/notation';
+import {
+  createBrief,
+  flattenStatements,
+  formatFlowDesign,
+  parseFlowDesign,
+  readFlowDesign,
+} from '@quorum/judge/notation';
 import { mapValues, uniqBy } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
-import { formatStep } from '../../../packages/judge/src/notation/format.ts';
-import { parseFlowDesign } from '../../../packages/judge/src/notation/parse.ts';
-import { flattenStatements } from '../../../packages/judge/src/notation/queries.ts';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 
 const loadBrief = async (problem: string) => createBrief((await loadJudgedProblem(problem))!.specification);
@@ -21,6 +24,16 @@ const payments = await loadBrief('payments');
 
 const PARTS = ['call', 'else', 'on timeout'] as const;
 type Part = (typeof PARTS)[number];
+
+const { design: TIMER } = parseFlowDesign('every 1 s:\n  return');
+
+/** Formats a statement without its branches. */
+function formatStep(statement) {
+  const statements = [{ ...statement, exit: undefined, onTimeout: undefined }];
+  return formatFlowDesign({ ...TIMER, flows: [{ ...TIMER.flows[0]!, statements }] })
+    .split('every 1 s:')[1]!
+    .trim();
+}
 
 /** Returns what the parser makes of each part of the call on a line, and of the design's other steps. */
 function readMeaning(text: string, line: number) {
