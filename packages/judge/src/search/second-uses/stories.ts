@@ -269,9 +269,12 @@ export class StoryExplorer {
     const fired = story.waitCount === 0 && waits.find(hasDueWork);
     const halfway = fired && this.#advance(story, Math.floor((story.seconds + fired.seconds) / 2));
     if (!halfway || halfway.seconds <= story.seconds) return;
-    const [successes, strays] = partition(this.#listDeadlineSetters(halfway, fired.seconds), hasSucceeded);
+    const [successes, refusedOrRepeated] = partition(
+      this.#listDeadlineSetters(halfway, fired.seconds),
+      hasSucceeded,
+    );
     yield [{ ...halfway, isStaggered: true }, successes];
-    for (const { next } of uniqBy(strays, ({ shape }) => shape)) {
+    for (const { next } of uniqBy(refusedOrRepeated, ({ shape }) => shape)) {
       const later = this.#advance(next, fired.seconds);
       if (!later) continue;
       yield [
