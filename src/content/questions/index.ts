@@ -24,8 +24,8 @@ export { type AnswerOutcome, type FeedbackLine, OPTION_LETTERS } from './kind.ts
 export { type NumericQuestion, numericQuestionHandler, PLAIN_NUMBER_FIELD } from './kinds/number.ts';
 export { hasMadeEnoughPoints } from './kinds/text.ts';
 export { SYNONYM_GLOSSARY } from './matching/glossary.ts';
-export { findSentenceRanges } from './matching/idle.ts';
 export { createTypoCorrector, isOneEditAway } from './matching/mend.ts';
+export { countWords, splitSentences } from './matching/sentences.ts';
 export { getWordStem, tokenizeWords } from './matching/text.ts';
 export {
   ANSWER_OPTIONS_CHANGED_MESSAGE,

@@ -1,6 +1,6 @@
 /** Splits a message from Requirements or Ask into the parts that may each ask for a fact. */
 
-import { countWords, splitSentences } from './sentences.ts';
+import { countWords, splitSentences } from '../../../content/questions/index.ts';
 
 export interface FactRequest {
   readonly quote: string;

@@ -2,9 +2,9 @@
 
 import { formatThousands, MINUTE_MS } from '@quorum/util';
 import { UserError } from '../../../chat/user-error.ts';
+import { countWords } from '../../../content/questions/index.ts';
 import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
-import { countWords } from '../parsing/sentences.ts';
 import {
   AMAZON_ROUND,
   type BehavioralRoundState,

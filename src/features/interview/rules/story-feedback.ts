@@ -4,7 +4,7 @@ import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
-import { containsQuote } from '../parsing/quotes.ts';
+import { containsQuote } from '../../../lib/quotes.ts';
 
 export const FEEDBACK_INSTRUCTIONS =
   'Write at most four notes: what the story lacks for this principle and level, the most important first, and one on what works, if anything does. Each quotes the clause of the candidate’s that it is about. Its comment addresses them in one or two sentences, and for a gap, says what to add or change. Read all of their answers first, and never advise what they already did. Invent no gaps or details, and give no score.';

@@ -1,7 +1,7 @@
 /** Offers to have the judge test a design that was described to a model. Quorum does this, because a model may forget to. */
 
 import type { Problem } from '../../../content/problems/index.ts';
-import { countWords } from '../parsing/sentences.ts';
+import { countWords } from '../../../content/questions/index.ts';
 import { getDiscussion, type InterviewState, isInterviewOver } from './design.ts';
 import { hasDesignTask } from './design-transitions.ts';
 import { say, type Transition } from './effects.ts';

@@ -11,7 +11,7 @@ import {
   OWN_QUESTION_ID,
   PAST_PROJECT_ID,
 } from '../../../../src/content/problems/index.ts';
-import { countWords } from '../../../../src/features/interview/parsing/sentences.ts';
+import { countWords } from '../../../../src/content/questions/index.ts';
 import { chooseDeepDives } from '../../../../src/features/interview/rules/agenda.ts';
 import { createInterviewState } from '../../../../src/features/interview/rules/design.ts';
 import { listSheetPages } from '../../../../src/features/interview/views/prep-sheet.ts';

@@ -1,6 +1,7 @@
 /** Splits a candidate's message into sentences that can be quoted. */
 
-import { findSentenceRanges, tokenizeWords } from '../../../content/questions/index.ts';
+import { findSentenceRanges } from './idle.ts';
+import { tokenizeWords } from './text.ts';
 
 const OPENING_PUNCTUATION = /[("“‘'`*_[$~/]/;
 const LIST_NUMBER = /^\d{1,2}\. $/;

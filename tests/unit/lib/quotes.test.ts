@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { containsQuote } from '../../../../src/features/interview/parsing/quotes.ts';
+import { containsQuote } from '../../../src/lib/quotes.ts';
 
 const MESSAGES = [
   'I **can’t** lock the `seat_id`,\n  so I call it “held” for 1.5 minutes.',
