@@ -1,3 +1,5 @@
+import type { ModelRequestError } from './request-error.ts';
+
 /** After this many consecutive failures, the model is not called for `COOLDOWN_MS`. */
 const FAILURE_THRESHOLD = 3;
 const COOLDOWN_MS = 60_000;
@@ -11,17 +13,23 @@ export function createCircuitBreaker(now: () => number, onFailure: (reason: stri
   let failures = 0;
   let cooldownUntil = 0;
 
+  function recordFailure(reason: string, retryAfterMs = 0): void {
+    failures++;
+    onFailure(reason);
+    const delayMs = failures >= FAILURE_THRESHOLD ? Math.max(retryAfterMs, COOLDOWN_MS) : retryAfterMs;
+    cooldownUntil = Math.max(cooldownUntil, now() + delayMs);
+  }
+
   return {
     isOpen: (): boolean => now() < cooldownUntil,
     recordSuccess(): void {
       failures = 0;
     },
-    /** @param retryAfterMs The delay that the server asked for. */
-    recordFailure(reason: string, retryAfterMs = 0): void {
-      failures++;
-      onFailure(reason);
-      const delayMs = failures >= FAILURE_THRESHOLD ? Math.max(retryAfterMs, COOLDOWN_MS) : retryAfterMs;
-      cooldownUntil = Math.max(cooldownUntil, now() + delayMs);
+    recordFailure,
+    /** One member's words may be too long, be declined or garble a reply, which must not stop the model for everyone. */
+    recordError({ kind, message, retryAfterMs }: ModelRequestError): void {
+      if (kind === 'rejected' || kind === 'declined' || kind === 'garbled') onFailure(message);
+      else recordFailure(message, retryAfterMs);
     },
   };
 }

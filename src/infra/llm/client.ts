@@ -7,6 +7,7 @@
 import type { AssistantModelMessage, JSONSchema7, ModelMessage } from 'ai';
 import { recordMeasurement } from '../../chat/metrics.ts';
 import { reportModelTurn } from '../../chat/request-context.ts';
+import { findReplyFailure } from './finish-reason.ts';
 import { createCacheKey, markCacheBreakpoints } from './prompt-cache.ts';
 import {
   type ChatCompletionBody,
@@ -15,7 +16,7 @@ import {
   loadProviderModel,
 } from './providers.ts';
 import { isRequestRejected, ModelRequestError, redactReason } from './request-error.ts';
-import { type ModelReply, repairChatCompletion } from './response-parser.ts';
+import { type ModelReply, repairChatCompletion, selectReplyText } from './response-parser.ts';
 import type { TokenAccount, TokenBudget } from './token-budget.ts';
 
 export interface ModelRequest {
@@ -38,7 +39,7 @@ interface ModelClient {
   /**
    * Returns `over-budget` without sending anything if the request could exceed a cap.
    *
-   * @throws ModelRequestError for any failure, including a budget that cannot be checked.
+   * @throws ModelRequestError for any failure, including a reply that was declined and a budget that cannot be checked.
    */
   send(
     request: ModelRequest,
@@ -48,12 +49,23 @@ interface ModelClient {
 }
 
 /** Reasoning counts toward the output limit, and a model that runs out of room for it says nothing. */
-const REASONING_TOKENS = { none: 0, low: 8000, medium: 8000, high: 24_000 };
+const REASONING_TOKENS = { none: 8000, low: 8000, medium: 8000, high: 24_000 };
 
-export const getOutputLimit = (
-  { reasoning = 'medium' }: LanguageModelEndpoint,
-  request: Pick<ModelRequest, 'maxAnswerTokens'>,
-): number => request.maxAnswerTokens + REASONING_TOKENS[reasoning];
+/** A service such as OpenRouter is reached over HTTPS, and an operator's own server usually isn't. */
+const isHosted = (endpoint: LanguageModelEndpoint): boolean =>
+  !isOpenAiCompatible(endpoint) || endpoint.url.startsWith('https:');
+
+/** Some hosted models can't stop reasoning, and take `none` for their lowest effort, so they keep the room for it. */
+export function getOutputLimit(
+  endpoint: LanguageModelEndpoint,
+  { maxAnswerTokens }: Pick<ModelRequest, 'maxAnswerTokens'>,
+): number {
+  const { reasoning = 'medium' } = endpoint;
+  return maxAnswerTokens + (reasoning === 'none' && !isHosted(endpoint) ? 0 : REASONING_TOKENS[reasoning]);
+}
+
+/** A reply with a `failure` is paid for, but nothing in it may be used. */
+type GeneratedReply = ModelReply & { readonly failure: ModelRequestError | undefined };
 
 interface Workaround {
   /** Matches the server's reason for rejecting a request. */
@@ -107,24 +119,29 @@ export function createModelClient(endpoint: LanguageModelEndpoint, budget: Token
         // If this write fails, the reservation stands, and the reply that it paid for is still used.
         await settle(tokens).catch(() => {});
       };
-      const reply = await sendAdapted(request, signal).catch(async (error: ModelRequestError) => {
-        // A request that timed out may still be billed in full, but one that the server turned down is free.
-        const costs = {
-          timeout: reservedTokens,
-          malformed: inputTokens,
-          rejected: 0,
-          transient: 0,
-          unavailable: 0,
-        };
-        await charge('failed', costs[error.kind]);
-        throw error;
-      });
+      const { failure, ...reply } = await sendAdapted(request, signal).catch(
+        async (error: ModelRequestError) => {
+          // A request that timed out may still be billed in full, but one that the server turned down is free.
+          const costs = {
+            timeout: reservedTokens,
+            malformed: inputTokens,
+            garbled: inputTokens,
+            declined: 0,
+            rejected: 0,
+            transient: 0,
+            unavailable: 0,
+          };
+          await charge('failed', costs[error.kind]);
+          throw error;
+        },
+      );
       const { totalTokens = 0, reasoning, text, toolCalls } = reply;
       const isCounted = Number.isSafeInteger(totalTokens) && totalTokens > 0;
       await charge(
-        'answered',
+        failure ? 'failed' : 'answered',
         isCounted ? totalTokens : inputTokens + estimateTokens([reasoning, text, toolCalls]),
       );
+      if (failure) throw failure;
       return reply;
     },
   };
@@ -134,7 +151,7 @@ export function createModelClient(endpoint: LanguageModelEndpoint, budget: Token
 function createAdaptiveSender(endpoint: LanguageModelEndpoint) {
   const available = isOpenAiCompatible(endpoint) ? WORKAROUNDS : [];
   let knownWorkarounds: readonly Workaround[] = [];
-  return async (request: ModelRequest, signal: AbortSignal): Promise<ModelReply> => {
+  return async (request: ModelRequest, signal: AbortSignal): Promise<GeneratedReply> => {
     const workarounds = [...knownWorkarounds];
     const reasons = new Set<string>();
     let outputLimit = getOutputLimit(endpoint, request);
@@ -166,7 +183,7 @@ async function generateReply(
   outputLimit: number,
   workarounds: readonly Workaround[],
   signal: AbortSignal,
-): Promise<ModelReply> {
+): Promise<GeneratedReply> {
   const { generateText, jsonSchema, wrapLanguageModel } = await import('ai');
   const model = wrapLanguageModel({
     model: await loadProviderModel(endpoint, (body) =>
@@ -192,8 +209,15 @@ async function generateReply(
     ),
     maxOutputTokens: outputLimit,
     reasoning: endpoint.reasoning,
-    // Transcripts are personal data, and OpenAI stores responses by default.
-    providerOptions: { openai: { store: false, promptCacheKey: createCacheKey(instructions) } },
+    providerOptions: {
+      openai: {
+        // Transcripts are personal data, and OpenAI stores responses by default.
+        store: false,
+        promptCacheKey: createCacheKey(instructions),
+        // The SDK would add a summary to any effort, and OpenAI rejects that from an unverified organization.
+        reasoningSummary: null,
+      },
+    },
     // The caller decides on a retry, so that each attempt is reserved and measured.
     maxRetries: 0,
     abortSignal: signal,
@@ -202,10 +226,13 @@ async function generateReply(
     experimental_download: async (files) => files.map(() => null),
     onWarning() {},
   });
-  const { text, reasoningText, toolCalls, finishReason, usage, response } = result.finalStep;
+  const { content, reasoningText, toolCalls, finishReason, rawFinishReason, usage, response } =
+    result.finalStep;
   const completion = repairChatCompletion(response.body);
+  const rawReasons = [completion?.choices[0].native_finish_reason, rawFinishReason];
   return {
-    text,
+    failure: findReplyFailure(finishReason, rawReasons, response.body),
+    text: selectReplyText(content),
     reasoning: reasoningText ?? '',
     toolCalls,
     isCutOff: finishReason === 'length',

@@ -6,18 +6,19 @@
  * requests through `client.ts`.
  */
 import * as z from 'zod';
+import { type RetryPolicy, retry } from '../../lib/retry.ts';
 import { createCircuitBreaker } from './circuit-breaker.ts';
 import { createModelClient, type ModelRequest } from './client.ts';
 import type { LanguageModelEndpoint } from './providers.ts';
-import { isRequestRejected, type ModelRequestError } from './request-error.ts';
+import { isRequestRejected, ModelRequestError } from './request-error.ts';
 import { parseLlmJsonReply } from './response-parser.ts';
 import type { TokenBudget } from './token-budget.ts';
 
 export interface LanguageModel extends Pick<TokenBudget, 'claimLimitNotice'> {
   readonly name: string;
   /**
-   * Returns the model's answer, or `undefined` if it times out, is unavailable or replies with something
-   * invalid. It returns `over-budget` at a cap on tokens, and never throws.
+   * Returns the model's answer, or `undefined` if it times out, is unavailable, declines or replies with
+   * something invalid. It returns `over-budget` at a cap on tokens, and never throws.
    *
    * @param data Put all user input here, so that the model treats it as data rather than as instructions.
    * @param learner The member whose share of the budget pays for it.
@@ -32,6 +33,12 @@ export interface LanguageModel extends Pick<TokenBudget, 'claimLimitNotice'> {
 
 const DEFAULT_TIMEOUT_MS = 15_000;
 const MAX_ANSWER_TOKENS = 1000;
+
+const RETRY_POLICY: RetryPolicy = {
+  maxAttempts: 2,
+  shouldRetry: (error) => error instanceof ModelRequestError && error.kind === 'garbled',
+  delayMs: 0,
+};
 
 /**
  * Creates a client with a timeout and a circuit breaker.
@@ -62,7 +69,7 @@ export function createLanguageModelClient(
       for (const isPlain of needsPlainRequest ? [true] : [false, true]) {
         try {
           const request = buildRequest(instructions, data, schema, isPlain);
-          const reply = await client.send(request, { learner }, signal);
+          const reply = await retry(() => client.send(request, { learner }, signal), RETRY_POLICY);
           if (reply === 'over-budget') return reply;
           const answer = parseLlmJsonReply(reply, schema);
           if (answer === undefined) {
@@ -74,8 +81,7 @@ export function createLanguageModelClient(
           return answer;
         } catch (error) {
           if (isRequestRejected(error) && !isPlain) continue;
-          const { message, retryAfterMs } = error as ModelRequestError;
-          breaker.recordFailure(message, retryAfterMs);
+          breaker.recordError(error as ModelRequestError);
           return undefined;
         }
       }

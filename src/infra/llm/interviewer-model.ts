@@ -39,7 +39,7 @@ export interface ModelTurnRequest {
   isFinished?(): boolean;
 }
 
-/** `unavailable` covers a slow, failing or malformed reply, and `looping` a model that never stops calling tools. */
+/** `unavailable` covers a slow, failing, declined or malformed reply, and `looping` a model that never stops calling tools. */
 type ModelTurnFailure = 'unavailable' | 'looping' | 'over-budget';
 
 export type ModelTurnResult =
@@ -67,6 +67,12 @@ const MAX_TOOL_CALLS_PER_REQUEST = 8;
 /** The longest replies are a debrief and a design with its quotes. */
 export const MAX_OUTPUT_TOKENS = 4000;
 const MAX_TURN_LENGTH = 3000;
+
+/** These follow the conversation when a request is repeated, because the same request tends to get the same reply. */
+const EMPTY_REPLY_NOTE =
+  '(Nothing was shown, because your reply was empty. Make any tool call that is still due, or else say your part now.)';
+const GARBLED_REPLY_NOTE =
+  '(Your reply could not be parsed, so no tool ran. Send it again, with valid JSON as the arguments of any tool call.)';
 
 const MIN_RETRY_DELAY_MS = 500;
 /** Someone is waiting, so a server that asks for a longer delay is left to the circuit breaker. */
@@ -100,20 +106,22 @@ export function createInterviewerModel(
     request: ModelRequest,
     account: TokenAccount,
     signal: AbortSignal,
-  ): Promise<ModelReply | ModelTurnFailure> {
+  ): Promise<ModelReply | ModelTurnFailure | 'garbled'> {
     let reply: ModelReply | 'over-budget';
     try {
       reply = await retry(() => client.send(request, account, signal), { ...RETRY_POLICY, signal });
     } catch (error) {
-      const { kind, message, retryAfterMs } = error as ModelRequestError;
-      // One transcript that outgrows the model's context must not open the circuit breaker for everyone.
-      if (kind === 'rejected') onFailure(message);
-      else breaker.recordFailure(message, retryAfterMs);
-      return 'unavailable';
+      // An abort during the wait for a retry arrives as the signal's own error.
+      const failure =
+        error instanceof ModelRequestError
+          ? error
+          : new ModelRequestError('timeout', 'the request timed out');
+      breaker.recordError(failure);
+      return failure.kind === 'garbled' ? 'garbled' : 'unavailable';
     }
     if (reply === 'over-budget') return reply;
-    const text = reply.toolCalls.length > 0 ? '' : parseTurnText(reply);
-    if (text !== undefined && !reply.isCutOff) return { ...reply, text };
+    const text = parseTurnText(reply) ?? (reply.toolCalls.length > 0 ? '' : undefined);
+    if (text !== undefined && !reply.isCutOff) return { ...reply, text: sanitizeTurnText(text) };
     breaker.recordFailure(
       reply.isCutOff
         ? 'the reply was cut off by the output limit or the context size'
@@ -132,6 +140,8 @@ export function createInterviewerModel(
       if (breaker.isOpen()) return { failure: 'unavailable' };
       const signal = AbortSignal.timeout(timeoutMs);
       const history = alternateRoles(messages);
+      let textBesideCalls = '';
+      let wasAskedToSpeak = false;
       for (let count = 1; count <= MAX_REQUESTS_PER_TURN; count++) {
         const isLast = count === MAX_REQUESTS_PER_TURN;
         const request: ModelRequest = {
@@ -142,12 +152,24 @@ export function createInterviewerModel(
           maxAnswerTokens: maxOutputTokens,
         };
         const reply = await requestReply(request, account, signal);
+        if (reply === 'garbled') {
+          addNote(history, GARBLED_REPLY_NOTE);
+          continue;
+        }
         if (typeof reply === 'string') return { failure: reply };
         if (reply.toolCalls.length === 0) {
-          const text = sanitizeTurnText(reply.text);
-          if (text === '') break;
-          breaker.recordSuccess();
-          return { text };
+          const text = chooseTurnText(textBesideCalls, reply.text);
+          if (text !== '') {
+            breaker.recordSuccess();
+            return { text };
+          }
+          if (wasAskedToSpeak || isLast) {
+            onFailure('the response had no text');
+            break;
+          }
+          wasAskedToSpeak = true;
+          addNote(history, EMPTY_REPLY_NOTE);
+          continue;
         }
         if (isLast || reply.toolCalls.length > MAX_TOOL_CALLS_PER_REQUEST) {
           // A candidate may provoke a loop, so it must not open the circuit breaker for everyone.
@@ -155,17 +177,31 @@ export function createInterviewerModel(
           return { failure: 'looping' };
         }
         history.push(...reply.messages);
-        for (const call of reply.toolCalls)
-          history.push(createToolMessage(call, await runToolCall(call, tools)));
+        textBesideCalls = reply.text || textBesideCalls;
+        for (const call of reply.toolCalls) {
+          const { output, isError } = await runToolCall(call, tools);
+          history.push(createToolMessage(call, isError ? `Error: ${output}` : output));
+          // The model wrote that text in the belief that its calls would work.
+          if (isError) textBesideCalls = '';
+        }
         if (turn.isFinished?.()) {
           breaker.recordSuccess();
           return { text: '' };
         }
       }
-      onFailure('the response had no text');
       return { failure: 'unavailable' };
     },
   };
+}
+
+/**
+ * A model may say its part beside a tool call, and then regard its turn as done: it adds nothing, or only something like
+ * “Take your time.” Otherwise, the text beside a call is a remark on its own work.
+ */
+function chooseTurnText(textBesideCalls: string, lastText: string): string {
+  if (lastText === '') return textBesideCalls;
+  const wouldLoseQuestion = textBesideCalls.endsWith('?') && !lastText.includes('?');
+  return wouldLoseQuestion ? truncateAtWord(`${textBesideCalls}\n\n${lastText}`, MAX_TURN_LENGTH) : lastText;
 }
 
 /** Names only the host, because the rest of a URL may hold a secret. */
@@ -188,6 +224,14 @@ function alternateRoles(messages: ModelTurnRequest['messages']): ModelMessage[] 
   return merged;
 }
 
+/** Ends the conversation with a note to the model, without repeating a role or the note. */
+function addNote(history: ModelMessage[], note: string): void {
+  const last = history.at(-1);
+  if (last?.role !== 'user' || typeof last.content !== 'string')
+    history.push({ role: 'user', content: note });
+  else if (!last.content.endsWith(note)) last.content += `\n\n${note}`;
+}
+
 const describeTool = ({ name, description, input }: ModelTool) => ({
   name,
   description,
@@ -199,16 +243,23 @@ const createToolMessage = ({ toolCallId, toolName }: ToolCall, value: string): M
   content: [{ type: 'tool-result', toolCallId, toolName, output: { type: 'text', value } }],
 });
 
-async function runToolCall(call: ToolCall, tools: readonly ModelTool[]): Promise<string> {
+async function runToolCall(
+  call: ToolCall,
+  tools: readonly ModelTool[],
+): Promise<{ output: string; isError?: true }> {
   const tool = tools.find(({ name }) => name === call.toolName);
-  if (!tool) return `Error: Unknown tool. The tools are: ${tools.map(({ name }) => name).join(', ')}.`;
+  if (!tool)
+    return {
+      output: `Unknown tool. The tools are: ${tools.map(({ name }) => name).join(', ')}.`,
+      isError: true,
+    };
   const input = tool.input.safeParse(call.input);
-  if (!input.success) return `Error: ${z.prettifyError(input.error)}`;
+  if (!input.success) return { output: z.prettifyError(input.error), isError: true };
   try {
     const result = await tool.run(input.data);
-    return typeof result === 'string' ? result : JSON.stringify(result ?? 'Done.');
+    return { output: typeof result === 'string' ? result : JSON.stringify(result ?? 'Done.') };
   } catch (error) {
-    if (error instanceof InvalidInputError) return `Error: ${error.message}`;
+    if (error instanceof InvalidInputError) return { output: error.message, isError: true };
     throw error;
   }
 }

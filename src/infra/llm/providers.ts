@@ -2,7 +2,7 @@
 import { tryParseJson } from '@quorum/util';
 import type { LanguageModel } from 'ai';
 import type { ModelProvider, ReasoningEffort } from '../../lib/config.ts';
-import { classifyStatus, findServerReason, ModelRequestError } from './request-error.ts';
+import { createStatusError, findServerReason, ModelRequestError } from './request-error.ts';
 import { repairChatCompletion } from './response-parser.ts';
 
 export interface LanguageModelEndpoint {
@@ -68,14 +68,8 @@ const createFetch =
   async (url, init) => {
     // A redirect to another host drops `Authorization`, but not the headers that carry other providers' keys.
     const response = await fetch(url, { ...init, redirect: isCompatible ? 'follow' : 'manual' });
-    const { ok, status, headers } = response;
     const body = await readLimitedBody(response);
-    if (!ok)
-      throw new ModelRequestError(
-        classifyStatus(status),
-        `status ${status}: ${findServerReason(body) || body || response.statusText}`,
-        Number(headers.get('retry-after')) * 1000 || 0,
-      );
+    if (!response.ok) throw createStatusError(response, body);
     if (!isCompatible) return new Response(body);
     const completion = repairChatCompletion(tryParseJson(body));
     if (completion) return Response.json(completion);

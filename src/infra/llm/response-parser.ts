@@ -1,6 +1,6 @@
 /** Extracts a JSON answer, or a turn of a conversation, from what a model replied. Local servers are often sloppy. */
 import { randomBytes } from 'node:crypto';
-import type { AssistantModelMessage } from 'ai';
+import type { AssistantModelMessage, ProviderMetadata } from 'ai';
 import * as z from 'zod';
 
 export interface ToolCall {
@@ -71,12 +71,30 @@ function findObjectEnd(text: string, start: number): number | undefined {
   return undefined;
 }
 
+interface ReplyPart {
+  readonly type: string;
+  readonly text?: string;
+  readonly providerMetadata?: ProviderMetadata;
+}
+
+/**
+ * Returns what a reply says. OpenAI may send several messages, each labeled as commentary or as a final answer, and only
+ * the last final answer counts. Other providers send the pieces of one message.
+ */
+export function selectReplyText(content: readonly ReplyPart[]): string {
+  const parts = content.filter(({ type }) => type === 'text');
+  const messages = [...Map.groupBy(parts, (part) => part.providerMetadata?.openai?.itemId).values()];
+  const answer = messages.findLast(([part]) => part?.providerMetadata?.openai?.phase === 'final_answer');
+  return (answer ? [answer] : messages).map((pieces) => pieces.map(({ text }) => text).join('')).join('\n\n');
+}
+
 /** A server that does not recognize a model's tool calls leaves them in the text. */
 const UNPARSED_TOOL_CALL = /<\/?(?:tool_call|function)|\[TOOL_CALLS\]|^[`\s[]*(?:json\s*)?\{\s*"/;
 
 /** Returns the text without the model's thinking, or undefined if a tool call stands in its place. */
 export function parseTurnText(reply: ModelReply): string | undefined {
-  const text = (reply.text.split('</think>').at(-1) ?? '').trim();
+  // A model that calls a tool while it thinks never closes the tag.
+  const text = (reply.text.split('</think>').at(-1) ?? '').replace(/<think>.*/s, '').trim();
   return UNPARSED_TOOL_CALL.test(text) ? undefined : text;
 }
 
@@ -98,10 +116,15 @@ const toolCallSchema = z.looseObject({
 
 const choiceSchema = z.object({
   finish_reason: z.string().nullish(),
-  message: z.looseObject({
-    role: z.literal('assistant').catch('assistant'),
-    tool_calls: z.array(toolCallSchema).nullish(),
-  }),
+  /** OpenRouter passes on the provider's own reason here. */
+  native_finish_reason: z.string().nullish().catch(undefined),
+  // Gemini leaves the message out when it blocks a reply.
+  message: z
+    .looseObject({
+      role: z.literal('assistant').catch('assistant'),
+      tool_calls: z.array(toolCallSchema).nullish(),
+    })
+    .default({ role: 'assistant' }),
 });
 
 const tokenCountSchema = z.int().nonnegative().nullish();

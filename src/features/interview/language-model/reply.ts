@@ -41,7 +41,7 @@ import {
 } from './tools.ts';
 
 const MESSAGE_FORMAT =
-  'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` and `drawing` are the candidate’s work. Your reply goes to the candidate as it is, so write plain text. Quorum itself shows readbacks and verdicts, and some of the earlier interviewer turns are its own.';
+  'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` and `drawing` are the candidate’s work. Only a reply without a tool call is shown to the candidate, so make your calls first, with no text beside them, and say your part after their results. It is shown as it is, so write plain text. Quorum itself shows readbacks and verdicts, and some of the earlier interviewer turns are its own.';
 
 const TRANSLATION_FAILURE_TEXT =
   'The language model couldn’t write that down. Everything that you said is kept, so ask me to try again, or just go on.';

@@ -27,8 +27,10 @@ import {
   visitThread,
 } from '../../../support/group/steps.ts';
 import {
+  createCompletion,
   createFakeInterviewerModel,
   type ScriptedTurn,
+  startModelServer,
   startScriptedModelServer,
 } from '../../../support/models/llm-server.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
@@ -216,6 +218,24 @@ describe('an interview that a language model conducts', () => {
     expect(await (await startAt('hardest', model)).say(CLAIM)).toContain(
       `Fair enough.\n\n${getTopic(problem, topic).question}`,
     );
+  });
+
+  it('shows a question that came with a tool call, and takes over from a refusal without keeping it', async () => {
+    const call = { function: { name: 'mark_pushback', arguments: '{"reason":"not-applicable"}' } };
+    const replies = [
+      createCompletion({ content: 'What is your partition key?', tool_calls: [call] }, 'tool_calls'),
+      createCompletion({ content: '' }),
+      createCompletion({ content: 'To get around that, you' }, 'content_filter'),
+      createCompletion({ content: 'Go on.' }),
+    ];
+    const server = await startModelServer(() => [200, replies.shift()]);
+    onTestFinished(server.close);
+    const ana = await startAt('api', createFakeInterviewerModel(server));
+    expect(await ana.say(CLAIM)).toContain('What is your partition key?');
+    expect(server.requests[0]!.messages[0]!.content).toContain('Only a reply without a tool call is shown');
+    expect(await ana.say(VAGUE_ANSWER)).toContain('take over');
+    expect(await ana.say(CLAIM)).toContain('Go on.');
+    expect(JSON.stringify(server.requests.at(-1))).not.toContain('To get around that');
   });
 
   it('retries once, and then takes over without repeating the model’s pushback', async () => {
