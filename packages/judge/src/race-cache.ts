@@ -75,9 +75,11 @@ function restore<Result>(entry: Entry, lines: readonly number[]): Result | undef
   if (entry.lines.every((line, index) => line === lines[index])) return JSON.parse(entry.json);
   if (/\blines? \d/i.test(entry.json) || entry.madeUpNames.some((name) => entry.json.includes(name)))
     return undefined;
-  return JSON.parse(entry.json, (field, value) =>
-    isLine(field, value) ? lines[entry.lines.indexOf(value)] : value,
-  );
+  const move = (line: number) => lines[entry.lines.indexOf(line)];
+  return JSON.parse(entry.json, (field, value) => {
+    if (field === 'citedLines') return value.map(move);
+    return isLine(field, value) ? move(value) : value;
+  });
 }
 
 /** The results for one design, by the name of a stage of the test. They must be JSON. */

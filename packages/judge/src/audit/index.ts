@@ -49,9 +49,10 @@ const toApplicationProbe = (rule: Rule): Rule => ({
 /** A mutant's text has its own layout, which the author never sees. */
 function restoreLines({ verdict, mapLines }: JudgedMutant): Verdict {
   const lines = mapLines();
-  const restoreStep = <Step extends Pick<CounterexampleStep, 'line'>>(step: Step): Step => ({
+  const restoreStep = <Step extends Pick<CounterexampleStep, 'line' | 'citedLines'>>(step: Step): Step => ({
     ...step,
     line: step.line && lines.get(step.line),
+    ...(step.citedLines && { citedLines: step.citedLines.flatMap((line) => lines.get(line) ?? []) }),
   });
   return {
     ...verdict,

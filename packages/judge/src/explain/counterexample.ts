@@ -24,7 +24,13 @@ import type { CounterexampleStep, TestFailure, VerdictWarning } from '../verdict
 import { listBystanders } from './bystanders.ts';
 import { findTableName } from './causes/evidence.ts';
 import { findRepeatedError } from './causes/faults.ts';
-import { findCause, listDecisiveEvents, listSourceWrites, listSuspects } from './causes/index.ts';
+import {
+  findCause,
+  listDecisiveEvents,
+  listSourceWrites,
+  listSuspects,
+  markAsCause,
+} from './causes/index.ts';
 import { describeKind } from './causes/kinds.ts';
 import { findPlainRead } from './causes/stale-reads.ts';
 import { describeGap, type EqualTimes, findEqualTimes } from './equal-times.ts';
@@ -900,12 +906,10 @@ export function describeViolation(violation: Violation): TestFailure {
       ...addRowChanges(steps).map((step, index) => {
         if (!cause && symptom && index + 1 === getNumber(symptom)) return markAsSymptom(step);
         if (!cause || !cited.map(getNumber).includes(index + 1)) return step;
-        const isCause = index + 1 === getNumber(cause.at);
-        return {
-          ...omit(step, ['isImplied']),
-          ...(isCause && { cause: cause.explain(...cause.cited.map(getNumber)) }),
-          ...(isCause && cause.line ? { line: cause.line } : {}),
-        };
+        const listed = omit(step, ['isImplied']);
+        return index + 1 === getNumber(cause.at)
+          ? markAsCause(listed, cause, cause.cited.map(getNumber))
+          : listed;
       }),
       ...(cause ? describeCaches(machine, cause.at) : []),
       ...describeWithheldDeletes(machine, relevance),
@@ -1025,7 +1029,7 @@ function describeEndlessWork(
   const looping = moves.length > 100 ? recent : (lastState?.runs.map(({ value }) => value) ?? []);
   const triggers = new Set(looping.map(({ flow }) => `\`${machine.program.flows[flow]?.flow.text}\``));
   const marked = steps.map((step, index) =>
-    cause && index === causeIndex ? { ...step, cause: cause.explain() } : step,
+    cause && index === causeIndex ? markAsCause(step, cause, []) : step,
   );
   const error = cause?.at.event;
   const reason =

@@ -2,7 +2,7 @@
 
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { structuredPatch } from 'diff';
-import { memoize, once, pick } from 'es-toolkit';
+import { memoize, omit, once, pick } from 'es-toolkit';
 import { findLag } from '../catalog/contracts.ts';
 import { judgeDesign } from '../judge.ts';
 import { listReads, listStatements } from '../notation/names.ts';
@@ -81,7 +81,7 @@ const removeSpoilers = (verdict: Verdict): Verdict => ({
   ...createUnjudgedVerdict(verdict.headline, verdict.notJudged),
   ...pick(verdict, ['verdict', 'test', 'scenario', 'summary', 'requirement', 'errors']),
   counterexample: verdict.counterexample.map((step) =>
-    step.cause ? { ...step, cause: step.cause.replace(/, because .*/, '.') } : step,
+    step.cause ? { ...omit(step, ['citedLines']), cause: step.cause.replace(/, because .*/, '.') } : step,
   ),
 });
 

@@ -231,6 +231,11 @@ export interface CounterexampleStep {
   readonly line?: number;
   /** Marks the step at which things went wrong, with a sentence that says how. At most one step has it. */
   readonly cause?: string;
+  /**
+   * On the step that has the `cause`, the other lines of the design that it blames, most blameworthy first, such as the
+   * read whose result a write trusted. A line that only suffers from the mistake is not among them.
+   */
+  readonly citedLines?: readonly number[];
   /** Marks the few steps of a race that explain its `cause`. */
   readonly isDecisive?: boolean;
   /** Marks a step that those around it make plain, such as a commit, so that a list can skip it. */

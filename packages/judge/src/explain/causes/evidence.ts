@@ -35,6 +35,8 @@ export interface Cause {
   readonly isMistake?: boolean;
   /** The line to mark, if it isn't the event's own. */
   readonly line?: number;
+  /** The other parts of the design that share in the mistake, most blameworthy first. */
+  readonly blamed?: readonly ({ readonly line: number } | undefined)[];
   /** The events that the explanation refers to. */
   readonly cited: readonly TraceEvent[];
   /** Returns a sentence, given the step numbers of the cited events. */

@@ -3,6 +3,7 @@ import { REPEATED_ROW } from '../../interpreter/repeated-rows.ts';
 import { findLandingTime, isAbandoned } from '../../interpreter/run.ts';
 import { listBranches } from '../../notation/branches.ts';
 import { isLocalTable } from '../../notation/memory.ts';
+import { findTable } from '../../notation/names.ts';
 import { flattenStatements, listAssignments } from '../../notation/queries.ts';
 import type { Statement } from '../../notation/syntax.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
@@ -17,6 +18,7 @@ import {
   findWriter,
   hasEffect,
   isBlind,
+  isRead,
   isRefused,
   isSameWork,
   isTableWrite,
@@ -129,6 +131,7 @@ export function findRepeatedEffect(evidence: Evidence): Cause | undefined {
     return {
       at: guard,
       kind,
+      blamed: [second.event.statement],
       cited: [first, second],
       explain: (step, repeat) =>
         `The run goes on anyway, so step ${repeat} repeats step ${step}, and both take effect.`,
@@ -159,6 +162,7 @@ export function findLateEffect(evidence: Evidence): Cause | undefined {
     reason && {
       at,
       kind: hasTimedOut ? 'unknown-outcome' : 'early-compensation',
+      blamed: hasTimedOut ? [] : [at.attempt?.flow],
       cited: [reason],
       explain: (step) =>
         `This ${subject} takes effect although ${hasTimedOut ? 'it timed out' : 'the workflow gave up on it'} in step ${step}.`,
@@ -169,28 +173,29 @@ export function findLateEffect(evidence: Evidence): Cause | undefined {
 /** The first attempt crashed or is still running, and the second takes its traces for a reason to stop. */
 export function findAbandonedRepeat(evidence: Evidence): Cause | undefined {
   const [first, second] = listRepeats(evidence).find(([a, b]) => !takesExit(a) && takesExit(b)) ?? [];
-  return (
-    first &&
-    second && {
-      at: second,
-      kind: classifyAbandonedRepeat(evidence, first, second),
-      cited: [first],
-      explain: (step) => `The first attempt got past this line in step ${step}, but the second stops here.`,
-    }
+  if (!first || !second) return undefined;
+  const effects = listStatements(evidence, first).filter(
+    (one) => one.index < second.index && hasEffect(evidence, one),
   );
+  const marks = effects.filter((one) => findTableName(one) === findTableName(second));
+  const kind = classifyAbandonedRepeat(evidence, effects.at(-1), second);
+  return {
+    at: second,
+    kind,
+    blamed: kind === 'early-mark' && isRead(second) ? marks.map(({ event }) => event.statement) : [],
+    cited: [first],
+    explain: (step) => `The first attempt got past this line in step ${step}, but the second stops here.`,
+  };
 }
 
 function classifyAbandonedRepeat(
   evidence: Evidence,
-  first: StatementEvent,
+  done: StatementEvent | undefined,
   second: StatementEvent,
 ): CauseKind | undefined {
   const fault = classifyFault(evidence, 'failover-loss', 'unfenced-lease');
   if (fault) return undefined;
   if (isRefused(evidence, second)) return 'refused-retry';
-  const done = listStatements(evidence, first).findLast(
-    (one) => one.index < second.index && hasEffect(evidence, one),
-  );
   const missing = findMissingEffect(evidence, second);
   return done && missing && classifyGap(evidence.machine.program.design, done, missing, true);
 }
@@ -228,6 +233,7 @@ export function findSeparateMemory(evidence: Evidence): Cause | undefined {
       return {
         at,
         kind: 'local-state',
+        blamed: [findTable(design, findTableName(at) ?? '')],
         cited: [write],
         explain: (step) => `This instance has its own memory, and step ${step} wrote to another’s.`,
       };
@@ -254,6 +260,7 @@ export function findInterruption(evidence: Evidence): Cause | undefined {
       : 'early-reply',
     // A crash has only the first line of its flow, which says less than the statement that it cuts off.
     line: crash.event.kind === 'crash' ? missing?.line : undefined,
+    blamed: ['statement' in last.event ? last.event.statement : undefined],
     cited: [last],
     explain: (step) => `Step ${step} has happened, but the rest of this run never does.`,
   };

@@ -1,4 +1,5 @@
-import { uniq, uniqBy } from 'es-toolkit';
+import { uniq, uniqBy, without } from 'es-toolkit';
+import type { CounterexampleStep } from '../../verdict/index.ts';
 import { type Relevance, readsFrom } from '../relevance.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
 import {
@@ -114,6 +115,16 @@ export function findCause(evidence: Evidence): Cause | undefined {
     findEarlyCall(evidence) ??
     findKeptDeadline(evidence)
   );
+}
+
+/** Marks a step as the cause, given the step numbers of the cited events. */
+export function markAsCause(
+  step: CounterexampleStep,
+  { explain, line = step.line, blamed = [] }: Cause,
+  numbers: readonly number[],
+): CounterexampleStep {
+  const citedLines = without(uniq(blamed.flatMap((part) => part?.line ?? [])), line ?? 0);
+  return { ...step, cause: explain(...numbers), line, ...(citedLines.length > 0 && { citedLines }) };
 }
 
 const MAX_DECISIVE_WRITES = 6;

@@ -2,7 +2,7 @@
 import { isEqual } from 'es-toolkit';
 import { getContents } from '../../interpreter/world.ts';
 import { endsFlow } from '../../notation/branches.ts';
-import { findStore } from '../../notation/names.ts';
+import { findStore, findTable } from '../../notation/names.ts';
 import {
   flattenStatements,
   isTableStatement,
@@ -126,6 +126,7 @@ export function findPartialRefusal(evidence: Evidence): Cause | undefined {
       return {
         at,
         kind: isSameStore ? 'partial-write' : 'missing-compensation',
+        blamed: [write.event.statement],
         cited: [write],
         explain: (step) => `The request is refused here, but nothing undoes step ${step}.`,
       };
@@ -141,6 +142,7 @@ export function findUnindexedRow({ machine, events, disturbances }: Evidence): C
     at && {
       at,
       kind: 'sparse-index',
+      blamed: isStatementEvent(at) ? [findTable(machine.program.design, findTableName(at) ?? '')] : [],
       cited: [],
       explain: () =>
         'This query reads a sparse index, which holds only the items that have a value in each of its columns.',

@@ -56,6 +56,7 @@ export function findOverwrite(evidence: Evidence): Cause | undefined {
       return {
         at: write,
         kind: 'missing-tombstone',
+        blamed: [earlier.event.statement],
         cited: [earlier],
         explain: (step) => `It brings back the row that step ${step} deleted.`,
       };
@@ -98,6 +99,7 @@ export function findEarlyDelete(evidence: Evidence): Cause | undefined {
       return {
         at,
         kind: 'missing-tombstone',
+        blamed: [early.event.statement],
         cited: [early],
         explain: (step) => `It writes the row that step ${step} came too early to delete.`,
       };
@@ -131,6 +133,7 @@ export function findSkippedRow(evidence: Evidence): Cause | undefined {
       return {
         at,
         kind: 'skipping-cursor',
+        blamed: [statement],
         cited: [read],
         explain: (step) =>
           `This row becomes visible only after step ${step} has read one with a higher \`${column}\`.`,
@@ -275,6 +278,7 @@ export function findOvertakenMessage(evidence: Evidence): Cause | undefined {
     ({ event: { statement } }) => !isTableStatement(statement) || !isIncrement(statement),
   );
   for (const at of ordered) {
+    const trigger = at.attempt?.flow.trigger;
     const overtaker = ordered.find(
       (one) =>
         one.index < at.index &&
@@ -286,6 +290,9 @@ export function findOvertakenMessage(evidence: Evidence): Cause | undefined {
       return {
         at,
         kind: 'out-of-order',
+        blamed: evidence.machine.program.design.components.filter(
+          ({ name }) => trigger?.kind === 'message' && trigger.queue === name,
+        ),
         cited: [overtaker],
         explain: (step) => `This comes after step ${step}, although its request was sent first.`,
       };

@@ -1,5 +1,6 @@
 import { isEqual, partition } from 'es-toolkit';
 import { isInDax } from '../../notation/aws/check.ts';
+import { findTransaction } from '../../notation/branches.ts';
 import { listManualFills } from '../../notation/manual-caches.ts';
 import { findStore, listCacheChain } from '../../notation/names.ts';
 import { isTableStatement, listAssignments, listTestedColumns } from '../../notation/queries.ts';
@@ -67,6 +68,7 @@ export function findPlainRead(evidence: Evidence, trace: readonly TraceEvent[]):
 
 /** A cache or a replica returns something other than what the table holds. */
 export function findStaleRead(evidence: Evidence, candidates = evidence.events): Cause | undefined {
+  const { design } = evidence.machine.program;
   for (const read of candidates.filter(isRead)) {
     const { note, values, isFound } = read.event;
     if (!note) continue;
@@ -75,10 +77,11 @@ export function findStaleRead(evidence: Evidence, candidates = evidence.events):
     if (change && !isCurrent)
       return {
         at: read,
-        kind:
-          note === 'snapshot'
-            ? findWriteSkew(evidence)?.kind
-            : classifyStaleRead(evidence.machine.program.design, read),
+        kind: note === 'snapshot' ? findWriteSkew(evidence)?.kind : classifyStaleRead(design, read),
+        blamed:
+          classifyStaleRead(design, read) === 'stale-cache'
+            ? listCacheChain(design, read.event.statement.table)
+            : [],
         cited: [findChangingStep(evidence, read, change)],
         explain: (step) => `This read is stale: it misses step ${step}.${suggestConsistent(evidence, read)}`,
       };
@@ -137,6 +140,9 @@ export function findOutdatedCheck(evidence: Evidence, kind?: 'fill cache'): Caus
       return {
         at: action,
         kind: classifyOutdatedCheck(evidence, read, findChangingStep(evidence, read, change), action),
+        blamed: kind
+          ? listCacheChain(evidence.machine.program.design, read.event.statement.table)
+          : [read.event.statement],
         cited: [read, findChangingStep(evidence, read, change)],
         explain: (readStep, changeStep) =>
           `It ${kind ? 'caches the result of' : 'relies on'} the read in step ${readStep}, which ${changeStep < readStep ? `missed the uncommitted write of step ${changeStep}` : `step ${changeStep} has made stale`}.`,
@@ -214,6 +220,7 @@ export function findOutdatedRefusal(evidence: Evidence): Cause | undefined {
         return {
           at,
           kind: isSameWork(at, change) || comparesPair(evidence, at, change) ? 'refused-retry' : undefined,
+          blamed: [read.event.statement],
           cited: [read, findChangingStep(evidence, read, change)],
           explain: (readStep, changeStep) =>
             `The run gets here because the read in step ${readStep} did not see step ${changeStep}.`,
@@ -260,6 +267,7 @@ export function findOutdatedPick(evidence: Evidence): Cause | undefined {
       return {
         at,
         kind: 'check-then-act',
+        blamed: [at.attempt?.flow],
         cited: [pick, change],
         explain: (pickStep, changeStep) =>
           `It relies on the row as it was in step ${pickStep}, but step ${changeStep} has changed it.`,
@@ -293,6 +301,10 @@ export function findWriteSkew(evidence: Evidence): Cause | undefined {
       return {
         at: read,
         kind: 'write-skew',
+        blamed: [
+          findTransaction(read.attempt?.flow.statements ?? [], read.event.statement),
+          other.read.event.statement,
+        ],
         cited: [write, other.read, other.write],
         explain: (writeStep, readStep, ownStep) =>
           `This read misses the write of step ${writeStep}, and the read in step ${readStep} misses that of step ${ownStep}.`,
@@ -323,6 +335,7 @@ export function findDoubleCall(evidence: Evidence): Cause | undefined {
   return {
     at,
     kind: classifyFault(evidence, 'unfenced-lease') ?? 'check-then-act',
+    blamed: [check.event.statement],
     cited: [check, first],
     explain: (checkStep, callStep) =>
       `It relies on the read in step ${checkStep}, which came before the call in step ${callStep} was recorded.`,
@@ -348,6 +361,7 @@ export function findStaleEntry(evidence: Evidence): Cause | undefined {
         return {
           at,
           kind: 'stale-cache',
+          blamed: [write.event.statement],
           cited: [findChangingStep(evidence, load, change)],
           explain: (step) => `This read is stale: it misses step ${step}.`,
         };
@@ -371,6 +385,7 @@ export function findReadSkew(evidence: Evidence): Cause | undefined {
           return {
             at,
             kind: 'read-skew',
+            blamed: [first.event.statement],
             cited: [first, findChangingStep(evidence, at, change)],
             explain: (readStep, changeStep) =>
               `This read sees the change of step ${changeStep}, but the read in step ${readStep} did not.`,

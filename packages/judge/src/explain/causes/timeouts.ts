@@ -70,6 +70,7 @@ export function findTimeoutAsFailure(evidence: Evidence): Cause | undefined {
   return {
     at,
     kind: 'timeout-as-failure',
+    blamed: call.onTimeout,
     cited: landing && !isLost ? [landing] : [],
     explain: (step) =>
       step === undefined
