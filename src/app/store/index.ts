@@ -18,6 +18,7 @@ import { selectGroupDaysOff } from '../../features/daily/store/days-off.ts';
 import { createDiscussionRepository } from '../../features/daily/store/discussions.ts';
 import { createScheduleRepository } from '../../features/daily/store/schedules.ts';
 import { createPostTurnout } from '../../features/daily/store/turnout.ts';
+import { createDesignTestRepository } from '../../features/design/store/design-tests.ts';
 import { createDesignRepository } from '../../features/design/store/designs.ts';
 import { createOwnProblemRepository } from '../../features/design/store/own-problems.ts';
 import { createDesignSubmissionRepository } from '../../features/design/store/submissions.ts';
@@ -91,6 +92,7 @@ export function createStore(opened: Database) {
     designs: createDesignRepository(database),
     ownProblems: createOwnProblemRepository(database),
     designSubmissions: createDesignSubmissionRepository(database),
+    designTests: createDesignTestRepository(database),
     designTranslations: createDesignTranslationRepository(database),
     puzzlePlays: createPuzzlePlayRepository(database),
     drafts: createDraftRepository(database),

@@ -5,6 +5,7 @@ import { erasureTables } from '../../features/account/store/erasures.ts';
 import { guestSessionTables } from '../../features/account/store/guest-sessions.ts';
 import { pageViewTables } from '../../features/course/store/page-views.ts';
 import { dailyAnswerTables, dailyPostTables, discussionTables } from '../../features/daily/store/tables.ts';
+import { designTestTables } from '../../features/design/store/design-tests.ts';
 import { designTables } from '../../features/design/store/designs.ts';
 import { ownProblemTables } from '../../features/design/store/own-problems.ts';
 import { designSubmissionTables } from '../../features/design/store/submissions.ts';
@@ -65,6 +66,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   discussionTables,
   designTables,
   designSubmissionTables,
+  designTestTables,
   designTranslationTables,
   ownProblemTables,
   puzzlePlayTables,

@@ -95,9 +95,27 @@ export const ownProblemActions = defineActions('design', {
   deleted: ownProblemArgs,
 });
 
+const testArgs = z.object({ id: integerArg });
+/** It is from `getNoticeId`, and says which model the member has been told of. */
+const noticeIdArg = z.string().optional();
+
+export const designTestActions = defineActions('design', {
+  /** Opens the form for a description. `step` is ignored. */
+  describe: judgedProblemArgs.extend({
+    step: z.enum(['answer', 'change']).optional(),
+    noticeId: noticeIdArg,
+  }),
+  /** Shows a test's result, and first asks the model for whatever it lacks. */
+  'test-run': testArgs.extend({ noticeId: noticeIdArg }),
+  predict: testArgs,
+  'skip-prediction': testArgs,
+  'test-answer': testArgs.extend({ noticeId: noticeIdArg }),
+  'test-details': testArgs,
+  'test-trace': testArgs,
+  'test-readback': testArgs,
+});
+
 export const translationActions = defineActions('design', {
-  /** With a `step`, the form adds to the last description instead of starting a new one. */
-  describe: judgedProblemArgs.extend({ step: z.enum(['answer', 'change']).optional() }),
   /** `confirm` submits a translation that was read back, and `amend` withdraws it. */
   confirm: z.object({ id: integerArg }),
   amend: z.object({ id: integerArg }),

@@ -8,15 +8,125 @@ import type { DesignSummary, ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
 import type { ProblemAudit, TestName, Verdict } from '@quorum/judge/verdict';
 
-export type DesignApi = JudgeApi & OwnProblemsApi & AttackApi & TranslationApi;
+export type DesignApi = JudgeApi & OwnProblemsApi & AttackApi & TranslationApi & DesignTestApi;
 
-/** Describing a design in words, which is offered if the problem has a `translationNotice`. */
-export type TranslationApi = {
-  /** With `continues`, the message adds to the last description for this problem. If the model fails, nothing changes. */
-  'design/describe': {
-    input: JudgeTarget & { message: string; continues: boolean };
-    output: PendingTranslation;
+/**
+ * Test my design. Starting or answering a test only saves the words. Then `design/run-test` sends them to the operator's
+ * model, or the member takes `design/test-prompt` to a chatbot. Everything but the description is refused during an exam.
+ */
+export type DesignTestApi = {
+  /** Returns the words in which the user last described this design, or an empty text. */
+  'design/description': { input: JudgeTarget; output: { text: string } };
+  /** The same words lead to the latest test that they have had. */
+  'design/start-test': { input: JudgeTarget & { text: string }; output: { id: number } };
+  'design/test': { input: { id: number }; output: DesignTest };
+  /** Asks the model for what the test lacks. Show the test's `notice` first. If the model fails, the test has a `failure`. */
+  'design/run-test': { input: { id: number }; output: DesignTest; progress: { stage: TestStage } };
+  'design/test-prompt': { input: { id: number }; output: { prompt: string } };
+  'design/paste-reply': {
+    input: { id: number; reply: string };
+    output: PastedReplyResult;
+    progress: { stage: TestStage };
   };
+  /** Answers the test's `challenge`, or skips it with an empty text. */
+  'design/predict': { input: { id: number; prediction: string }; output: DesignTest };
+  /** Starts a test that has this one's words and the answer. */
+  'design/answer-test': { input: { id: number; text: string }; output: { id: number } };
+  /** Draws the run's `failedVerdict`, if that is a race. */
+  'design/test-diagram': { input: { id: number }; output: { diagram?: SubmissionDetails['diagram'] } };
+  /** Returns a readback for `design/confirm`, if the run `canReadBack`. */
+  'design/read-back': { input: { id: number }; output: PendingTranslation };
+};
+
+export type TestStage = 'reading' | 'writing' | 'running';
+
+/** A reply that can't be used has the `cause` for the member, and a `correction` that they can send to the chatbot. */
+export type PastedReplyResult =
+  | { readonly test: DesignTest }
+  | { readonly test?: undefined; readonly cause: string; readonly correction: string };
+
+/** What a member may see of a test now. Their own words and a model's opinion are plain text. */
+export interface DesignTest extends JudgeTarget {
+  readonly id: number;
+  readonly title: string;
+  /** Their drawing, notes and answers. */
+  readonly words: readonly string[];
+  /** If the judge doesn't have the problem, the opinion is the whole result. */
+  readonly isJudged: boolean;
+  /** Whether there is nothing more to ask a model for. */
+  readonly isComplete: boolean;
+  /** Says where the words are sent. It is absent if the server has no language model. */
+  readonly notice?: string;
+  /** Says why the request that returned this left it incomplete. */
+  readonly failure?: string;
+  /** The scenario of a proof, as Markdown. Until it is answered or skipped, `run` and `opinion` are withheld. */
+  readonly challenge?: string;
+  readonly prediction?: string;
+  readonly run?: TestRun;
+  readonly opinion?: ModelOpinion;
+}
+
+export interface TestRun {
+  readonly finding: TestFinding;
+  readonly untested: readonly UntestedSentence[];
+  readonly assumptions: readonly Assumption[];
+  /** The sentences that the translator says need no line, such as reasons. */
+  readonly remarks: readonly string[];
+  readonly notJudged: readonly string[];
+  /** The notation, with a comment on each line that was assumed or altered. */
+  readonly design: string;
+  /** It is about the translation, so only the `finding` says whether it proves anything. */
+  readonly failedVerdict?: Verdict;
+  readonly canReadBack: boolean;
+}
+
+/** The one thing that a result leads with, in the order of its fields. Only `words` has no inline code in backticks. */
+export interface TestFinding {
+  readonly kind: 'proof' | 'question' | 'passed' | 'undecided';
+  readonly title: string;
+  readonly question?: string;
+  /** The member's sentences that it is about. */
+  readonly words: readonly string[];
+  readonly paragraphs: readonly string[];
+}
+
+/** Something that the member said, and that the judge didn't run as they said it. */
+export interface UntestedSentence {
+  readonly kind: 'left-out' | 'altered';
+  readonly words: string;
+  /** What the translator did instead, as plain text. */
+  readonly note: string;
+  /** The requirements that depend on it, with inline code in backticks. */
+  readonly protects: readonly string[] | 'unknown';
+}
+
+/** A decision that the translator made for the member. Its texts may have inline code in backticks. */
+export interface Assumption extends Pick<UntestedSentence, 'protects'> {
+  readonly text: string;
+  readonly question: string;
+}
+
+export interface ModelOpinion {
+  /** The name of the operator's model. It is absent for a reply that the member pasted. */
+  readonly model?: string;
+  readonly points: readonly OpinionPoint[];
+}
+
+/** It has either the member's `words` or the name of what is `missing`. */
+export interface OpinionPoint {
+  readonly kind: 'flaw' | 'gap' | 'strength';
+  readonly words?: string;
+  readonly missing?: string;
+  readonly text: string;
+}
+
+export interface DesignReadback {
+  /** What is shown by default. */
+  readonly summary: DesignSummary;
+  readonly sections: readonly ReadbackSection[];
+}
+
+export type TranslationApi = {
   /** Submits the design that was read back, once. It is refused if a later translation has replaced it. */
   'design/confirm': { input: { id: number }; output: SubmissionDetails };
 };
@@ -24,15 +134,13 @@ export type TranslationApi = {
 /** All that the candidate sees of a translation before they confirm it. */
 export type TranslationReview =
   | { readonly kind: 'questions'; readonly questions: readonly string[] }
-  | {
+  | (DesignReadback & {
       readonly kind: 'readback';
-      /** What is shown by default. The other fields make up the full readback. */
-      readonly summary: DesignSummary;
-      readonly sections: readonly ReadbackSection[];
       /** It leaves out what the candidate's previous design already decided. */
       readonly decisions: readonly { readonly question: string; readonly quotes: readonly string[] }[];
       readonly areQuotesVerified: boolean;
-    };
+      readonly untested?: readonly UntestedSentence[];
+    });
 
 export interface PendingTranslation {
   readonly id: number;
@@ -246,6 +354,12 @@ export interface DesignSubmission extends JudgeTarget {
   readonly recheck?: Verdict;
   /** Set if a model wrote it down from the learner's words, or else if it came over MCP. Neither kind is ranked. */
   readonly origin?: 'translated' | 'assistant';
+  /** For a translation, what the judge's verdict means for the words that it was written from. */
+  readonly translation?: {
+    readonly untested: readonly UntestedSentence[];
+    /** The learner's words for the step that a rejection blames. */
+    readonly blamedWords: readonly string[];
+  };
   readonly isDisputed: boolean;
 }
 

@@ -1,5 +1,6 @@
 /** The wording and the rules that chat and the web app share for the judge. */
 
+export * from './rules/design-test/wording.ts';
 export {
   isOwnProblemId,
   MAX_SAVED_PROBLEM_LENGTH,

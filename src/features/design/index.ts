@@ -3,6 +3,9 @@
  * words translated into a design, stress it, attack it, and write problems of their own. A target is a problem or one of its
  * follow-ups, a draft is a design that is still being edited, and a submission is one that has a verdict.
  *
+ * Test my design has a `design-test/` folder in `rules/`, `views/` and `flows/`. Start with `flows/design-test/tests.ts`.
+ * `attribution.ts` decides which lines are the member's, and `finding.ts` what a run proves.
+ *
  * Reading order, and where an addition goes:
  * 1. `rules/` is pure. Start with `targets.ts`, and `submissions.ts`, which says what a verdict means for a problem's status.
  *    `jobs.ts` declares the work that `text-handlers.ts` and `worker.ts` do off the main thread.
@@ -19,15 +22,19 @@
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
 export { revealListedDesignInChat } from './flows/answers.ts';
+export { runTestInChat } from './flows/design-test/chat.ts';
+export { startTest } from './flows/design-test/tests.ts';
 export { importDrawingIntoDraft, saveDesign } from './flows/drafts.ts';
 export { judgeSubmission } from './flows/submissions.ts';
 export { refreshUnlockedTarget } from './flows/targets.ts';
 export { receiveTranslation } from './flows/translation.ts';
 export { requestTranslation } from './flows/translator-model.ts';
 export { reviewTranslationJob } from './jobs.ts';
+export { formatChallenge } from './rules/challenge.ts';
+export { CORRECTION_PROMPT } from './rules/design-test/wording.ts';
 export { TRANSLATION_RULES, type Translation, translationSchema } from './rules/translation.ts';
 export type { ReviewedTranslation } from './rules/translation-review.ts';
-export { APPLY_SIZES_LABEL, breakLinks, CORRECTION_PROMPT, ORIGIN_LABELS } from './rules/wording.ts';
+export { APPLY_SIZES_LABEL, breakLinks, ORIGIN_LABELS } from './rules/wording.ts';
 export type { DesignServices } from './services.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';
@@ -39,6 +46,7 @@ export {
   judgeListedDesign,
 } from './views/answers.ts';
 export { buildBriefBlocks, buildBriefSummaryBlocks } from './views/brief.ts';
+export { buildTestOffer } from './views/design-test/result.ts';
 export { buildJudgeText } from './views/judging.ts';
 export { findOwnProblemStatement } from './views/own-problems.ts';
 export {

@@ -10,6 +10,7 @@ import type { SequenceView } from '../../infra/render/judge/sequence.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
 import type { Drawing } from '../../lib/drawing.ts';
 import type { JudgeTarget } from './api.ts';
+import type { Attribution, AttributionInput } from './rules/design-test/attribution.ts';
 import type { ResolvedTarget, SpecificationSummary } from './rules/targets.ts';
 import type { Translation } from './rules/translation.ts';
 import type { ReviewedTranslation, TranslationSource } from './rules/translation-review.ts';
@@ -57,8 +58,17 @@ export const readbackJob: WorkerJobDescriptor<DesignJobInput, readonly ReadbackS
 export const reviewTranslationJob: WorkerJobDescriptor<Translation & TranslationSource, ReviewedTranslation> =
   { name: 'design-review-translation', skipsCache: true };
 
+/** Runs `attributeTranslation`. */
+export const attributeTranslationJob: WorkerJobDescriptor<AttributionInput, Attribution> = {
+  name: 'design-attribute-translation',
+  skipsCache: true,
+};
+
 /** Judges a design. Call it through `judgeInWorker`, which turns a timeout into a verdict. */
-export const judgeJob: WorkerJobDescriptor<DesignJobInput, Verdict> = {
+export const judgeJob: WorkerJobDescriptor<
+  DesignJobInput & { readonly alwaysFinishesRaces?: true },
+  Verdict
+> = {
   name: 'design-judge',
   isVerdict: true,
   metrics: [recordSimulationJobMetric],

@@ -12,6 +12,7 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository } from '../practice/index.ts';
 import type { PuzzleServices } from '../puzzles/index.ts';
 import type { ExposureServices, ExposureStore, SeasonRepository } from '../season/index.ts';
+import type { DesignTestRepository } from './store/design-tests.ts';
 import type { DesignRepository } from './store/designs.ts';
 import type { OwnProblemRepository } from './store/own-problems.ts';
 import type { DesignSubmissionRepository } from './store/submissions.ts';
@@ -26,6 +27,7 @@ interface DesignStore extends TransactionalStore {
   readonly drafts: DraftRepository;
   readonly learners: LearnerRepository;
   readonly designSubmissions: DesignSubmissionRepository;
+  readonly designTests: DesignTestRepository;
   readonly designTranslations: DesignTranslationRepository;
   readonly ownProblems: OwnProblemRepository;
   /** Interviews and exams build on this feature, so these describe the few queries that are needed from them. */
@@ -59,6 +61,11 @@ export type JudgeContext = Pick<
   readonly store: Omit<DesignStore, 'deliveries' | 'designs' | 'exams'>;
 };
 
+/** What Test my design needs, which another feature's handlers can provide too. */
+export type DesignTestContext = JudgeContext &
+  Pick<DesignContext, 'guestSessions' | 'cluster'> & { readonly store: Pick<DesignStore, 'exams'> };
+
 export type DesignViewServices = ReadOnly<DesignServices>;
 export type DesignViewContext = ReadOnly<DesignContext>;
 export type JudgeViewContext = ReadOnly<JudgeContext>;
+export type DesignTestViewContext = ReadOnly<DesignTestContext>;

@@ -203,6 +203,9 @@ const ownActions = defineActions('mock', {
   /** `whiteboard` shows the drawing, and `compare` adds the model answer's diagram. */
   whiteboard: interviewArgs,
   compare: interviewArgs,
+  /** Test my design, on a sketch and in a debrief. `buildTestOffer` supplies `noticeId`. */
+  'test-notes': z.object({ problemId: z.string(), noticeId: z.string().optional() }),
+  'test-words': interviewArgs.extend({ noticeId: z.string().optional() }),
   /** These start a design from the boxes of an interview or a sketch. */
   'test-drawing': interviewArgs,
   'test-sketch': z.object({ problemId: z.string() }),

@@ -47,6 +47,8 @@ export interface SketchTask {
   readonly prompt: string;
   readonly requirements: string;
   readonly instructions: string;
+  /** Says where Test my design sends the sketch. It is absent if the server has no language model. */
+  readonly translationNotice?: string;
 }
 
 /** A rubric point to look for in a sketch. `text` is Markdown. */
@@ -297,6 +299,8 @@ export type InterviewApi = {
   };
   /** It doesn't count as seeing the answer. The user's notes are the draft that `getSketchDraftName` names. */
   'mock/sketch': { input: { readonly problem: string }; output: SketchTask };
+  /** Saves the sketch's notes and drawing for Test my design, and returns the ID for `design/test`. */
+  'mock/test-sketch': { input: { problem: string }; output: { id: number } };
   /** Marks a problem as sketched and read, or changes its ticks. The user must have opened the answer. */
   'mock/finish-sketch': {
     input: SketchResult;
@@ -585,6 +589,8 @@ export interface QuizStep {
 /** Only the candidate may call these for a round. */
 export type DebriefApi = {
   'mock/debrief': { input: DebriefRef; output: Debrief };
+  /** Saves the candidate's words and drawing for Test my design, and returns the ID for `design/test`. */
+  'mock/test-interview': { input: { interviewId: number }; output: { id: number } };
   /** Has the model write what it still owes, which can take two minutes. If it didn't, `failure` says why. */
   'mock/review': { input: DebriefRef; output: { readonly failure?: string } };
   /** Replaces the candidate's own ticks in one row. */

@@ -34,7 +34,10 @@ interface InterviewStore
   extends RunStore,
     OutboxStore,
     Omit<TimezoneStore, 'answers'>,
-    Pick<DesignServices['store'], 'answers' | 'designTranslations' | 'exams' | 'ownProblems'> {
+    Pick<
+      DesignServices['store'],
+      'answers' | 'designTests' | 'designTranslations' | 'exams' | 'ownProblems'
+    > {
   readonly deliveries: DeliveryRepository;
   readonly interviews: InterviewRepository;
   readonly behavioralRounds: BehavioralRoundRepository;
@@ -61,7 +64,7 @@ export interface InterviewUnitSource {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export interface InterviewServices extends ProcessServices {
+export interface InterviewServices extends ProcessServices, Pick<DesignServices, 'translatorModel'> {
   readonly store: InterviewStore;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;

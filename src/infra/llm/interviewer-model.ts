@@ -37,6 +37,8 @@ export interface ModelTurnRequest {
   readonly maxOutputTokens?: number;
   /** Ends the turn with an empty text once the tools have done all that the caller needs. */
   isFinished?(): boolean;
+  /** Aborts when nobody is waiting any longer. The turn then rejects, and doesn't count against the model. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** `unavailable` covers a slow, failing, declined or malformed reply, and `looping` a model that never stops calling tools. */
@@ -53,7 +55,7 @@ export interface InterviewerModel {
   readonly destination: string;
   /** Tells a candidate where their transcript goes. Show it before they write anything. */
   readonly notice: string;
-  /** Says the same of a design that is described outside an interview. */
+  /** Says the same of the words that Test my design sends. */
   readonly translationNotice: string;
   /** Tools may have run even if the turn fails, so keep their effects in memory until it succeeds. */
   takeTurn(request: ModelTurnRequest): Promise<ModelTurnResult>;
@@ -106,11 +108,13 @@ export function createInterviewerModel(
     request: ModelRequest,
     account: TokenAccount,
     signal: AbortSignal,
+    cancellation: AbortSignal | undefined,
   ): Promise<ModelReply | ModelTurnFailure | 'garbled'> {
     let reply: ModelReply | 'over-budget';
     try {
       reply = await retry(() => client.send(request, account, signal), { ...RETRY_POLICY, signal });
     } catch (error) {
+      cancellation?.throwIfAborted();
       // An abort during the wait for a retry arrives as the signal's own error.
       const failure =
         error instanceof ModelRequestError
@@ -134,11 +138,11 @@ export function createInterviewerModel(
     name: modelName,
     destination: describeHost(url),
     notice: `A language model (${modelName}) conducts this interview, so everything that you enter in it is sent to ${describeHost(url)}.`,
-    translationNotice: `A language model (${modelName}) writes it down, so your words, the problem and any design that you are changing are sent to ${describeHost(url)}.`,
+    translationNotice: `Test my design uses a language model (${modelName}), so your words and drawing are sent to ${describeHost(url)}.`,
     async takeTurn(turn) {
       const { account, instructions, messages, tools = [], maxOutputTokens = MAX_OUTPUT_TOKENS } = turn;
       if (breaker.isOpen()) return { failure: 'unavailable' };
-      const signal = AbortSignal.timeout(timeoutMs);
+      const signal = AbortSignal.any([AbortSignal.timeout(timeoutMs), ...(turn.signal ? [turn.signal] : [])]);
       const history = alternateRoles(messages);
       let textBesideCalls = '';
       let wasAskedToSpeak = false;
@@ -151,7 +155,7 @@ export function createInterviewerModel(
           toolChoice: isLast ? 'none' : 'auto',
           maxAnswerTokens: maxOutputTokens,
         };
-        const reply = await requestReply(request, account, signal);
+        const reply = await requestReply(request, account, signal, turn.signal);
         if (reply === 'garbled') {
           addNote(history, GARBLED_REPLY_NOTE);
           continue;

@@ -23,7 +23,7 @@ export interface ModelReply {
 }
 
 /** These limits keep a response that consists only of braces from blocking the process. */
-const MAX_SCAN_LENGTH = 32_000;
+const MAX_SCAN_LENGTH = 100_000;
 const MAX_PARSE_ATTEMPTS = 20;
 
 /**
@@ -39,7 +39,8 @@ export function parseLlmJsonReply<T>(reply: ModelReply, schema: z.ZodType<T>): T
   return undefined;
 }
 
-function* findJsonObjects(text: string): Generator<unknown> {
+/** Yields the JSON objects that start early in a text, whatever is around them. */
+export function* findJsonObjects(text: string): Generator<unknown> {
   const answer = text.slice(text.lastIndexOf('</think>') + 1).slice(0, MAX_SCAN_LENGTH);
   let start = answer.indexOf('{');
   for (let attempts = 0; start >= 0 && attempts < MAX_PARSE_ATTEMPTS; attempts++) {

@@ -11,6 +11,7 @@ import {
 } from '../../puzzles/index.ts';
 import {
   attackActions,
+  designTestActions,
   judgeActions,
   ownProblemActions,
   stressActions,
@@ -21,6 +22,7 @@ import { buildNotationReply, listHelpTitles } from '../views/notation.ts';
 import { completeJudgedProblem } from '../views/problem-list.ts';
 import { assistantBriefEndpoint } from './assistant-brief.ts';
 import { attackActionHandlers, attackEndpoints } from './attack.ts';
+import { designTestActionHandlers, designTestEndpoints } from './design-test.ts';
 import { ownProblemActionHandlers, ownProblemEndpoints, problemSubcommand } from './own-problems.ts';
 import { stressActionHandlers, stressSubcommand } from './stress.ts';
 import { judgeActionHandlers, offerToUsePastedDesign, submitSubcommand } from './submit.ts';
@@ -67,6 +69,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     ...puzzleEndpoints,
     ...attackEndpoints,
     ...translationEndpoints,
+    ...designTestEndpoints,
   },
   onFreeText: offerToUsePastedDesign,
   complete: (option, query, services, { level }) =>
@@ -82,6 +85,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       ...stressActions,
       ...attackActions,
       ...translationActions,
+      ...designTestActions,
       ...puzzleActions,
     },
     {
@@ -90,6 +94,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
       ...stressActionHandlers,
       ...attackActionHandlers,
       ...translationActionHandlers,
+      ...designTestActionHandlers,
       ...puzzleActionHandlers,
     },
   ),

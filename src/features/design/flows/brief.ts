@@ -7,6 +7,7 @@ import { buildBriefReply, buildFlawedDesignReply } from '../views/brief.ts';
 import { EDIT_LABEL } from '../views/buttons.ts';
 import { findLatestSubmission, findOfferedDesign, hasDraft } from '../views/drafts.ts';
 import { buildProblemListReply } from '../views/problem-list.ts';
+import { cacheDescriptionForm } from './design-test/chat.ts';
 import { cacheDraftForm, cacheWriteForm } from './drafts.ts';
 import { recheckSolutions } from './submissions.ts';
 
@@ -20,6 +21,7 @@ export async function recheckAndOfferBrief(target: ResolvedTarget, context: Desi
   const writeButton = await cacheDraftForm(target, await findLatestSubmission(target, context), context);
   // The brief then offers to start from scratch too.
   if (writeButton.label === EDIT_LABEL) cacheWriteForm(target, undefined, context);
+  await cacheDescriptionForm(target, context);
   return buildBriefReply(target, writeButton, context);
 }
 

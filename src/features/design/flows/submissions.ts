@@ -51,7 +51,7 @@ export async function judgeSubmission(
 ) {
   const { store, learner, eventKey, now } = context;
   const target = await refreshTarget(request, context);
-  const written = { text, verdict: await judgeInWorker(target, text, context, onProgress) };
+  const written = { text, verdict: await judgeInWorker(target, text, context, { onProgress }) };
   const judged = isTranslated || isInInterview ? await fitRejectedDesign(target, written, context) : written;
   // An interview has its own agenda, which the question would give away, and the listed designs are its answers.
   const verdict = isInInterview ? omit(judged.verdict, ['nextQuestion', 'lowestListedCost']) : judged.verdict;

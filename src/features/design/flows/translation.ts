@@ -1,20 +1,15 @@
-/** Translations outside an interview. Chat, the web app and MCP all call these functions. */
-import { DAY_MS, formatThousands, HOUR_MS } from '@quorum/util';
+/** Readbacks outside an interview, which come from an assistant or from a test that assumed nothing. */
+import { HOUR_MS } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import type { JudgeTarget, PendingTranslation, TranslationReview } from '../api.ts';
 import { reviewTranslationJob } from '../jobs.ts';
 import { isSameTarget, type TargetRequest } from '../rules/targets.ts';
 import type { Translation } from '../rules/translation.ts';
 import type { ReviewedTranslation } from '../rules/translation-review.ts';
-import type { DesignContext, JudgeContext } from '../services.ts';
+import type { JudgeContext } from '../services.ts';
 import type { TranslationContent } from '../store/translations.ts';
 import { submitDesign } from './submissions.ts';
 import { refreshUnlockedTarget } from './targets.ts';
-import { requestTranslation } from './translator-model.ts';
-
-/** This limits a description together with its answers and corrections. */
-const MAX_CONVERSATION_LENGTH = 30_000;
 
 /** Quorum can't see where an assistant's conversation ends. After this long, the user gets the whole design again. */
 const ASSISTANT_CONVERSATION_MS = HOUR_MS;
@@ -26,7 +21,10 @@ const STALE_READBACK_TEXT =
 const getConfirmationKey = (id: number) => `translation:${id}`;
 
 /** A follow-up starts from the solution to the original problem. */
-const findStartingDesign = async ({ problem, followUp }: JudgeTarget, { store, learner }: JudgeContext) =>
+export const findStartingDesign = async (
+  { problem, followUp }: JudgeTarget,
+  { store, learner }: JudgeContext,
+) =>
   followUp > 0
     ? (await store.designSubmissions.findSolution(learner.id, { problem, followUp: 0 }))?.text
     : undefined;
@@ -80,62 +78,6 @@ export async function receiveTranslation(
     ...(await saveTranslation(target, reviewed, { shownDesign, receivedAt }, context)),
     notes: reviewed.notes,
   };
-}
-
-/**
- * Has the operator's model translate a description.
- *
- * @param continues Whether the message adds to the learner's last description for this problem.
- * @throws UserError if there is no model or it fails. The earlier messages stay as they were.
- */
-export async function translateDescription(
-  request: JudgeTarget,
-  message: string,
-  continues: boolean,
-  context: DesignContext,
-): Promise<PendingTranslation> {
-  const { translatorModel, store, learner, now } = context;
-  if (!translatorModel)
-    throw new UserError('This server has no language model, so write the design in the notation.');
-  if (message.trim() === '') throw new UserError('The description was empty. Write a few sentences.');
-  if (await store.exams.isTakingExam(learner.id, now()))
-    throw new UserError('Describing a design in words is unavailable during an exam.');
-  const target = await refreshUnlockedTarget(request, context);
-  const earlier = (continues && (await loadConversation(target, context))) || {
-    previousDesign: await findStartingDesign(target, context),
-  };
-  const content = { ...earlier, messages: [...(earlier.messages ?? []), message] };
-  if (content.messages.join('').length > MAX_CONVERSATION_LENGTH)
-    throw new UserError(
-      `A description and its corrections can have ${formatThousands(MAX_CONVERSATION_LENGTH)} characters in all. Start a new one.`,
-    );
-  const reviewed = await requestTranslation(
-    translatorModel,
-    { learner: learner.id, interviewKey: `translation:${Math.floor(now() / DAY_MS)}` },
-    { ...content, brief: target.summary.brief },
-    context,
-  );
-  if (reviewed === 'over-budget')
-    throw new UserError(
-      `${USAGE_LIMIT_TEXT}, so nothing was submitted. Write the design in the notation, or try again after midnight UTC.`,
-    );
-  if (!reviewed)
-    throw new UserError(
-      'The language model couldn’t write that down, so nothing was submitted. Try again, or write the design in the notation.',
-    );
-  return saveTranslation(target, reviewed, content, context);
-}
-
-async function loadConversation(
-  target: JudgeTarget,
-  context: JudgeContext,
-): Promise<Omit<TranslationContent, 'design' | 'review'> | undefined> {
-  const latest = await findLatest(target, context);
-  if (!latest) return undefined;
-  const { design, messages } = latest.content;
-  return (await context.store.designSubmissions.findByEvent(getConfirmationKey(latest.id)))
-    ? { messages, previousDesign: design, judgedMessageCount: messages?.length }
-    : toConversation(latest.content);
 }
 
 async function requireReadback(id: number, { store, learner }: JudgeContext) {

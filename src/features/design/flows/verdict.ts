@@ -1,5 +1,6 @@
 /** Submits a design from chat, and caches the forms that a verdict's buttons open. */
 
+import { hasProse } from '@quorum/judge/notation';
 import type { AttackView } from '@quorum/judge/puzzle-play';
 import { appendBlocks, type Reply } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
@@ -11,6 +12,7 @@ import { getShownVerdict } from '../rules/submissions.ts';
 import type { TargetRequest } from '../rules/targets.ts';
 import type { DesignContext } from '../services.ts';
 import { buildSubmissionReply, isFixOfColleaguesDesign, type VerdictOptions } from '../views/verdict.ts';
+import { cacheDescriptionForm } from './design-test/chat.ts';
 import { cacheDraftForm, cacheWriteForm, importDrawingIntoDraft, saveAsDraft } from './drafts.ts';
 import { submitDesign } from './submissions.ts';
 import { refreshTarget, refreshUnlockedTarget } from './targets.ts';
@@ -76,5 +78,7 @@ export async function offerVerdict(
   const cacheForm = options.showsText || submission.origin === 'translated' ? cacheWriteForm : cacheDraftForm;
   const editButton = await cacheForm(target, submission, context);
   if (isFixOfColleaguesDesign(target, submission)) cacheWriteForm(target, undefined, context);
+  if (submission.origin === 'translated' || hasProse(submission.verdict.errors))
+    await cacheDescriptionForm(target, context);
   return buildSubmissionReply(target, submission, editButton, context, options);
 }

@@ -16,8 +16,10 @@ import {
 import { formatNotationErrors } from '@quorum/judge/report';
 import { InvalidInputError } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
+import { normalizeQuote } from '../../../lib/quotes.ts';
 import type { TranslationReview } from '../api.ts';
 import {
+  isDeferral,
   MAX_DECISIONS_PER_QUOTE,
   MAX_QUOTE_LENGTH,
   MIN_QUOTE_WORDS,
@@ -51,13 +53,8 @@ const BACKGROUND_QUESTION =
   'Does your design do anything else? If so, what starts it, and what are its steps?';
 const CHANGE_QUESTION = 'What exactly do you change in your design?';
 
-/** Words that leave the decision to someone else. */
-const DEFERRAL =
-  / (?:(?:what|which|how)ever (?:is |s |would be )?(?:correct|right|best|needed|necessary|safe|standard|works|passes|makes sense|it takes|you (?:think|want|like))|do (?:whatever|the (?:right|correct|usual) thing)|you (?:decide|choose|pick)|up to you|i don t know) /;
-
-/** Ignores case, spacing and punctuation, which models change when they copy. The outer spaces make words match whole. */
-const normalize = (text: string): string =>
-  ` ${(text.toLowerCase().match(/\p{Ideographic}|[\p{L}\p{M}\p{N}]+|[<>=]/gu) ?? []).join(' ')} `;
+/** The outer spaces make words match whole. */
+const normalize = (text: string): string => ` ${normalizeQuote(text)} `;
 
 /** @throws InvalidInputError if the design's text has mistakes, which are the translator's to fix. */
 export function reviewTranslation({
@@ -174,7 +171,7 @@ function checkQuotes(
   const findRefusal = (quote: string, words: string) => {
     if (words.trim().split(' ').length < MIN_QUOTE_WORDS) return `has fewer than ${MIN_QUOTE_WORDS} words`;
     if (quote.length > MAX_QUOTE_LENGTH) return `has more than ${MAX_QUOTE_LENGTH} characters`;
-    if (DEFERRAL.test(words)) return 'leaves the decision to someone else';
+    if (isDeferral(quote)) return 'leaves the decision to someone else';
     if (quorumWords.includes(words)) return 'repeats the brief or a question';
     if (candidateWords?.includes(words) === false) return 'is in none of the candidate’s recorded messages';
     // The stores and their consistency are often named in the middle of a flow's description, so those quotes may overlap any other.

@@ -1,11 +1,18 @@
 /** What a translator is told, and what it sends back. A translator is an MCP assistant or the operator's language model. */
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import * as z from 'zod';
+import { normalizeQuote } from '../../../lib/quotes.ts';
 
 export const MIN_QUOTE_WORDS = 4;
 export const MAX_QUOTE_LENGTH = 600;
 /** One sentence can settle all three decisions of a flow. */
 export const MAX_DECISIONS_PER_QUOTE = 3;
+
+const DEFERRAL =
+  / (?:(?:what|which|how)evers? (?:is |would be )?(?:correct|right|best|needed|necessary|safe|standard|works|passes|makes sense|it takes|you (?:think|want|like))|do (?:whatever|the (?:right|correct|usual) thing)|you (?:decide|choose|pick)|up to you|i dont know) /;
+
+/** Whether a quote leaves the decision to someone else. */
+export const isDeferral = (quote: string): boolean => DEFERRAL.test(` ${normalizeQuote(quote)} `);
 
 export const TRANSLATION_RULES = `You may write down in the notation what the candidate said or drew. You are their scribe, and they are here to find their own bugs.
 - Write only what they said, bugs included. Never repair, reorder or improve it. Add no transaction, lock, condition, unique key, idempotency key, retry or timeout handling, \`consistent\`, standby or capacity that they didn't state. Write no size that they didn't say, because Quorum fits those to the load. If they say what happens when a call times out, write that as its \`on timeout\`, and not as its \`else\`. A read followed by a write stays two statements, and a step that they say ends the request ends it. You choose only names and syntax, and pass along the fields and existing data that the brief gives.

@@ -1,5 +1,5 @@
 /** The labels, prompts and limits that chat and the web app share. */
-import type { ProblemStatus, RecheckState } from '../api.ts';
+import type { ProblemStatus, RecheckState, UntestedSentence } from '../api.ts';
 
 /**
  * Keeps the judge's Markdown, which quotes problems and designs, from holding a link, a tag or a clickable command. A
@@ -35,19 +35,10 @@ export const START_FROM_SCRATCH_LABEL = 'Start from scratch';
 export const APPLY_SIZES_LABEL = 'Apply the sizes';
 export const SKETCH_INSTEAD_LABEL = 'Sketch in words instead';
 
-/** Tells someone who submitted sentences how those can be judged. */
-export const explainDescribing = (hasModel: boolean): string =>
-  hasModel
-    ? 'To have your sentences written down and judged, press “Describe in words.”'
-    : 'Judging sentences takes a language model. Whoever runs Quorum can turn one on by setting `MODEL_PROVIDER`, `MODEL_NAME` and `MODEL_KEY`.';
+export const PROSE_ADVICE = 'To have your sentences written down and run, press “Test my design.”';
 
 export const MAX_DISPUTE_NOTE_LENGTH = 1000;
 
-/** This many characters fit in a form on every platform. */
-export const MAX_DESCRIPTION_LENGTH = 3000;
-export const DESCRIPTION_PROMPT =
-  'Say where the data is kept and what each operation does, step by step. You’ll confirm a readback before anything is judged.';
-export const CORRECTION_PROMPT = 'What should be different? Say it in your own words.';
 export const TRANSLATION_QUESTIONS_TITLE = 'Before I read your design back, tell me more';
 /** The heading of a readback, by the scope of its summary. */
 export const READBACK_TITLES = {
@@ -64,3 +55,7 @@ export const ORIGIN_LABELS = {
 
 export const formatRecheckState = (state: RecheckState | undefined): string =>
   state ? ` · ${state === 'failing' ? NO_LONGER_PASSES_LABEL : 'Not yet checked by the new judge'}` : '';
+
+/** Says what became of a sentence and what depends on it, with inline code in backticks. */
+export const explainUntested = ({ note, protects }: UntestedSentence): string =>
+  protects === 'unknown' || protects.length === 0 ? note : `${note} It protects this: ${protects.join(' ')}`;

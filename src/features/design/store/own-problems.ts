@@ -17,6 +17,7 @@ import {
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import type { ProblemReading } from '../jobs.ts';
 import { MAX_OWN_PROBLEMS, OWN_PROBLEM_ID_PREFIX } from '../rules/own-problems.ts';
+import { designTestTables } from './design-tests.ts';
 import { designSubmissionTables } from './submissions.ts';
 import { designTranslationTables } from './translations.ts';
 
@@ -52,6 +53,7 @@ export function createOwnProblemRepository(database: Database) {
   const { ownProblems: problems } = ownProblemTables(database);
   const { designSubmissions: submissions } = designSubmissionTables(database);
   const { designTranslations: translations } = designTranslationTables(database);
+  const { designTests: tests } = designTestTables(database);
   const { drafts } = draftTables(database);
 
   return {
@@ -136,7 +138,7 @@ export function createOwnProblemRepository(database: Database) {
         await lockLearners(tx, [learner]);
         const deletion = tx.delete(problems).where(and(eq(problems.learner, learner), eq(problems.id, id)));
         if (!(await hasRows(deletion.returning({ id: problems.id })))) return;
-        for (const table of [submissions, translations])
+        for (const table of [submissions, translations, tests])
           await tx.delete(table).where(and(eq(table.learner, learner), eq(table.problem, id)));
         const draftName = getProblemDraftName({ problem: id, followUp: 0 });
         await tx.delete(drafts).where(and(eq(drafts.learner, learner), like(drafts.name, `${draftName}%`)));

@@ -36,6 +36,7 @@ export const designSubmissionTables = defineTables((schema) => {
       recheck: json<Verdict>(),
       problemVersion: text(),
       origin: text().$type<NonNullable<DesignSubmission['origin']>>(),
+      translation: json<NonNullable<DesignSubmission['translation']>>(),
     },
     (t) => [
       uniqueIndex('design_submissions_event').on(t.event),
@@ -77,6 +78,7 @@ function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissio
     ...(recheck && { recheck }),
     ...(problemVersion && { problemVersion }),
     ...(row.origin && { origin: row.origin }),
+    ...(row.translation && { translation: row.translation }),
     isDisputed: disputeNote !== null,
   };
 }

@@ -6,8 +6,7 @@ import { type Database, defineTables } from '../../../infra/db/sql/index.ts';
 import type { JudgeTarget, TranslationReview } from '../api.ts';
 import type { TranslationSource } from '../rules/translation-review.ts';
 
-export interface TranslationContent
-  extends Pick<TranslationSource, 'messages' | 'previousDesign' | 'shownDesign' | 'judgedMessageCount'> {
+export interface TranslationContent extends Pick<TranslationSource, 'shownDesign'> {
   /** The text that was read back. It is absent while there is nothing to confirm. */
   readonly design?: string;
   /** The readback of `design`, which is kept for the button that shows it in full. */

@@ -7,16 +7,17 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { listTutorialIds } from '../../../content/problems/judged.ts';
 import {
   attackActions,
+  designTestActions,
   judgeActions,
   ownProblemActions,
   toActionArgs,
-  translationActions,
 } from '../actions.ts';
 import type { DesignSubmission, JudgeTarget } from '../api.ts';
+import { TEST_DESIGN_LABEL } from '../rules/design-test/wording.ts';
 import { isSolved } from '../rules/submissions.ts';
 import { formatFollowUp } from '../rules/targets.ts';
 import { START_FROM_SCRATCH_LABEL } from '../rules/wording.ts';
-import type { DesignViewContext } from '../services.ts';
+import type { DesignTestViewContext, DesignViewContext } from '../services.ts';
 
 export const EDIT_LABEL = 'Edit design';
 export const NOTATION_BUTTON: Button = { action: judgeActions.notation.id(), label: 'Notation help' };
@@ -62,19 +63,13 @@ export async function createFirstTutorialButtons(
   return [createBriefButton({ problem: first, followUp: 0 }, 'New here? Try tutorial 1')];
 }
 
-/** An assistant translates for itself, so nothing that comes over MCP is sent to the operator's model. */
-export const createDescribeButtons = (
-  target: JudgeTarget,
-  context: DesignViewContext,
-  step?: 'change',
-): Button[] =>
-  context.translatorModel && canSender('use-language-model', context)
-    ? [
-        {
-          action: translationActions.describe.id({ ...toActionArgs(target), step }),
-          label: step ? 'Describe a change' : 'Describe in words',
-        },
-      ]
+/**
+ * It opens the form that `cacheDescriptionForm` fills. An assistant translates for itself, so nothing that comes over MCP
+ * is sent to the operator's model.
+ */
+export const createDescribeButtons = (target: JudgeTarget, context: DesignTestViewContext): Button[] =>
+  canSender('use-language-model', context)
+    ? [{ action: designTestActions.describe.id(toActionArgs(target)), label: TEST_DESIGN_LABEL }]
     : [];
 
 /** It opens the form that `cacheWriteForm` fills with the starter. The draft is replaced only when that is submitted. */

@@ -2,31 +2,39 @@
 
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { InvalidInputError, truncateAtWord } from '@quorum/util';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JobProgressListener } from '../../../infra/workers/job.ts';
+import type { UntestedSentence } from '../api.ts';
 import { fitSizesJob, judgeJob, type ProblemReading, readProblemJob, toJobInput } from '../jobs.ts';
 import { UNTITLED_PROBLEM } from '../rules/own-problems.ts';
 import type { ResolvedTarget } from '../rules/targets.ts';
-import { breakLinks } from '../rules/wording.ts';
+import { breakLinks, explainUntested } from '../rules/wording.ts';
 import type { DesignViewServices } from '../services.ts';
 
 export type WorkerViewServices = Pick<DesignViewServices, 'workers'>;
 
+interface JudgingOptions {
+  /** Receives the names of the tests that have passed so far. */
+  readonly onProgress?: JobProgressListener | undefined;
+  /** Finishes the Races test even if Capacity rejects the design. */
+  readonly alwaysFinishesRaces?: true;
+}
+
 /**
  * Judges a design in the worker pool, without keeping it. A design that exhausts the pool's time or memory is not judged.
  *
- * @param onProgress Receives the names of the tests that have passed so far.
  * @throws InvalidInputError if the queue is full.
  */
 export async function judgeInWorker(
   target: ResolvedTarget,
   designText: string,
   { workers }: WorkerViewServices,
-  onProgress?: JobProgressListener,
+  { onProgress, ...options }: JudgingOptions = {},
 ): Promise<Verdict> {
   try {
-    return await workers.run(judgeJob, toJobInput(target, designText), onProgress);
+    return await workers.run(judgeJob, { ...toJobInput(target, designText), ...options }, onProgress);
   } catch (error) {
     if (!(error instanceof JobTimeoutError)) throw error;
     return createTimeoutVerdict(target.summary.brief.notJudged);
@@ -64,6 +72,22 @@ export async function fitRejectedDesign(
 
 /** Use this for whatever the judge has worded, because it quotes the problem and the design. */
 export const buildJudgeText = (markdown: string): MessageBlock => text(breakLinks(markdown));
+
+/** Makes one line of Markdown that shows a member's or a model's words as they are. */
+export const formatOwnWords = (words: string): string =>
+  breakLinks(escapeDisplayName(words.replace(/\s+/g, ' ')));
+
+/** Works like `formatOwnWords`, but keeps the inline code of a text that the judge may have worded. */
+export const formatInlineCode = (words: string): string =>
+  breakLinks(
+    words
+      .split('`')
+      .map((part, i) => (i % 2 === 1 ? part : escapeDisplayName(part)))
+      .join('`'),
+  );
+
+export const formatUntestedSentence = (sentence: UntestedSentence): string =>
+  `“${formatOwnWords(sentence.words)}” ${formatInlineCode(explainUntested(sentence))}`;
 
 /** This many characters fit in one message on Slack, and take about four on Discord. */
 export const MAX_INLINE_LENGTH = 7000;

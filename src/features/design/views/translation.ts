@@ -1,15 +1,10 @@
 /** Reads a design back in English, and presents a translation in chat, for practice and interviews alike. */
 
 import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
-import { truncateAtWord } from '@quorum/util';
-import type { ActionArgs } from '../../../bot/action-id.ts';
 import { UserError } from '../../../bot/command.ts';
-import { getFormDraft } from '../../../bot/form-drafts.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
-  type ChatUser,
-  type Form,
   footnote,
   heading,
   type MessageBlock,
@@ -24,9 +19,6 @@ import { readbackJob, toJobInput } from '../jobs.ts';
 import type { ResolvedTarget } from '../rules/targets.ts';
 import {
   breakLinks,
-  CORRECTION_PROMPT,
-  DESCRIPTION_PROMPT,
-  MAX_DESCRIPTION_LENGTH,
   READBACK_EXPLANATION,
   READBACK_TITLES,
   TRANSLATION_QUESTIONS_TITLE,
@@ -110,37 +102,6 @@ function buildReadbackBlocks(sections: readonly ReadbackSection[], platform: Pla
     return paragraphs.map(buildJudgeText);
   return buildOverflowBlocks('design-in-english.txt', formatReadback(sections));
 }
-
-/** @param notice Says where the learner's words are sent. */
-export function buildDescriptionForm(
-  args: ActionArgs<typeof translationActions.describe>,
-  notice: string,
-  user: ChatUser,
-): Form {
-  const action = translationActions.describe.id(args);
-  const prompt = args.step ? (getFormDraft(user, action)?.text ?? CORRECTION_PROMPT) : DESCRIPTION_PROMPT;
-  return {
-    action,
-    title: 'Describe your design',
-    about: `${prompt}\n\n${notice}`,
-    submit: 'Read it back',
-    fields: [
-      {
-        kind: 'paragraph',
-        name: 'words',
-        label: 'In your own words',
-        required: true,
-        maxLength: MAX_DESCRIPTION_LENGTH,
-      },
-    ],
-  };
-}
-
-/** This much text fits above a form's fields on every platform. */
-const MAX_PROMPT_LENGTH = 2000;
-
-export const formatAnswerPrompt = (questions: readonly string[]): string =>
-  truncateAtWord(formatTranslationQuestions(questions), MAX_PROMPT_LENGTH);
 
 /** @throws UserError if the design's text has mistakes. */
 export async function buildEnglishReply(

@@ -35,11 +35,11 @@ import { formatTargetTitle, getTargetPath, type ResolvedTarget } from '../rules/
 import {
   APPLY_SIZES_LABEL,
   BLANK_PAGE_TASK,
-  explainDescribing,
   MAX_DISPUTE_NOTE_LENGTH,
   NO_LONGER_PASSES_EXPLANATION,
   ORIGIN_LABELS,
   PROBLEM_STATUS_LABELS,
+  PROSE_ADVICE,
   SKETCH_INSTEAD_LABEL,
 } from '../rules/wording.ts';
 import type { DesignViewContext } from '../services.ts';
@@ -130,7 +130,7 @@ function buildProseBlocks(target: ResolvedTarget, context: DesignViewContext): M
   ];
   const browserButtons = createBrowserButtons(getTargetPath(target), context);
   return [
-    text(explainDescribing(Boolean(context.translatorModel))),
+    text(PROSE_ADVICE),
     ...(browserButtons.length > 0 ? [text('In the browser, **Menus** can write the notation for you.')] : []),
     ...(options.length + browserButtons.length > 0 ? [buttons(...options, ...browserButtons)] : []),
   ];
@@ -214,7 +214,7 @@ export async function buildSubmissionReply(
           action: judgeActions.retry.id({ submissionId: id }),
           label: 'Try again',
         },
-        ...(isTranslated ? createDescribeButtons(target, context, 'change') : []),
+        ...(isTranslated ? createDescribeButtons(target, context) : []),
         Boolean(verdict.resizedDesign) && {
           action: judgeActions.resize.id({ submissionId: id }),
           label: APPLY_SIZES_LABEL,

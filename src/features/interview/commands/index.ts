@@ -56,6 +56,7 @@ import {
   toDismissal,
   toFactRequest,
 } from './design-moves.ts';
+import { testInterview, testSketch } from './design-test.ts';
 import {
   revealDrawingComparison,
   showWhiteboard,
@@ -407,6 +408,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
     whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: withInterview(showWhiteboard) },
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: revealDrawingComparison },
+    'test-notes': { policy: allowAll, ackMode: 'private', run: testSketch },
+    'test-words': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterview },
     'test-drawing': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterviewDrawing },
     'test-sketch': { policy: allowAll, ackMode: 'private', run: testSketchDrawing },
     transcript: { policy: transcriptAccessPolicy, ackMode: 'private', run: exportInterviewTranscript },

@@ -6,6 +6,7 @@ import { type ActionInteraction, getFormFieldValue, UserError } from '../../../b
 import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
 import { createBrowserButtons, createContinueButton } from '../../../bot/links.ts';
 import {
+  type Button,
   buttons,
   type ChatUser,
   code,
@@ -20,8 +21,14 @@ import {
 import { adaptMarkdownForChat } from '../../../content/markdown.ts';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
+import { isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildFigureBlock } from '../../course/index.ts';
-import { askAboutReservedAnswer, buildJudgeText, isAnswerReserved } from '../../design/index.ts';
+import {
+  askAboutReservedAnswer,
+  buildJudgeText,
+  buildTestOffer,
+  isAnswerReserved,
+} from '../../design/index.ts';
 import { type MockPress, mockInterviewActions } from '../actions.ts';
 import { requireProblem } from '../flows/start-design.ts';
 import type { InterviewContext } from '../services.ts';
@@ -57,6 +64,7 @@ export async function offerSketchTask(
   const { id: problemId, title, prompt, instructions } = await describeSketchTask(problem, context);
   const notes = await buildNotesBlocks(problem, context);
   const draftName = getSketchDraftName(problemId);
+  const drawing = await loadDraftDrawing(context.learner.id, draftName, context);
   await refreshFormDraft(context.learner.id, draftName, context);
   if (!getFormDraft(context.user, draftName)) cacheFormText(draftName, '', context);
   return privateReply(
@@ -64,21 +72,39 @@ export async function offerSketchTask(
     text(prompt),
     text(instructions),
     ...notes,
-    buildTaskButtons(problemId, notes.length > 0, context),
+    ...buildTaskControls(
+      problemId,
+      { hasNotes: notes.length > 0, hasDrawing: !isDrawingEmpty(drawing) },
+      context,
+    ),
   );
 }
 
-function buildTaskButtons(problemId: string, hasNotes: boolean, context: InterviewContext): MessageBlock {
-  return buttons(
+function buildTaskControls(
+  problemId: string,
+  { hasNotes, hasDrawing }: { readonly hasNotes: boolean; readonly hasDrawing: boolean },
+  context: InterviewContext,
+): MessageBlock[] {
+  const test = buildTestOffer(
+    (noticeId) => mockInterviewActions['test-notes'].id({ problemId, noticeId }),
+    context,
+  );
+  const canTest = (hasNotes || hasDrawing) && test.buttons.length > 0;
+  // Without a model, the test takes a browser, so in chat the answer is the next step.
+  const leadsWithTest = canTest && context.translatorModel !== undefined;
+  const controls = buttons(
+    ...(canTest ? test.buttons : []).map(
+      (button): Button => (leadsWithTest ? { ...button, style: 'primary' } : button),
+    ),
     {
       action: mockInterviewActions.notes.id({ problemId }),
       label: hasNotes ? 'Edit notes' : 'Write notes',
-      ...(!hasNotes && { style: 'primary' }),
+      ...(!hasNotes && !leadsWithTest && { style: 'primary' }),
     },
     {
       action: mockInterviewActions['compare-sketch'].id({ problemId }),
       label: 'Read the answer',
-      ...(hasNotes && { style: 'primary' }),
+      ...(hasNotes && !leadsWithTest && { style: 'primary' }),
     },
     { action: mockInterviewActions.section.id({ problemId, index: 0 }), label: 'Requirements' },
     ...createBrowserButtons(`problems/${problemId}/sketch`, context).map((button) => ({
@@ -86,6 +112,7 @@ function buildTaskButtons(problemId: string, hasNotes: boolean, context: Intervi
       label: 'Open the whiteboard',
     })),
   );
+  return [...(canTest ? test.notice : []), controls];
 }
 
 /** There is no form until the saved notes are in memory, because an empty one would replace them. */
@@ -121,7 +148,7 @@ export async function saveNotes(interaction: MockPress<'noted'>, context: Interv
   await saveChatDraft(getSketchDraftName(id), notes, interaction.args.draftHash, context);
   const drawn = await importAndDrawNotes(id, notes, context);
   return drawn
-    ? privateReply(...drawn, buildTaskButtons(id, true, context))
+    ? privateReply(...drawn, ...buildTaskControls(id, { hasNotes: true, hasDrawing: true }, context))
     : offerSketchTask(interaction, context);
 }
 

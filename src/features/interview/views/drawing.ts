@@ -61,7 +61,7 @@ export const buildAttachmentLinks = (urls: readonly string[]): MessageBlock[] =>
     : [];
 
 export const createTestButtons = (action: string, { boxes }: Drawing, problem: Problem): Button[] =>
-  hasDesignTask(problem) && boxes.length > 0 ? [{ action, label: 'Test it with the judge' }] : [];
+  hasDesignTask(problem) && boxes.length > 0 ? [{ action, label: 'Write it in the notation' }] : [];
 
 /** The model answer's diagram takes another press, because it and its legend would crowd the debrief. */
 export async function buildDebriefDrawingBlocks(

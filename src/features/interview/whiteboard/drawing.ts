@@ -48,11 +48,14 @@ export async function loadInterviewDrawing({ id, learner, state }: InterviewReco
   };
 }
 
+export const formatDrawingForModel = (drawing: Drawing): string | undefined =>
+  describeDrawing(drawing, MAX_MODEL_TEXT_LENGTH) || undefined;
+
 /** Returns the fields of a model's report that `INTERVIEWER_INSTRUCTIONS` explains. Send them only as JSON. */
 export async function describeDrawingForModel(record: InterviewRecord, viewer: Viewer) {
   const { drawing, attachmentCount } = await loadInterviewDrawing(record, viewer);
   return {
-    drawing: describeDrawing(drawing, MAX_MODEL_TEXT_LENGTH) || undefined,
+    drawing: formatDrawingForModel(drawing),
     unseenAttachments: attachmentCount || undefined,
   };
 }

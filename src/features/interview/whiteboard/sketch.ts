@@ -67,6 +67,7 @@ export async function describeSketchTask(problem: Problem, context: InterviewCon
         .slice(1)
         .map(({ question }, index) => `${index + 2}. ${question}`),
     ].join('\n'),
+    translationNotice: context.translatorModel?.translationNotice,
   };
 }
 

@@ -21,7 +21,7 @@ import { crossFeatureActions } from '../../../bot/links.ts';
 import type { Button } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
-import { breakLinks, type DesignSubmission, judgeSubmission } from '../../design/index.ts';
+import { breakLinks, type DesignSubmission, formatChallenge, judgeSubmission } from '../../design/index.ts';
 import { findMistakesJob } from '../jobs.ts';
 import { type InterviewState, isInterviewOver } from '../rules/design.ts';
 import { assertCanEnterDesign, type EnterDesignMove } from '../rules/design-machine.ts';
@@ -29,7 +29,6 @@ import { isBriefRevealed } from '../rules/design-transitions.ts';
 import type { InterviewContext, InterviewViewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { requireInterviewProblem } from '../store/rounds.ts';
-import { formatChallenge } from './challenge.ts';
 import { saveOwnDesign } from './draft.ts';
 
 export interface DesignTask {

@@ -8,6 +8,7 @@ import { loadDebrief } from '../../debrief/load.ts';
 import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
 import { playQuizMove } from '../../debrief/quiz.ts';
 import { exportTranscript } from '../../debrief/transcript.ts';
+import { startInterviewTest } from '../../flows/design-test.ts';
 import { saveFocus } from '../../flows/focus.ts';
 import { describeReminder, shareFocus } from '../../flows/focus-sharing.ts';
 import { interviewPreferences } from '../../rules/preferences.ts';
@@ -24,6 +25,11 @@ const refInput = z.union([interviewInput, z.object({ roundId: counter })]);
 
 export const debriefEndpoints = defineEndpoints<DebriefApi, InterviewServices>({
   'mock/debrief': { input: refInput, policy, run: loadDebrief },
+  'mock/test-interview': {
+    input: interviewInput,
+    policy,
+    run: async ({ interviewId }, context) => ({ id: await startInterviewTest(interviewId, context) }),
+  },
   'mock/review': {
     input: refInput,
     policy,

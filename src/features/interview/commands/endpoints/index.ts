@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { type AuthorizationPolicy, allowAll, defineEndpoints } from '../../../../bot/command.ts';
 import type { InterviewIdArgs } from '../../actions.ts';
 import type { InterviewApi } from '../../api.ts';
+import { startSketchTest } from '../../flows/design-test.ts';
 import { saveMove } from '../../flows/design-turn.ts';
 import { offerFeedbackForm } from '../../flows/feedback.ts';
 import { revealGuide } from '../../flows/guide.ts';
@@ -105,6 +106,11 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     input: problemInput,
     policy: allowAll,
     run: ({ problem }, context) => describeSketchTask(requireProblem(problem), context),
+  },
+  'mock/test-sketch': {
+    input: problemInput,
+    policy: allowAll,
+    run: async ({ problem }, context) => ({ id: await startSketchTest(problem, context) }),
   },
   'mock/finish-sketch': {
     input: problemInput.extend({ pointIds: z.array(z.string().max(100)).max(25) }),

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import tutorial from '../../../../content/tutorials/tutorial-4-background-work/judge.ts';
-import { formatChallenge } from '../../../../src/features/interview/whiteboard/challenge.ts';
+import { formatChallenge } from '../../../../src/features/design/rules/challenge.ts';
 import { judgeSampled } from '../../../support/judge/judge.ts';
 
 it('doesn’t contradict the story of a wrong answer', () => {

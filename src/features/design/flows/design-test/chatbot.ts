@@ -1,0 +1,90 @@
+/** Tests a design without a model of the operator's: the member takes a prompt to any chatbot, and pastes its reply. */
+import * as z from 'zod';
+import { UserError } from '../../../../bot/command.ts';
+import { findJsonObjects } from '../../../../infra/llm/response-parser.ts';
+import { createQuoteFinder } from '../../../../lib/quotes.ts';
+import type { PastedReplyResult, TestStage } from '../../api.ts';
+import { checkOpinion } from '../../rules/design-test/opinion.ts';
+import { CHATBOT_REPLY_HEADING, formatChatbotPrompt } from '../../rules/design-test/prompts.ts';
+import { opinionSchema, sourcedTranslationSchema } from '../../rules/design-test/replies.ts';
+import { type DesignWords, listSentences } from '../../rules/design-test/words.ts';
+import type { DesignTestContext } from '../../services.ts';
+import { runTranslation } from './run.ts';
+import { loadTest, openTest, saveRun } from './tests.ts';
+
+const RESEND = 'Reply with the whole JSON object again, in one code block.';
+
+/** @throws UserError like `openTest`. */
+export async function loadChatbotPrompt(id: number, context: DesignTestContext): Promise<string> {
+  const { stored, subject } = await openTest(id, context);
+  return formatChatbotPrompt(subject, stored.words, stored.previousDesign ?? undefined);
+}
+
+const outlineSchema = z.union([
+  z.looseObject({ lines: z.array(z.unknown()) }),
+  z.looseObject({ points: z.array(z.unknown()) }),
+]);
+
+/** A chatbot may misquote a few words, but a reply that misquotes most was written for another prompt. */
+function assertQuotesWords(
+  quoting: readonly { readonly quote?: string | null | undefined }[],
+  words: DesignWords,
+): void {
+  const find = createQuoteFinder(listSentences(words).map(({ text }) => text));
+  const quotes = quoting.flatMap(({ quote }) => quote?.trim() || []);
+  if (2 * quotes.filter((quote) => find(quote).length > 0).length < quotes.length)
+    throw new UserError(
+      'Most of that reply’s quotes aren’t in your notes, so it seems to be about another design. Copy the prompt into a new chat, and paste that reply.',
+    );
+}
+
+/**
+ * Gives a pasted reply the checks that the operator's model gets. If the chatbot could mend it, nothing is kept, and the
+ * result has a message to send it.
+ *
+ * @throws UserError if it is the prompt or about other notes, or like `openTest`.
+ */
+export async function receiveChatbotReply(
+  id: number,
+  reply: string,
+  context: DesignTestContext,
+  onStage: (stage: TestStage) => void,
+): Promise<PastedReplyResult> {
+  const { stored, target } = await openTest(id, context);
+  if (reply.includes(CHATBOT_REPLY_HEADING))
+    throw new UserError('That is the prompt. Send it to a chatbot, and paste only the chatbot’s reply here.');
+  const json = [...findJsonObjects(reply)].find((one) => outlineSchema.safeParse(one).success);
+  if (json === undefined)
+    return {
+      cause: reply.includes('{')
+        ? 'The reply is cut off, or isn’t valid JSON. Check that you copied all of it.'
+        : 'The reply has no JSON in it. Copy it with the button on its code block.',
+      correction: `Your reply wasn’t a complete, valid JSON object. ${RESEND}`,
+    };
+  const opinion = opinionSchema.safeParse(json);
+  const translation = target && sourcedTranslationSchema.safeParse(json);
+  const error = translation?.error ?? opinion.error;
+  if (error || !opinion.data)
+    return {
+      cause: 'The reply doesn’t have the shape that the prompt asked for.',
+      correction: `${error ? z.prettifyError(error) : ''}\n${RESEND}`,
+    };
+  assertQuotesWords([...(translation?.data?.lines ?? []), ...opinion.data.points], stored.words);
+  let failure: string | undefined;
+  if (target && translation?.data && !stored.run) {
+    const { result, correction } = await runTranslation(
+      translation.data,
+      { target, words: stored.words, onStage },
+      context,
+    );
+    if (!result)
+      return {
+        cause:
+          'The chatbot made mistakes in the notation. They are its own, and say nothing about your design.',
+        correction: `${correction}\n${RESEND}`,
+      };
+    failure = await saveRun(stored, result, context);
+  }
+  await context.store.designTests.saveOpinion(stored, { points: checkOpinion(opinion.data, stored.words) });
+  return { test: await loadTest(id, context, failure) };
+}

@@ -1,0 +1,216 @@
+/** Decides what a run shows about the member's design, as opposed to its translation, and words that one finding. */
+import { type CauseKind, findBug } from '@quorum/judge/bugs';
+import type { NotationError } from '@quorum/judge/notation';
+import { findRaceAdvice } from '@quorum/judge/race-advice';
+import type { Verdict } from '@quorum/judge/verdict';
+import { getElementOrThrow } from '@quorum/util';
+import { compact, uniq } from 'es-toolkit';
+import type { Assumption, TestFinding, UntestedSentence } from '../../api.ts';
+import { LOAD_REQUIREMENT, mayProtect } from '../untested.ts';
+import type { LineSource, WrittenDesign } from './attribution.ts';
+
+/** A second sentence is quoted only if both then fit a phone's first screen. */
+const MAX_QUOTED_LENGTH = 280;
+
+export interface DesignRun {
+  readonly written: WrittenDesign;
+  readonly verdict: Verdict;
+}
+
+/** What Weak spots needs of a run. It is stored apart, so that the page doesn't load every trace. */
+export type TestOutcome =
+  | {
+      readonly kind: 'proved';
+      readonly words: readonly string[];
+      readonly requirement: string | null;
+      readonly happened: string;
+      readonly causeKind?: CauseKind;
+    }
+  /** No race was found. `assumed` has the requirements of each assumption. */
+  | { readonly kind: 'passed'; readonly assumed: readonly UntestedSentence['protects'][] };
+
+/**
+ * Lists the mistakes that are the translator's own, because the design can't run as it is written. A Paths failure with
+ * a name, such as a transaction across shards, is a verdict on the design instead.
+ */
+export function listTranslatorMistakes(verdict: Verdict): readonly NotationError[] {
+  const { test, causeKind, headline, counterexample, errors } = verdict;
+  if (test !== 'Paths' || causeKind) return errors;
+  return counterexample.map(({ line = 1, text }) => ({ line, column: 1, message: `${headline} ${text}` }));
+}
+
+const isRace = ({ verdict, test }: Verdict): boolean => verdict === 'rejected' && test === 'Races';
+
+/** Lists the sources of the lines that the judge blames, the likeliest mistake first. */
+function listBlamedSources({ written, verdict }: DesignRun): LineSource[] {
+  const step = verdict.counterexample.find(({ cause }) => cause);
+  return compact([...(step?.citedLines ?? []), step?.line]).flatMap(
+    (line) => written.sources.find((source) => source.line === line) ?? [],
+  );
+}
+
+/** Why a failing run proves nothing about what the member said. */
+type Doubt = { readonly assumption: Assumption } | { readonly sentence: UntestedSentence } | 'no cause';
+
+function findDoubt(run: DesignRun): Doubt | undefined {
+  const { assumptions, untested } = run.written;
+  const blamed = listBlamedSources(run);
+  for (const { assumption, alteration } of blamed) {
+    if (assumption !== undefined) return { assumption: getElementOrThrow(assumptions, assumption) };
+    if (alteration !== undefined) return { sentence: getElementOrThrow(untested, alteration) };
+  }
+  const sentence = untested.find(({ protects }) => mayProtect(protects, run.verdict.requirement));
+  if (sentence) return { sentence };
+  return blamed.length === 0 ? 'no cause' : undefined;
+}
+
+function listBlamedWords(run: DesignRun): string[] {
+  const words = uniq(compact(listBlamedSources(run).map((source) => source.words))).slice(0, 2);
+  return words.join('').length <= MAX_QUOTED_LENGTH ? words : words.slice(0, 1);
+}
+
+const describeRun = ({ summary, headline }: Verdict): string =>
+  summary
+    ? compact([summary.clients, summary.story, summary.conditions, summary.happened]).join(' ')
+    : headline;
+
+export function getOutcome(run: DesignRun): TestOutcome | undefined {
+  const { written, verdict } = run;
+  if (verdict.passedTests.includes('Races'))
+    return { kind: 'passed', assumed: written.assumptions.map(({ protects }) => protects) };
+  if (!isRace(verdict) || findDoubt(run)) return undefined;
+  const { requirement, causeKind } = verdict;
+  return {
+    kind: 'proved',
+    words: listBlamedWords(run),
+    requirement,
+    happened: describeRun(verdict),
+    causeKind,
+  };
+}
+
+const QUESTION_TITLE = 'A question for you';
+
+function describeProof(run: DesignRun): TestFinding {
+  const { verdict } = run;
+  const bug = findBug(verdict);
+  return {
+    kind: 'proof',
+    title: bug ? `Proved by a run: ${bug.name}` : 'Proved by a run',
+    words: listBlamedWords(run),
+    paragraphs: compact([
+      findRaceAdvice(verdict.causeKind)?.mechanism,
+      describeRun(verdict),
+      verdict.requirement && `That breaks a requirement: ${verdict.requirement}`,
+    ]),
+  };
+}
+
+function askAboutRace({ verdict }: DesignRun, doubt: Doubt): TestFinding {
+  const common = { kind: 'question', title: QUESTION_TITLE, words: [] } as const;
+  const question = 'What prevents this in your design?';
+  if (doubt === 'no cause')
+    return {
+      ...common,
+      question,
+      paragraphs: [
+        describeRun(verdict),
+        'A run did this, but the judge couldn’t trace it to your words, so it proves nothing.',
+      ],
+    };
+  if ('assumption' in doubt)
+    return {
+      ...common,
+      question: doubt.assumption.question,
+      paragraphs: [
+        `A run failed on a line that was assumed, so it proves nothing. The assumption: ${doubt.assumption.text}`,
+        describeRun(verdict),
+      ],
+    };
+  const { kind, words } = doubt.sentence;
+  return {
+    ...common,
+    question,
+    words: [words],
+    paragraphs: [
+      `That ${kind === 'altered' ? 'couldn’t be tested as you said it' : 'wasn’t tested'}, so this run proves nothing:`,
+      describeRun(verdict),
+    ],
+  };
+}
+
+/** Sizes and speeds are estimates, and most of a translation's keys and sizes are guesses, so these are never proofs. */
+const askAboutLimit = ({ verdict }: DesignRun): TestFinding => ({
+  kind: 'question',
+  title: QUESTION_TITLE,
+  question: 'How does your design deal with this?',
+  words: [],
+  paragraphs: compact([
+    verdict.headline,
+    verdict.test === 'Paths' && verdict.counterexample[0]?.text,
+    verdict.test === 'Paths'
+      ? 'The design as it was written down can’t run, so nothing else was tested.'
+      : 'That is an estimate for the design as it was written down, and not a proof.',
+  ]),
+});
+
+/** Returns the assumption that a result asks about, unless a failure comes first. */
+export function findAskedAssumption(run: DesignRun): Assumption | undefined {
+  const { verdict, written } = run;
+  if (!isRace(verdict)) return hasOwnLimit(run) ? undefined : written.assumptions[0];
+  const doubt = findDoubt(run);
+  return typeof doubt === 'object' && 'assumption' in doubt ? doubt.assumption : undefined;
+}
+
+/** A limit says nothing if it is reached in what was assumed, or if what the member does about it was left out. */
+function hasOwnLimit(run: DesignRun): boolean {
+  const { verdict, written } = run;
+  if (verdict.verdict !== 'rejected') return false;
+  if (verdict.test === 'Paths') return true;
+  if (written.untested.some(({ protects }) => mayProtect(protects, LOAD_REQUIREMENT))) return false;
+  const blamed = listBlamedSources(run);
+  return (
+    written.assumptions.length === 0 ||
+    (blamed.length > 0 && blamed.every(({ assumption }) => assumption === undefined))
+  );
+}
+
+function describeScope({ verdict, passedTests, headline }: Verdict): string {
+  if (verdict === 'accepted') return 'Nothing failed in what was tested.';
+  if (verdict === 'not-judged') return headline;
+  return `${passedTests.includes('Races') ? 'No run broke a requirement. ' : ''}Whether it carries the load depends on what was assumed or left out.`;
+}
+
+export const canReadBack = ({ verdict, written }: DesignRun): boolean =>
+  verdict.verdict === 'accepted' && written.assumptions.length === 0;
+
+export function findFinding(run: DesignRun): TestFinding {
+  const { verdict } = run;
+  if (isRace(verdict)) {
+    const doubt = findDoubt(run);
+    return doubt ? askAboutRace(run, doubt) : describeProof(run);
+  }
+  if (hasOwnLimit(run)) return askAboutLimit(run);
+  const assumption = findAskedAssumption(run);
+  if (assumption)
+    return {
+      kind: 'question',
+      title: QUESTION_TITLE,
+      question: assumption.question,
+      words: [],
+      paragraphs: [`Your words leave this open, so the test assumed an answer. ${describeScope(verdict)}`],
+    };
+  return canReadBack(run)
+    ? {
+        kind: 'passed',
+        title: 'Nothing failed in what was tested',
+        words: [],
+        paragraphs: ['Nothing had to be assumed. Confirm the readback to have the design accepted.'],
+      }
+    : {
+        kind: 'undecided',
+        title: 'Only part of it was tested',
+        words: [],
+        paragraphs: [describeScope(verdict)],
+      };
+}

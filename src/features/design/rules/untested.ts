@@ -1,0 +1,52 @@
+/** Checks what a translator says that it left out or altered, against the member's words and the problem's requirements. */
+import type { Brief } from '@quorum/judge/notation';
+import { truncateAtWord } from '@quorum/util';
+import { uniq } from 'es-toolkit';
+import { containsQuote } from '../../../lib/quotes.ts';
+import type { UntestedSentence } from '../api.ts';
+
+/** What a translator names to say that a sentence is about capacity, cost, latency or losing a server. */
+export const LOAD_KEYWORD = 'load';
+export const LOAD_REQUIREMENT =
+  'The design carries the peak load and survives its failures, within the budget.';
+
+/** A longer sentence is shown only in the part that was quoted. */
+const MAX_SHOWN_LENGTH = 260;
+
+/** A translator's own account of one sentence. */
+export interface UntestedClaim {
+  readonly kind: 'left-out' | 'altered';
+  readonly quote: string;
+  readonly note: string;
+  readonly protects?: readonly string[] | null | undefined;
+}
+
+export const listRequirements = ({ always, withoutFaults, normally }: Brief): string[] => [
+  ...always,
+  ...withoutFaults,
+  ...normally,
+];
+
+/** Returns the member's sentences around a quote that was found in them. */
+export function formatQuotedWords(sentences: readonly string[], quote: string): string {
+  const whole = sentences.join(' ');
+  return whole.length <= MAX_SHOWN_LENGTH ? whole : truncateAtWord(quote, MAX_SHOWN_LENGTH);
+}
+
+/** Returns the requirements that a translator named, or `unknown` if one of them is not the problem's. */
+export function resolveRequirements(
+  named: UntestedClaim['protects'],
+  brief: Brief,
+): UntestedSentence['protects'] {
+  const found = (named ?? []).map((name) =>
+    name.trim().toLowerCase() === LOAD_KEYWORD || containsQuote(brief.load, name)
+      ? [LOAD_REQUIREMENT]
+      : listRequirements(brief).filter((requirement) => containsQuote([requirement], name)),
+  );
+  return found.some((matches) => matches.length === 0) ? 'unknown' : uniq(found.flat());
+}
+
+/** Without a `requirement`, anything that protects a requirement may be what the failing run lacks. */
+export const mayProtect = (protects: UntestedSentence['protects'], requirement: string | null): boolean =>
+  protects === 'unknown' ||
+  (requirement === null ? protects.some((one) => one !== LOAD_REQUIREMENT) : protects.includes(requirement));
