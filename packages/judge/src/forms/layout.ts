@@ -1,12 +1,12 @@
 /** A form edits an entry as one line. This writes that line back with the line breaks and comments that the entry had. */
 import { isEqual, sortBy } from 'es-toolkit';
-import { isInCase, type Line, splitIntoLines } from '../notation/lines.ts';
-import { hasTimeoutClause, measureTimeoutKeyword } from '../notation/timeouts.ts';
+import { type Line, splitIntoLines } from '../notation/lines.ts';
 import { COMMENT, isWord, joinTokens, type Token } from '../notation/tokens.ts';
+import { type BranchOpening, listBranchOpenings } from './branch-openings.ts';
 
 /** The start of an entry or one of its branches. A line break can come before its opening and before each step. */
 interface Section {
-  readonly kind: 'start' | 'else' | 'else on' | 'on timeout';
+  readonly kind: 'start' | BranchOpening['keyword'] | 'else on';
   readonly opening: Token[];
   readonly steps: Token[][];
 }
@@ -24,21 +24,14 @@ function splitIntoSections(lines: readonly Line[]): Section[] {
   let section: Section = { kind: 'start', opening: [], steps: [] };
   for (const { tokens } of lines) {
     let piece = section.opening.length === 0 ? section.opening : undefined;
+    const openings = listBranchOpenings(tokens);
     const pending = [...tokens];
     for (let [token] = pending; token; [token] = pending) {
-      const timeoutLength = hasTimeoutClause(tokens) ? measureTimeoutKeyword(pending) : 0;
-      if (
-        section.opening.length > 0 &&
-        (timeoutLength || (isWord(token, 'else') && !isInCase(piece ?? [])))
-      ) {
-        const kind = timeoutLength ? 'on timeout' : isWord(pending[1], 'on') ? 'else on' : 'else';
-        const length = timeoutLength || 1;
-        sections.push(section);
-        section = {
-          kind,
-          opening: pending.splice(0, length + Number(isWord(pending[length], ':'))),
-          steps: [],
-        };
+      const opening = openings.find(({ index }) => index === tokens.length - pending.length);
+      if (opening) {
+        const kind = opening.keyword === 'else' && isWord(pending[1], 'on') ? 'else on' : opening.keyword;
+        if (section.opening.length > 0) sections.push(section);
+        section = { kind, opening: pending.splice(0, opening.length), steps: [] };
         piece = undefined;
         continue;
       }

@@ -6,9 +6,9 @@ import { splitIntoLines } from '../notation/lines.ts';
 import { listStatements } from '../notation/names.ts';
 import { parseFlowDesign } from '../notation/parse.ts';
 import { VERBS } from '../notation/statements.ts';
-import { measureTimeoutKeyword } from '../notation/timeouts.ts';
 import type { Expectation, Slot } from '../notation/token-reader.ts';
-import { isWord, type Token } from '../notation/tokens.ts';
+import type { Token } from '../notation/tokens.ts';
+import { listBranchOpenings } from './branch-openings.ts';
 
 /** A keyword such as `on conflict do`, a symbol, or the content of a slot. */
 export interface Phrase {
@@ -97,14 +97,14 @@ export function splitIntoPhrases(line: string): Phrase[] {
     words[1] === ':' && !isCompensation
       ? [{ text: words[0] ?? '', slot: 'a new name' }, { text: ':' }]
       : words.slice(0, 1).map((text) => ({ text }));
+  const openings = listBranchOpenings(tokens);
   let position = phrases.length;
   for (let token = tokens[position]; token; token = tokens[position]) {
     // A branch has several spellings, and after a bare `return` its keyword would pass for the reply.
-    const timeoutLength = words[0] === 'call' ? measureTimeoutKeyword(tokens, position) : 0;
-    if (timeoutLength || isWord(token, 'else')) {
-      phrases.push(...(timeoutLength ? [{ text: 'on timeout' }, { text: ':' }] : [{ text: 'else' }]));
-      position += timeoutLength || 1;
-      if (isWord(tokens[position], ':')) position++;
+    const opening = openings.find(({ index }) => index === position);
+    if (opening) {
+      phrases.push({ text: opening.keyword }, ...(opening.keyword === 'else' ? [] : [{ text: ':' }]));
+      position += opening.length;
       continue;
     }
     const expected = findExpectation(phrases);
