@@ -24,7 +24,6 @@ import {
   wrapInTransaction,
 } from '@quorum/judge/forms';
 import { type Brief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
-import { getElementOrThrow } from '@quorum/util';
 import { useMemo, useState } from 'react';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { Dialog } from '../components/Dialog.tsx';
@@ -70,7 +69,8 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
   const [isConfirmingBack, setConfirmingBack] = useState(false);
   const stepFlow = task.kind === 'step' ? flow : undefined;
   const line = entry?.line ?? (stepFlow ? findLineForStep(text, stepFlow) : 1);
-  const context = useMemo(() => ({ brief, design, line }), [brief, design, line]);
+  const branches = entry?.branches;
+  const context = useMemo(() => ({ brief, design, line, branches }), [brief, design, line, branches]);
 
   function apply(edited: string): string {
     if (edited === entry?.text) return text;
@@ -81,9 +81,11 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
   function listMistakes(edited: string): string[] {
     const result = apply(edited);
     const index = flattenEntries(listEntries(text)).findIndex((one) => one.line === entry?.line);
-    const saved = flattenEntries(listEntries(result)).filter((one, i) =>
-      entry ? i === index : one.text === edited,
-    );
+    // An edited step keeps its line, but can merge with the row above it. A new name can move a declaration's line.
+    const saved = flattenEntries(listEntries(result)).filter((one, i) => {
+      if (!entry) return one.text === edited;
+      return entry.kind === 'statement' ? isOwnLine(one, entry.line) : i === index;
+    });
     return readFlowDesign(brief, result)
       .errors.filter((error) => saved.some((one) => isOwnLine(one, error.line)))
       .map(({ message }) => message);
@@ -98,17 +100,10 @@ export function BuilderDialog({ brief, design, text, task, flow, onSave, onClose
   }
   /** Saves the form's changes to a step, and then puts the step in a transaction, or else in another flow. */
   function relocateStep(step: Entry, edited: string, targetFlow?: Entry) {
-    const result = isEdited ? replaceEntry(text, step, edited) : text;
-    // A step that spanned several lines may now take fewer, which moves whatever follows it.
-    const [before, after] = [flattenEntries(listEntries(text)), flattenEntries(listEntries(result))];
-    const follow = (old: Entry) =>
-      getElementOrThrow(
-        after,
-        before.findIndex((one) => one.line === old.line),
-      );
+    const saved = isEdited ? edited : step.text;
     const relocated = targetFlow
-      ? moveToFlow(result, follow(step), follow(targetFlow))
-      : wrapInTransaction(result, follow(step));
+      ? moveToFlow(text, step, targetFlow, saved)
+      : wrapInTransaction(text, step, saved);
     onSave(isEdited ? addMissingConsumers(relocated, edited) : relocated);
   }
 

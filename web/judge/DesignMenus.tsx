@@ -16,7 +16,7 @@ interface DesignMenusProps {
   readonly builder: Builder;
   onChange(text: string): void;
   onUndo(): void;
-  /** Called for a line that has no form, because it has a syntax error. */
+  /** Called for a line that has no form, such as one with a syntax error. */
   onEditText(line: number): void;
 }
 
@@ -65,7 +65,9 @@ export function DesignMenus({
   }, [stepCount]);
 
   function edit(entry: Entry) {
-    if (new LineForm({ brief, design, line: entry.line }, entry.text).isValid) open({ kind: 'edit', entry });
+    const hasForm =
+      entry.kind !== 'branch' && new LineForm({ brief, design, line: entry.line }, entry.text).isValid;
+    if (hasForm) open({ kind: 'edit', entry });
     else onEditText(entry.line);
   }
   const renderMove = (entry: Entry, direction: 'up' | 'down') => {
@@ -88,7 +90,7 @@ export function DesignMenus({
     rows.map((entry, i) => (
       <li key={`${entry.text} ${rows.slice(0, i).filter((one) => one.text === entry.text).length}`}>
         <div className="entry" aria-current={isOwnLine(entry, highlightedLine)}>
-          {entry.kind === 'transaction' ? (
+          {entry.kind !== 'flow' && entry.children.length > 0 ? (
             <code className="text">{entry.text}</code>
           ) : (
             <button type="button" className="text" title="Edit" onClick={() => edit(entry)}>
@@ -105,6 +107,7 @@ export function DesignMenus({
         </div>
         <Mistakes messages={listMistakes(entry)} />
         {entry.children.length > 0 && <ol>{renderRows(entry.children)}</ol>}
+        {entry.branches.length > 0 && <ol className="branches">{renderRows(entry.branches)}</ol>}
       </li>
     ));
   const renderAdd = (kind: 'component' | 'table' | 'cache' | 'flow' | 'step') => (

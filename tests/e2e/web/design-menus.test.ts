@@ -327,6 +327,49 @@ describe('designing with menus', () => {
     110_000,
   );
 
+  it('keeps a call and a timeout branch that holds a transaction together', async () => {
+    const design = readFileSync(
+      'content/problems/hotel-booking/rejected/9-timeout-as-decline.design',
+      'utf8',
+    );
+    const { page, user } = await openProblem('Jo', 'hotel-booking');
+    await user.click('Text');
+    await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
+    await page.keyboard.press('Backspace');
+    await page.keyboard.insertText(design);
+    await user.click('Menus');
+    const trigger = "on change in bookings where status = 'confirmed'";
+    const call = 'call capture idempotency key :booking_id';
+    await user.choose('Flow', trigger);
+    const rows = page.getByRole('region', { name: 'Design menus' }).locator('.entry .text');
+    const readSteps = async () => {
+      const texts = await rows.allTextContents();
+      return texts.slice(texts.indexOf(`${trigger}:`) + 1);
+    };
+    expect(await auditViewOn('desktop', page, 'menus-nested-branch')).toEqual([]);
+
+    await user.click(call);
+    await page.locator('details[open] .part code').getByText('else return').waitFor();
+    expect(
+      await page
+        .getByRole('dialog')
+        .getByText(/^on timeout/)
+        .count(),
+    ).toBe(0);
+    await user.changePart('Add', 'else return');
+    await user.click('Save');
+    expect((await readSteps()).slice(0, 3)).toEqual([`${call} else return`, 'on timeout:', 'transaction:']);
+
+    await user.click('Remove: on timeout:');
+    expect(await readSteps()).toEqual([`${call} else return`]);
+    expect(await page.locator('.mistake').count()).toBe(0);
+    await user.click('Undo');
+    await expect.poll(readSteps).toContain('transaction:');
+    await user.click(`Remove: ${call} else return`);
+    expect(await readSteps()).toEqual([]);
+    await page.context().close();
+  }, 110_000);
+
   it('works from the keyboard', async () => {
     const { page } = await openProblem('Cleo', 'payments');
     // Undo must take back one edit, however quickly it followed the last.

@@ -1,102 +1,13 @@
 /** Adds, changes, moves and removes the lines of a design. The rest of the text, with its comments, stays as written. */
-import { partition } from 'es-toolkit';
 import { AwsTranslation } from '../notation/aws/translate.ts';
-import { flattenLines, type Line, splitIntoLines, startsTransaction } from '../notation/lines.ts';
-import { hasTimeoutClause, startsTimeoutClause } from '../notation/timeouts.ts';
-import { isWord, joinTokens } from '../notation/tokens.ts';
+import { splitIntoLines } from '../notation/lines.ts';
+import { COMMENT, isWord, type Token } from '../notation/tokens.ts';
+import { listBranchOpenings } from './branch-openings.ts';
+import { type Entry, findParent, flattenEntries, listEntries, listOwnLines } from './entries.ts';
 import { layOut } from './layout.ts';
-import { formatPhrases, splitIntoPhrases } from './phrases.ts';
-
-/** A declaration, a trigger or a statement with its exit, however many lines it is written on. */
-export interface Entry {
-  /** A block of compensating steps is edited as a `transaction` is. */
-  readonly kind: 'component' | 'table' | 'cache' | 'flow' | 'transaction' | 'statement';
-  /** The entry as one line, without its children. */
-  readonly text: string;
-  /** Line numbers start at 1. `lastLine` includes the children. */
-  readonly line: number;
-  readonly lastLine: number;
-  readonly indent: number;
-  /** The statements of a flow, a transaction or a branch that has blocks of its own. */
-  readonly children: readonly Entry[];
-}
+import { formatPhrases, type Phrase, splitIntoPhrases } from './phrases.ts';
 
 const INDENT = 2;
-
-function findLastLine({ block, tokens, number }: Line): number {
-  const last = block.at(-1);
-  return last ? findLastLine(last) : (tokens.at(-1)?.line ?? number);
-}
-
-/** A branch is shown on the line of its statement, unless it branches again or has a transaction. */
-const hasNestedBlock = ({ block }: Line) =>
-  block.some(
-    ({ tokens }) =>
-      startsTransaction(tokens) ||
-      tokens.some((token) => isWord(token, 'if', 'else', ':')) ||
-      hasTimeoutClause(tokens),
-  );
-
-function findKind(line: Line, isTopLevel: boolean): Entry['kind'] {
-  const [first, second, third] = line.tokens;
-  const word = first?.value;
-  const isBlock =
-    word?.startsWith('transact') ||
-    word === 'for' ||
-    (word === 'compensate' && !third) ||
-    hasNestedBlock(line);
-  if (!isTopLevel) return isBlock ? 'transaction' : 'statement';
-  if (second?.value === ':') return 'component';
-  if (['on', 'every', 'workflow', 'steps', 'state', 'statemachine'].includes(word ?? '')) return 'flow';
-  return word === 'table' || word === 'cache' ? word : 'component';
-}
-
-function toEntry(line: Line, isTopLevel: boolean): Entry {
-  const kind = findKind(line, isTopLevel);
-  const hasChildren = kind === 'flow' || kind === 'transaction';
-  const exit = hasChildren ? '' : line.block.map(({ tokens }) => joinTokens(tokens)).join('; ');
-  return {
-    kind,
-    text: `${joinTokens(line.tokens)} ${exit}`.trim(),
-    line: line.number,
-    lastLine: findLastLine(line),
-    indent: line.indent,
-    children: hasChildren ? joinCallBranches(line.block) : [],
-  };
-}
-
-/** A call's `on timeout` and `else` can have lines of their own. They are part of its entry, unless one has nested blocks. */
-function joinCallBranches(lines: readonly Line[]): Entry[] {
-  const entries: Entry[] = [];
-  const pending = [...lines];
-  for (let line = pending.shift(); line; line = pending.shift()) {
-    const end = isWord(line.tokens[0], 'call')
-      ? pending.findIndex(({ tokens }) => !startsTimeoutClause(tokens) && !isWord(tokens[0], 'else'))
-      : 0;
-    const call = toEntry(line, false);
-    const branches = pending.splice(0, end === -1 ? pending.length : end).map((one) => toEntry(one, false));
-    // The `else` must come first, because after the steps of `on timeout` it could belong to the last of them.
-    const [elses, timeouts] = partition(branches, ({ text }) => /^else\b(?! on time)/i.test(text));
-    if ([call, ...branches].every(({ kind }) => kind === 'statement'))
-      entries.push({
-        ...call,
-        text: [call, ...elses, ...timeouts].map(({ text }) => text).join(' '),
-        lastLine: (branches.at(-1) ?? call).lastLine,
-      });
-    else entries.push(call, ...branches);
-  }
-  return entries;
-}
-
-/** Lists the entries at the top level, including those that have mistakes. */
-export const listEntries = (text: string): Entry[] => splitIntoLines(text).map((line) => toEntry(line, true));
-
-export const flattenEntries = (entries: readonly Entry[]): Entry[] =>
-  entries.flatMap((entry) => [entry, ...flattenEntries(entry.children)]);
-
-/** Whether a line of the text belongs to an entry, and not to one of its children. */
-export const isOwnLine = ({ line, lastLine, children }: Entry, number: number): boolean =>
-  number >= line && number < (children[0]?.line ?? lastLine + 1);
 
 const splitText = (text: string) => text.split(/\r\n?|\n/);
 const readLines = (text: string, { line, lastLine }: Entry) => splitText(text).slice(line - 1, lastLine);
@@ -112,14 +23,6 @@ const shiftLines = (lines: readonly string[], columns: number) =>
     const indent = line.replaceAll('\t', '    ').search(/\S/);
     return indent < 0 ? line : ' '.repeat(Math.max(0, indent + columns)) + line.trimStart();
   });
-
-/** A transaction without statements is a syntax error, so it goes when its last statement does. */
-function removeEmptyTransaction(text: string): string {
-  const empty = flattenEntries(listEntries(text)).find(
-    ({ kind, children }) => kind === 'transaction' && children.length === 0,
-  );
-  return empty ? spliceLines(text, empty.line, 1) : text;
-}
 
 /** Returns the number of the line after a flow, which includes the indented comments at its end. */
 function findEndOfFlow(text: string, flow: Entry): number {
@@ -180,7 +83,7 @@ export function addMissingConsumers(text: string, step: string): string {
 }
 
 function rewriteEntry(text: string, entry: Entry, edited: string): string {
-  const own = flattenLines(splitIntoLines(text)).filter(({ number }) => isOwnLine(entry, number));
+  const own = listOwnLines(text, entry);
   const lastLine = own.at(-1)?.tokens.at(-1)?.line ?? entry.line;
   return spliceLines(text, entry.line, lastLine - entry.line + 1, layOut(splitText(text), own, edited));
 }
@@ -207,6 +110,10 @@ function renameInAwsLine(
   });
 }
 
+/** The parser reads a branch only after a call. */
+const listPhrases = ({ kind, text }: Entry): Phrase[] =>
+  kind === 'branch' ? splitIntoPhrases(`call party ${text}`).slice(2) : splitIntoPhrases(text);
+
 /** If the line gives a component, a table or a cache another name, the lines that refer to it follow. */
 export function replaceEntry(text: string, entry: Entry, line: string): string {
   if (line === entry.text) return text;
@@ -224,7 +131,7 @@ export function replaceEntry(text: string, entry: Entry, line: string): string {
       if (renamed !== other.text) result = rewriteEntry(result, other, renamed);
       continue;
     }
-    const phrases = splitIntoPhrases(other.text);
+    const phrases = listPhrases(other);
     const references = phrases.filter(
       ({ text: name, slot = '' }) => name === oldName && slots.includes(slot),
     );
@@ -236,51 +143,129 @@ export function replaceEntry(text: string, entry: Entry, line: string): string {
   return result;
 }
 
-/** Removes a flow with its statements, but a transaction without them. */
-export function removeEntry(text: string, entry: Entry): string {
-  const { kind, line, indent, children } = entry;
-  const end = kind === 'flow' ? findEndOfFlow(text, entry) : entry.lastLine + 1;
-  const kept =
-    kind === 'transaction'
-      ? shiftLines(readLines(text, entry).slice(1), indent - (children[0]?.indent ?? 0))
-      : [];
-  return removeEmptyTransaction(spliceLines(text, line, end - line, kept));
+/** Returns the token at which the heading of an entry's children starts. What comes before it can do without them. */
+function findHeading(tokens: readonly Token[]): Token | undefined {
+  if (isWord(tokens[0], 'if', 'for')) return tokens[0];
+  // AWS spells an `else` as `on` or `catch` and the name of an exception.
+  const index = listBranchOpenings(tokens).at(-1)?.index;
+  return index === undefined
+    ? (tokens.findLast((one) => isWord(one, 'on', 'catch')) ?? tokens[0])
+    : tokens[index];
 }
-
-export const wrapInTransaction = (text: string, entry: Entry): string =>
-  spliceLines(text, entry.line, entry.lastLine - entry.line + 1, [
-    `${' '.repeat(entry.indent)}transaction:`,
-    ...shiftLines(readLines(text, entry), INDENT),
-  ]);
-
-/** @param line The number, in the unchanged text, of the line before which the entry goes. */
-function relocate(text: string, entry: Entry, line: number, indent: number): string {
-  const lines = shiftLines(readLines(text, entry), indent - entry.indent);
-  const without = spliceLines(text, entry.line, lines.length);
-  return removeEmptyTransaction(
-    spliceLines(without, line > entry.line ? line - lines.length : line, 0, lines),
-  );
-}
-
-export const moveToFlow = (text: string, entry: Entry, flow: Entry): string =>
-  relocate(text, entry, findLineForStep(text, flow), getStepIndent(flow));
 
 /**
- * Moves an entry past its neighbor of the same kind. A statement enters a transaction that it meets, and leaves at its edge.
+ * Takes an entry out of the text. A block without statements is a syntax error, so its heading goes with its last one.
+ *
+ * @param receiver The block to which the entry moves, and which therefore stays.
+ * @returns What remains of each line. A line that is gone leaves an empty list, so the others keep their positions.
+ */
+function cutOut(text: string, entry: Entry, receiver?: Entry): string[][] {
+  const entries = listEntries(text);
+  const sources = splitText(text);
+  const remains = sources.map((source) => [source]).fill([], entry.line - 1, entry.lastLine);
+  for (let removed = entry; removed.kind !== 'branch'; ) {
+    const parent = findParent(entries, removed);
+    if (!parent || parent.kind === 'flow' || parent.children.length > 1 || parent.line === receiver?.line)
+      break;
+    const tokens = listOwnLines(text, parent).flatMap((line) => line.tokens);
+    const heading = findHeading(tokens);
+    if (!heading) break;
+    remains.fill([], heading.line - 1, tokens.at(-1)?.line);
+    if (heading !== tokens[0]) {
+      const source = sources[heading.line - 1] ?? '';
+      const before = source.slice(0, heading.column - 1).trimEnd();
+      if (before) remains[heading.line - 1] = [[before, ...(source.match(COMMENT) ?? [])].join(' ')];
+      break;
+    }
+    removed = parent;
+  }
+  return remains;
+}
+
+/** Removes an entry with the rows below it, except that the statements of a transaction stay. */
+export function removeEntry(text: string, entry: Entry): string {
+  const { kind, line, lastLine, indent, children } = entry;
+  if (kind === 'flow') return spliceLines(text, line, findEndOfFlow(text, entry) - line);
+  if (kind !== 'transaction' || !children[0]) return cutOut(text, entry).flat().join('\n');
+  const endOfHeading = listOwnLines(text, entry)[0]?.tokens.at(-1)?.line ?? line;
+  const kept = shiftLines(splitText(text).slice(endOfHeading, lastLine), indent - children[0].indent);
+  return spliceLines(text, line, lastLine - line + 1, kept);
+}
+
+/** Returns the lines that a step has once it is edited. An edit can merge rows, so the step may have none afterward. */
+function readEditedLines(text: string, step: Entry, edited: string): string[] {
+  const result = replaceEntry(text, step, edited);
+  const lastLine = step.lastLine + splitText(result).length - splitText(text).length;
+  return readLines(result, { ...step, lastLine });
+}
+
+/** @param edited What the step's text becomes. */
+export const wrapInTransaction = (text: string, step: Entry, edited = step.text): string =>
+  spliceLines(text, step.line, step.lastLine - step.line + 1, [
+    `${' '.repeat(step.indent)}transaction:`,
+    ...shiftLines(readEditedLines(text, step, edited), INDENT),
+  ]);
+
+interface Destination {
+  /** The number, in the unchanged text, of the line before which the entry goes. */
+  readonly line: number;
+  readonly indent: number;
+  readonly parent: Entry | undefined;
+}
+
+function relocate(
+  text: string,
+  entry: Entry,
+  { line, indent, parent }: Destination,
+  edited = entry.text,
+): string {
+  const lines = shiftLines(readEditedLines(text, entry, edited), indent - entry.indent);
+  return cutOut(text, entry, parent)
+    .toSpliced(line - 1, 0, lines)
+    .flat()
+    .join('\n');
+}
+
+/** @param edited What the step's text becomes. */
+export const moveToFlow = (text: string, step: Entry, flow: Entry, edited = step.text): string =>
+  relocate(
+    text,
+    step,
+    { line: findLineForStep(text, flow), indent: getStepIndent(flow), parent: flow },
+    edited,
+  );
+
+/** Lists the rows of a step that have statements below them. */
+const listBlocks = (step: Entry) => [step, ...step.branches].filter(({ children }) => children.length > 0);
+
+/**
+ * Moves an entry past its neighbor of the same kind. A statement enters a transaction or another block that it meets,
+ * and leaves at its edge. A branch moves only with its call.
  *
  * @returns The new text, or undefined if the entry can't go further.
  */
 export function moveEntry(text: string, entry: Entry, direction: 'up' | 'down'): string | undefined {
+  if (entry.kind === 'branch') return undefined;
   const entries = listEntries(text);
-  const parent = flattenEntries(entries).find(({ children }) =>
-    children.some(({ line }) => line === entry.line),
-  );
-  const siblings = parent?.children ?? entries.filter(({ kind }) => kind === entry.kind);
+  const parent = findParent(entries, entry);
   const isUp = direction === 'up';
-  const neighbor = siblings[siblings.findIndex(({ line }) => line === entry.line) + (isUp ? -1 : 1)];
-  const passed = neighbor ?? (parent?.kind === 'transaction' ? parent : undefined);
-  if (!passed) return undefined;
-  const inner = entry.kind === 'statement' && neighbor?.kind === 'transaction' && neighbor.children[0];
-  if (inner) return relocate(text, entry, isUp ? passed.lastLine + 1 : inner.line, inner.indent);
-  return relocate(text, entry, isUp ? passed.line : passed.lastLine + 1, passed.indent);
+  const findNext = (rows: readonly Entry[], { line }: Entry) =>
+    rows[rows.findIndex((row) => row.line === line) + (isUp ? -1 : 1)];
+  const placeBeside = (other: Entry, isBefore: boolean) =>
+    relocate(text, entry, {
+      line: isBefore ? other.line : other.lastLine + 1,
+      indent: other.indent,
+      parent: findParent(entries, other),
+    });
+  const enterOrPass = (block: Entry | undefined, passed: Entry) => {
+    const isPlain = entry.kind === 'statement' && entry.branches.length === 0;
+    const nearest = isPlain && block?.children.at(isUp ? -1 : 0);
+    return nearest ? placeBeside(nearest, !isUp) : placeBeside(passed, isUp);
+  };
+  const neighbor = findNext(parent?.children ?? entries.filter(({ kind }) => kind === entry.kind), entry);
+  if (neighbor) return enterOrPass(listBlocks(neighbor).at(isUp ? -1 : 0), neighbor);
+  if (!parent || parent.kind === 'flow') return undefined;
+  // Nothing can come between a call and its branches.
+  const owner = (parent.kind === 'branch' && findParent(entries, parent)) || parent;
+  return enterOrPass(findNext(listBlocks(owner), parent), owner);
 }

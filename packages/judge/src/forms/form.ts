@@ -3,6 +3,7 @@
 import { isEqual, memoize, minBy, range, uniq, uniqBy } from 'es-toolkit';
 import { findContract } from '../catalog/contracts.ts';
 import { listCandidates } from '../notation/complete.ts';
+import { splitIntoLines } from '../notation/lines.ts';
 import { findEnclosingFlow, listColumns } from '../notation/names.ts';
 import { findLease, flattenStatements } from '../notation/queries.ts';
 import {
@@ -15,6 +16,8 @@ import {
 import type { Slot } from '../notation/token-reader.ts';
 import { WORKFLOW_FORMS } from '../notation/workflows.ts';
 import type { Brief } from '../problem/brief.ts';
+import { listBranchOpenings } from './branch-openings.ts';
+import type { Entry } from './entries.ts';
 import { describePart, type PartDescription } from './part-descriptions.ts';
 import {
   findExpectation,
@@ -32,6 +35,8 @@ export interface FormContext {
   readonly design: FlowDesign;
   /** The number of the line, or of the one before which it will be inserted. */
   readonly line: number;
+  /** The branches that the line's call has in rows of their own, and so can't get again. */
+  readonly branches?: readonly Entry[];
 }
 
 export interface FormField extends Phrase {
@@ -117,6 +122,8 @@ export class LineForm {
   readonly #listCandidates: (lineText: string) => ReturnType<typeof listCandidates>;
   /** The strings that the design has already. */
   readonly #strings: readonly string[];
+  /** The keywords of the context's `branches`. */
+  readonly #takenKeywords: readonly string[];
 
   constructor(context: FormContext, line: string) {
     this.#context = context;
@@ -126,6 +133,9 @@ export class LineForm {
       listCandidates(context.brief, context.design, context.line, lineText),
     );
     this.#strings = JSON.stringify(context.design.flows).match(/'[\w ]*'/g) ?? [];
+    this.#takenKeywords = (context.branches ?? [])
+      .flatMap(({ text }) => splitIntoLines(text))
+      .flatMap(({ tokens }) => listBranchOpenings(tokens).map(({ keyword }) => keyword));
   }
 
   /** A line with a syntax error can be edited only as text. */
@@ -271,6 +281,7 @@ export class LineForm {
     const wantsValue = expected?.slots.some((slot) => slot === 'a column' || slot === 'a number');
     const isOpening = ({ text, slot }: Phrase) => {
       if (slot) return slot === 'a reply' && !next?.slot;
+      if (this.#takenKeywords.includes(text)) return false;
       if (text === 'on timeout') return !next;
       if (wantsValue || last?.text === ',' || text === next?.text || OPERATORS.includes(text)) return false;
       if (SIGNS.includes(text)) return last?.slot !== "a 'string'" && !OPERATORS.includes(next?.text ?? '');

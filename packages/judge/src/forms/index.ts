@@ -19,16 +19,13 @@ export {
   addDeclaration,
   addMissingConsumers,
   addSteps,
-  type Entry,
   findLineForStep,
-  flattenEntries,
-  isOwnLine,
-  listEntries,
   moveEntry,
   moveToFlow,
   removeEntry,
   replaceEntry,
   wrapInTransaction,
 } from './edit.ts';
+export { type Entry, flattenEntries, isOwnLine, listEntries } from './entries.ts';
 export { type FormContext, type FormField, type FormPart, LineForm } from './form.ts';
 export { formatPhrases, isComplete, type Phrase, splitIntoPhrases } from './phrases.ts';
