@@ -11,7 +11,11 @@ interface Subcommand {
 
 const SUBCOMMANDS_BY_GROUP: Readonly<Record<string, readonly Subcommand[]>> = {
   'Serve:': [
-    { name: 'setup', summary: 'Connect Quorum to Discord or Slack', load: () => import('./setup.ts') },
+    {
+      name: 'setup',
+      summary: 'Connect Quorum to Discord, Slack or a language model',
+      load: () => import('./setup.ts'),
+    },
     {
       name: 'start',
       summary: 'Start the web app, and Discord and Slack if they are configured',

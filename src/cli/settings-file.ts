@@ -55,10 +55,15 @@ export function unloadSettings(names: readonly string[] = [...loadedNames]): voi
   for (const name of names) if (loadedNames.delete(name)) delete process.env[name];
 }
 
-/** Returns a warning for each of the file's settings that has another value in the real environment. */
-export function describeOverriddenSettings(file: string): string[] {
+/**
+ * Returns a warning for each of the file's settings that has another value in the real environment.
+ *
+ * @param savedNames Settings that were just saved. These count even if they are empty, because they were cleared on purpose.
+ */
+export function describeOverriddenSettings(file: string, savedNames: readonly string[] = []): string[] {
   return Object.entries(parseSettings(readSettingsText(file)))
-    .filter(([name, value]) => value && !loadedNames.has(name) && (process.env[name] ?? value) !== value)
+    .filter(([name, value]) => value || savedNames.includes(name))
+    .filter(([name, value]) => !loadedNames.has(name) && (process.env[name] ?? value) !== value)
     .map(
       ([name]) =>
         `${name} is also set in the environment, which wins. Unset it there to use the file's value.`,

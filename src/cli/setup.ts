@@ -1,4 +1,4 @@
-/** `quorum setup` asks for a platform's tokens, checks them, and saves them in the settings file. */
+/** `quorum setup` asks for a platform's tokens and a language model, checks them, and saves them in the settings file. */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,24 +14,27 @@ import { type AppConfig, isLoopbackHost, readConfig } from '../lib/config.ts';
 import { readTextFile } from '../lib/text-file.ts';
 import { UsageError, writeOutput } from './command-line.ts';
 import { describeOverriddenSettings, SETTINGS_FILE, saveSettings } from './settings-file.ts';
+import { configurePrompts, createDialog } from './setup/dialog.ts';
+import { offerLanguageModel } from './setup/language-model.ts';
 
 interface PlatformSetup {
   readonly settings: Readonly<Record<string, string>>;
   /** What to do once Quorum is running. */
-  readonly nextStep: string;
+  readonly nextStep?: string;
 }
 
 const DETAILS = `
 Asks for a Discord or Slack token, checks it, and saves it in .env in Quorum's home folder, where only you can read it.
-Other settings and comments stay. Run it again to add the other platform or to replace a token. It needs a terminal.`;
+Then it offers to add a language model, which it tests first. For the web app alone, it asks only about the model.
+Other settings and comments stay. Run it again to add the other platform, or to replace a token or the model.
+It needs a terminal.`;
 
 const SLACK_MANIFEST_FILE = join(projectRoot, 'adapters/slack/manifest.yaml');
 /** This is the web app's icon, with room for Discord's circular crop. Slack takes a square of 512 to 2,000 pixels. */
 const ICON_FILE = join(projectRoot, 'assets/bot-icon.png');
 const CHECK_TIMEOUT_MS = 20_000;
-const CANCEL_MESSAGE = 'Canceled. Nothing was saved.';
-/** Shells report this status for Ctrl-C. It keeps `quorum setup && quorum start` from going on. */
-const EXIT_CANCELED = 130;
+
+const platformDialog = createDialog('Canceled. Nothing was saved.');
 
 export function configureCliCommand(command: Command): void {
   command.addHelpText('after', DETAILS).action(runSetup);
@@ -39,11 +42,14 @@ export function configureCliCommand(command: Command): void {
 
 async function runSetup(): Promise<void> {
   const { HOST, WEB_TOKEN, DISCORD_API_URL, SLACK_API_URL } = process.env;
+  const hasPlatform = ['DISCORD_TOKEN', 'SLACK_BOT_TOKEN', 'SLACK_CLIENT_ID'].some(
+    (name) => process.env[name],
+  );
   // The container image listens on every interface, so it can't start without an access token.
   const needsWebToken = HOST && !isLoopbackHost(HOST) && !WEB_TOKEN;
   if (!process.stdin.isTTY || !process.stdout.isTTY)
     throw new UsageError(
-      `Setup needs a terminal. Without one, set DISCORD_TOKEN, or SLACK_BOT_TOKEN and SLACK_APP_TOKEN, in ${SETTINGS_FILE ?? '.env'} or in the environment.${needsWebToken ? ' Also set WEB_TOKEN to a long random string.' : ''} Slack's manifest is ${SLACK_MANIFEST_FILE}.`,
+      `Setup needs a terminal. Without one, set DISCORD_TOKEN, or SLACK_BOT_TOKEN and SLACK_APP_TOKEN, in ${SETTINGS_FILE ?? '.env'} or in the environment.${needsWebToken ? ' Also set WEB_TOKEN to a long random string.' : ''} Slack's manifest is ${SLACK_MANIFEST_FILE}. For a language model, see docs/setup/language-model.md.`,
     );
   if (!SETTINGS_FILE) throw new UsageError('Run setup through bin/quorum.mjs, which finds the home folder.');
   // The other settings are checked at the end, because a malformed token may be the reason for this run.
@@ -51,32 +57,56 @@ async function runSetup(): Promise<void> {
 
   configurePrompts();
   prompts.intro('Set up Quorum');
-  const setUpPlatform = await ask(
+  const setUpPlatform = await platformDialog.ask(
     prompts.select({
       message: 'Where does your group meet?',
       options: [
         { label: 'Discord', value: setUpDiscord },
         { label: 'Slack', value: setUpSlack },
-        ...(needsWebToken ? [{ label: 'Only in the web app', value: setUpWebApp }] : []),
+        hasPlatform
+          ? { label: 'Keep that as it is, and go on to the language model', value: keepPlatforms }
+          : { label: 'Only in the web app', value: setUpWebApp },
       ],
     }),
   );
   const platform = await setUpPlatform(config);
   const settings = { ...platform.settings };
   if (needsWebToken) settings.WEB_TOKEN = randomBytes(32).toString('hex');
-  saveSettings(SETTINGS_FILE, settings);
-  prompts.log.success(`Saved ${Object.keys(settings).join(', ')} in ${SETTINGS_FILE}.`);
+  // These are saved first, so that nothing in the model's step can lose them.
+  saveAndReport(SETTINGS_FILE, settings);
   if (needsWebToken) prompts.log.info('The web app will ask for WEB_TOKEN, which you can read in that file.');
-  for (const warning of describeOverriddenSettings(SETTINGS_FILE)) prompts.log.warn(warning);
+
+  const file = SETTINGS_FILE;
+  const modelDialog = createDialog('Canceled. No language model was saved.', () => {
+    if (Object.keys(settings).length > 0) showNextSteps(file, settings, platform);
+  });
+  const modelSettings = await offerLanguageModel(modelDialog);
+  saveAndReport(file, modelSettings);
+  showNextSteps(file, { ...settings, ...modelSettings }, platform);
+  // An abandoned check that is waiting out a rate limit would otherwise keep the process alive.
+  process.stdout.write('', () => process.exit());
+}
+
+function saveAndReport(file: string, settings: Readonly<Record<string, string>>): void {
+  const names = Object.keys(settings).filter((name) => settings[name]);
+  if (names.length === 0) return;
+  saveSettings(file, settings);
+  prompts.log.success(`Saved ${names.join(', ')} in ${file}.`);
+}
+
+function showNextSteps(
+  file: string,
+  saved: Readonly<Record<string, string>>,
+  { nextStep }: PlatformSetup,
+): void {
+  for (const warning of describeOverriddenSettings(file, Object.keys(saved))) prompts.log.warn(warning);
   try {
-    readConfig({ ...process.env, ...settings });
+    readConfig({ ...process.env, ...saved });
   } catch (error) {
     prompts.log.warn(`Quorum won't start until you fix another setting: ${(error as Error).message}`);
   }
   prompts.outro(`Start Quorum with ${describeStartCommand()}, or restart it if it is running.`);
-  writeOutput(platform.nextStep);
-  // An abandoned check that is waiting out a rate limit would otherwise keep the process alive.
-  process.stdout.write('', () => process.exit());
+  if (nextStep) writeOutput(nextStep);
 }
 
 async function setUpDiscord(config: AppConfig): Promise<PlatformSetup> {
@@ -143,6 +173,10 @@ async function setUpWebApp(): Promise<PlatformSetup> {
   return { settings: {}, nextStep: 'Then open the web app, and pick a name.' };
 }
 
+async function keepPlatforms(): Promise<PlatformSetup> {
+  return { settings: {} };
+}
+
 /**
  * Asks until a token passes. An empty answer stands for the current value of the variable `name`, if it has one.
  *
@@ -152,27 +186,22 @@ async function askForToken<T>(name: string, question: string, verify: (token: st
   const current = process.env[name];
   const message = current ? `${question}, or press Enter to keep the current one` : question;
   for (;;) {
-    const token = (await ask(prompts.password({ message })))?.trim() || current || '';
+    const token = (await platformDialog.ask(prompts.password({ message })))?.trim() || current || '';
     if (!/^[\w.-]+$/.test(token)) {
       prompts.log.error('Enter the token alone, without spaces or quotation marks. Ctrl-C cancels.');
       continue;
     }
-    // On Ctrl-C, the spinner ends the process itself, with status 0.
-    const markCanceled = () => {
-      process.exitCode = EXIT_CANCELED;
-    };
-    process.once('exit', markCanceled);
-    const spinner = prompts.spinner({ cancelMessage: CANCEL_MESSAGE });
-    spinner.start('Checking the token');
-    try {
-      const result = await waitForCheck(verify(token));
-      spinner.stop('The token works.');
-      return { token, result };
-    } catch (error) {
-      spinner.error(redactSecrets((error as Error).message, [token]));
-    } finally {
-      process.off('exit', markCanceled);
-    }
+    const verified = await platformDialog.showProgress('Checking the token', async (spinner) => {
+      try {
+        const result = await waitForCheck(verify(token));
+        spinner.stop('The token works.');
+        return { token, result };
+      } catch (error) {
+        spinner.error(redactSecrets((error as Error).message, [token]));
+        return undefined;
+      }
+    });
+    if (verified) return verified;
   }
 }
 
@@ -191,22 +220,6 @@ function waitForCheck<T>(check: Promise<T>): Promise<T> {
     stopWatching();
     clearTimeout(timer);
   });
-}
-
-/** Returns a prompt's answer, or ends the process if the person cancels. */
-async function ask<T>(prompt: Promise<T | typeof prompts.CANCEL_SYMBOL>): Promise<T> {
-  const answer = await prompt;
-  if (!prompts.isCancel(answer)) return answer;
-  prompts.cancel(CANCEL_MESSAGE);
-  process.exit(EXIT_CANCELED);
-}
-
-function configurePrompts(): void {
-  // Ctrl-D would otherwise close the input and leave the prompt unanswered.
-  prompts.updateSettings({ aliases: { '\x04': 'cancel' } });
-  // A pseudo-terminal can report a size of zero, at which the prompts wrap after every letter.
-  process.stdout.columns ||= 80;
-  process.stdout.rows ||= 24;
 }
 
 function describeStartCommand(): string {

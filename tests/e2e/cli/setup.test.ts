@@ -12,6 +12,8 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
+import { startScriptedModelServer } from '../../support/models/llm-server.ts';
+import { KEY, PROVIDERS, serve } from '../../support/models/providers.ts';
 import { fill, waitForChange } from '../../support/platforms/guest-bot.ts';
 import type { TestChatUser } from '../../support/platforms/test-chat.ts';
 import { BotProcess, findFreePort, runCliAsync, WITHOUT_JAVA } from '../../support/processes/process.ts';
@@ -21,7 +23,8 @@ import { APP_TOKEN, BOT_TOKEN, FakeSlackServer } from '../../support/slack/serve
 import { manifestScopes, slackManifest } from '../../support/slack/start.ts';
 
 const LAUNCHER = join(projectRoot, 'bin/quorum.mjs');
-const [ENTER, DOWN, CTRL_C, CTRL_D] = ['\r', '\x1b[B', '\x03', '\x04'] as const;
+const [ENTER, UP, DOWN] = ['\r', '\x1b[A', '\x1b[B'] as const;
+const [CTRL_C, CTRL_D, CTRL_U] = ['\x03', '\x04', '\x15'] as const;
 
 let folder: string;
 let home: string;
@@ -177,6 +180,7 @@ describe.skipIf(!hasScript)('setup in a terminal (needs `script` from util-linux
       [/token alone.*Paste/s, token + ENTER],
       [/for 60 minutes because of a rate limit.*Paste/s, `mistaken-token${ENTER}`],
       [/Discord rejected.*Paste/s, ` ${token} ${ENTER}`],
+      [/Test my design.*Add a language model/s, ENTER],
     );
     expect(status).toBe(0);
     expect(fs.existsSync(/\/\S+bot-icon\.png/.exec(output)![0])).toBe(true);
@@ -205,6 +209,7 @@ describe.skipIf(!hasScript)('setup in a terminal (needs `script` from util-linux
       [/wait of \d+ seconds.*Paste/s, BOT_TOKEN + ENTER],
       [/Paste the app-level/, ENTER],
       [/Slack rejected.*Paste/s, APP_TOKEN + ENTER],
+      [/Add a language model/, 'n'],
     );
     expect(JSON.parse(/^\{.*^\}/ms.exec(output)![0])).toEqual(slackManifest);
     expect(output.match(/SLACK_\w+(?= is also set)/g)).toEqual(['SLACK_APP_TOKEN']);
@@ -242,4 +247,135 @@ describe.skipIf(!hasScript)('setup in a terminal (needs `script` from util-linux
     expect(result).toEqual({ status: 130, output: expect.stringContaining('Nothing was saved') });
     expect(fs.readdirSync(home)).toEqual([]);
   });
+});
+
+describe.skipIf(!hasScript)('a language model in setup (needs `script` from util-linux)', () => {
+  const CALL = { look_up_fact: { topic: 'warehouses' } };
+  const readSettings = () => parseEnv(fs.readFileSync(file, 'utf8'));
+  const chooseOwnServer = [
+    [/Add a language model/, 'y'],
+    [/Who provides/, UP + ENTER],
+  ] as const;
+
+  /** Only the model named `large` calls tools, and `slow` never replies. */
+  async function startModels(): Promise<string> {
+    const server = await startScriptedModelServer(({ model, messages }) => {
+      if (model === 'large') return messages.find(({ role }) => role === 'tool')?.content ?? CALL;
+      if (model === 'small') return 'About 12 warehouses.';
+      return model === 'slow' ? undefined : 404;
+    });
+    onTestFinished(server.close);
+    return server.url;
+  }
+
+  it('is declined with one key by someone who runs only the web app', async () => {
+    const { status } = await runSetup({}, [/Only in the web app/, UP + ENTER], [/Add a language model/, 'n']);
+    expect([status, fs.readdirSync(home)]).toEqual([0, []]);
+  });
+
+  it('is saved once it passes, after bad input and a failed test that keeps the other answers', async () => {
+    const url = await startModels();
+    const { status, output } = await runSetup(
+      {},
+      [/Only in the web app/, UP + ENTER],
+      ...chooseOwnServer,
+      [/URL/, `localhost:11434${ENTER}`],
+      [/begins with http/, `${CTRL_U}${url}/chat/completions${ENTER}`],
+      [/needs none/, `"${KEY}"${ENTER}`],
+      [/key alone/, ` ${KEY} ${ENTER}`],
+      [/Which model/, ENTER],
+      [/ID alone/, `larg${ENTER}`],
+      [/status 404.*Change my answers/s, ENTER],
+      [/Who provides/, ENTER],
+      [/server’s URL/, ENTER],
+      [/keep the current one/, ENTER],
+      [/Which model/, `e${ENTER}`],
+      [/can call tools.*large enough.*solo interviews/s, 'y'],
+    );
+    expect(status).toBe(0);
+    expect(output).not.toContain(KEY);
+    expect(readSettings()).toEqual({
+      MODEL_PROVIDER: 'openai-compatible',
+      MODEL_URL: url,
+      MODEL_NAME: 'large',
+      MODEL_KEY: KEY,
+      MODEL_INTERVIEWS: 'on',
+    });
+    expect(fs.statSync(file).mode & 0o777).toBe(0o600);
+  });
+
+  it('leaves the old model alone if a new key fails and is skipped, and hides a key that the server repeats', async () => {
+    const { settings, requests } = await serve(() => [401, { error: { message: `Incorrect key ${KEY}.` } }]);
+    const before = `DISCORD_TOKEN=token\nMODEL_PROVIDER=anthropic\nMODEL_URL=${settings.MODEL_URL}\nMODEL_NAME=${PROVIDERS[1]!.name}\nMODEL_KEY=old-key\n`;
+    fs.writeFileSync(file, before);
+    const { status, output } = await runSetup(
+      {},
+      [/Keep that as it is/, UP + ENTER],
+      [/Change or test/, 'y'],
+      [/Who provides/, ENTER],
+      [/server’s URL/, ENTER],
+      [/keep the current one/, KEY + ENTER],
+      [/Which model/, ENTER],
+      [/status 401: Incorrect key.*Test it again/s, DOWN + ENTER],
+      [/status 401.*Skip/s, UP + ENTER],
+    );
+    expect([status, requests.length, fs.readFileSync(file, 'utf8')]).toEqual([0, 2, before]);
+    expect(output).not.toMatch(new RegExp(`${KEY}|old-key|anyway`));
+  });
+
+  it('asks for a new key once a proxy’s URL is cleared', async () => {
+    const before =
+      'MODEL_PROVIDER=openai\nMODEL_URL=http://127.0.0.1:9/v1\nMODEL_NAME=a\nMODEL_KEY=old-key\n';
+    fs.writeFileSync(file, before);
+    const { status } = await runSetup(
+      {},
+      [/Only in the web app/, UP + ENTER],
+      [/Change or test/, 'y'],
+      [/Who provides/, ENTER],
+      [/Clear it/, CTRL_U + ENTER],
+      [/Paste the API key/, ENTER],
+      [/key alone/, CTRL_C],
+    );
+    expect([status, fs.readFileSync(file, 'utf8')]).toEqual([130, before]);
+  });
+
+  it('can be saved without tool calls, and doesn’t inherit another server’s key', async () => {
+    const url = await startModels();
+    fs.writeFileSync(file, 'MODEL_URL=http://127.0.0.1:9/v1\nMODEL_NAME=small\nMODEL_INTERVIEWS=on\n');
+    const { output } = await runSetup(
+      { MODEL_KEY: KEY },
+      [/Only in the web app/, UP + ENTER],
+      [/Change or test/, 'y'],
+      [/Who provides/, ENTER],
+      [/server’s URL/, CTRL_U + url + ENTER],
+      [/needs none/, ENTER],
+      [/Which model/, ENTER],
+      [/without calling the tool.*Save it anyway/s, DOWN + DOWN + ENTER],
+    );
+    expect(readSettings()).toMatchObject({ MODEL_URL: url, MODEL_KEY: '', MODEL_INTERVIEWS: 'off' });
+    expect(output).toContain('MODEL_KEY is also set in the environment');
+  });
+
+  it.each(['a question', 'the test'])(
+    'keeps the token and gives the install link after Ctrl-C in %s',
+    async (step) => {
+      const discord = await startFakeDiscord();
+      onTestFinished(() => discord.close());
+      const startTest = [
+        [/URL/, (await startModels()) + ENTER],
+        [/needs none/, ENTER],
+        [/Which model/, `slow${ENTER}`],
+      ] as const;
+      const { status, output } = await runSetup(
+        { DISCORD_API_URL: discord.apiUrl },
+        [/Slack/, ENTER],
+        [/Paste/, discord.token + ENTER],
+        ...chooseOwnServer,
+        ...(step === 'the test' ? startTest : []),
+        [step === 'the test' ? /Testing/ : /URL/, CTRL_C],
+      );
+      expect([status, readSettings()]).toEqual([130, { DISCORD_TOKEN: discord.token }]);
+      expect(output).toMatch(/No language model was saved.*npm start.*oauth2\/authorize/s);
+    },
+  );
 });
