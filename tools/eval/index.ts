@@ -4,6 +4,7 @@ import { Command, Option } from '@commander-js/extra-typings';
 import { runCliProgram } from '../../src/cli/command-line.ts';
 import { evaluateAsk } from './ask.ts';
 import { evaluateBriefs } from './briefs.ts';
+import { evaluateDesignTests } from './design-tests.ts';
 import { evaluateDesigns } from './designs.ts';
 import { evaluateGraders } from './graders.ts';
 import { evaluateHistories } from './histories.ts';
@@ -68,6 +69,12 @@ program
   .description('Judge recorded translations of spoken designs')
   .argument('<file>', 'a JSONL file like tools/eval/translations.jsonl')
   .action((file) => evaluateTranslations(resolveInput(file)));
+program
+  .command('design-tests')
+  .description('Run Test my design on sets of notes, with a model whose replies are files')
+  .argument('<file>', 'a JSONL file like tools/eval/design-notes/notes.jsonl')
+  .argument('<folder>', 'has the replies, and gets each request that lacks one. Answer those, and run this again.')
+  .action((file, folder) => evaluateDesignTests(resolveInput(file), resolveInput(folder)));
 program
   .command('ask')
   .description('Measure how often /ask finds the right lesson and declines off-topic questions')

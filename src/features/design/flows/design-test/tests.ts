@@ -18,7 +18,7 @@ import {
   findAskedAssumption,
   getOutcome,
 } from '../../rules/design-test/finding.ts';
-import type { TestSubject } from '../../rules/design-test/prompts.ts';
+import { createTestSubject, type TestSubject } from '../../rules/design-test/prompts.ts';
 import { MAX_WORDS_LENGTH } from '../../rules/design-test/wording.ts';
 import {
   type DesignNotes,
@@ -58,10 +58,7 @@ async function resolveSubject(
     return { subject: { title: problem.title, prompt: problem.prompt, rubric: problem.rubric.points } };
   }
   const target = await refreshUnlockedTarget(request, context);
-  const { title, statement, summary, followUp } = target;
-  // A follow-up changes the requirements, so the original's rubric may be wrong for it.
-  const rubric = followUp === 0 ? problem?.rubric.points : undefined;
-  return { target, subject: { title, prompt: statement, brief: summary.brief, rubric } };
+  return { target, subject: createTestSubject(problem, target) };
 }
 
 /** @throws UserError if the test is someone else's, or like `resolveSubject`. */
