@@ -46,7 +46,7 @@ export async function openModelFolder(folder: string): Promise<ModelFolder> {
     if (!isAnswered) {
       mkdirSync(join(folder, name), { recursive: true });
       writeFileSync(`${path}.request.json`, JSON.stringify({ messages, tools }, null, 1));
-      return void response.writeHead(400).end('There is no reply yet.');
+      return void response.writeHead(404).end('There is no reply yet.');
     }
     const call = { id: `call-${attempt}`, function: { name, arguments: readTextFile(`${path}.reply.json`) } };
     response.end(JSON.stringify({ choices: [{ message: { content: null, tool_calls: [call] } }] }));
