@@ -295,7 +295,7 @@ describe('with a language model', () => {
   });
 
   it('falls back to the standard follow-ups with nothing lost, and returns to the model', async () => {
-    await connectModel(['Why three days?', 401, '', 'How was it measured?']);
+    await connectModel(['Why three days?', 401, '', '', 'How was it measured?']);
     await startRound();
     await ana.fill('Answer', { words: GOOD_STORY });
     expect(await ana.say('I trusted the dashboard.')).toMatch(/isn’t available[\s\S]*personally/);
