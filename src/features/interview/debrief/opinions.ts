@@ -83,7 +83,9 @@ function findModelStoryOpinion({ state }: BehavioralRound): Opinion | undefined 
 interface TickSummary {
   readonly assessors: readonly string[];
   readonly strengths: readonly string[];
-  readonly gap?: string;
+  readonly miss?: string;
+  /** A point that nobody assessed, which comes after every miss of the round. */
+  readonly unticked?: string;
 }
 
 /** Summarizes the ticks of a round that nobody wrote about. */
@@ -109,7 +111,7 @@ export function computeHeadline(
       ),
       createPassage(
         'What to change',
-        summaries.flatMap(({ gap }) => gap ?? []),
+        compact([...summaries.map(({ miss }) => miss), ...summaries.map(({ unticked }) => unticked)]),
       ),
     ]),
   };
@@ -125,7 +127,8 @@ function summarizeDesign(state: InterviewState): TickSummary | undefined {
   return {
     assessors: [...made, gap].flatMap((one) => (one?.assessor ? nameAssessor(state, one.assessor) : [])),
     strengths: made.map(({ point }) => point.text),
-    gap: gap && `${gap.assessor ? 'You missed this' : 'This wasn’t ticked'}: ${gap.point.text}`,
+    ...(gap?.outcome === 'missed' && { miss: `You missed this: ${gap.point.text}` }),
+    ...(gap?.outcome === 'unassessed' && { unticked: `This wasn’t ticked: ${gap.point.text}` }),
   };
 }
 
@@ -137,6 +140,6 @@ function summarizeStory({ title, points }: DebriefRow): TickSummary {
   return {
     assessors: compact(points.map(({ assessor }) => assessor)),
     strengths: best ? [`**${title}.** ${gap ? best.text : 'This story is ready'}.`] : [],
-    gap: gap && `**${title}.** It still needs this: ${gap.text}.`,
+    miss: gap && `**${title}.** It still needs this: ${gap.text}.`,
   };
 }

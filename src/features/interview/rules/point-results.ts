@@ -169,14 +169,18 @@ export const rankPointResults = (interview: InterviewState, problem: Problem): P
   ]);
 
 /**
- * Finds the point that a debrief leads with. A partner who ticked part of a question was listening for the rest, so an
- * unticked point there qualifies too, although it is never called a miss.
+ * Finds the point that a debrief leads with, which is the costliest miss. Without one, it is an unticked point of a
+ * question that a partner ticked in part. They may just have stopped ticking, so that is never called a miss.
  */
-export const findCostliestGap = (interview: InterviewState, problem: Problem): PointResult | undefined =>
-  rankPointResults(interview, problem).find(
-    ({ outcome, topic }) =>
-      outcome === 'missed' || (outcome === 'unassessed' && interview.peerTicks?.[topic.id]?.made.length),
+export function findCostliestGap(interview: InterviewState, problem: Problem): PointResult | undefined {
+  const results = rankPointResults(interview, problem);
+  return (
+    results.find(({ outcome }) => outcome === 'missed') ??
+    results.find(
+      ({ outcome, topic }) => outcome === 'unassessed' && interview.peerTicks?.[topic.id]?.made.length,
+    )
   );
+}
 
 export const describeBar = (problem: Problem, level: InterviewLevel): string =>
   `**The bar at this level:** ${describeExpectations(problem, level).replace(/^\*\*.*?\*\* */, '')}`;

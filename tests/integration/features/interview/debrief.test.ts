@@ -1,4 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
+import { computeHeadline } from '../../../../src/features/interview/debrief/opinions.ts';
 import { getTopic } from '../../../../src/features/interview/rules/agenda.ts';
 import { getListedDesign, getProblem, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
@@ -208,4 +209,44 @@ it('offers a quiz with checks and then what-ifs, which asks for no size or cost 
   expect(ana.replyText).toMatch(inOrder('end of the quiz', '[Continue]'));
   expect(await ana.forgePress('mock:quiz:1:0:stale:0')).toContain('expired');
   expect(await loadResults()).toEqual(before);
+});
+
+it('advises on a marked miss before a costlier point that merely wasn’t ticked', async () => {
+  await startInterview(ana, problem.id, ben);
+  await play(ben, 'Interviewer guide', 'Full guide', 'Missed the rest');
+  await skipToTopic(ana, 'design');
+  await play(ben, 'Interviewer guide', 'Full guide', /^○ 1/);
+  const miss = getTopic(problem, 'clarify').points.find(({ weight }) => weight === 'must')!;
+  expect(await play(ana, '/mock end', 'My debrief')).toMatch(
+    inOrder('What to change', `You missed this: ${miss.text}`, 'Practice next', miss.advice),
+  );
+  expect(ana.replyText).not.toContain('wasn’t ticked');
+});
+
+it('names an unticked point, without calling it missed, if nothing was marked as missed', async () => {
+  await startInterview(ana, problem.id, ben);
+  await skipToTopic(ana, 'design');
+  await play(ben, 'Interviewer guide', 'Full guide', /^○ 1/);
+  expect(await play(ana, '/mock end', 'My debrief')).toMatch(inOrder('What to change', 'This wasn’t ticked'));
+  expect(ana.replyText).not.toMatch(/missed/i);
+
+  // In an Amazon round, a story's miss comes first.
+  const point = {
+    id: 'result',
+    term: 'A result',
+    text: 'A result',
+    outcome: 'missed',
+    canTick: true,
+  } as const;
+  const story = {
+    id: 'story.0',
+    title: 'Story 1',
+    wasAsked: true,
+    exchanges: [],
+    references: [],
+    points: [point],
+  };
+  expect(computeHeadline(await loadOwnInterview(ana), [story]).passages.at(-1)?.text).toMatch(
+    inOrder('It still needs this: A result', 'This wasn’t ticked'),
+  );
 });

@@ -49,7 +49,7 @@ it('takes one form, and gives all of it to the candidate and none to the thread'
   await play(ben, 'Interviewer guide', 'Full guide', /^○ 1/, 'Missed the rest');
   await skipToTopic(ana, central.id);
   await play(ben, 'Interviewer guide', 'Full guide', /^○ 1/);
-  expect(await play(ana, '/mock end', 'My debrief')).toMatch(inOrder('This wasn’t ticked', 'still to come'));
+  expect(await play(ana, '/mock end', 'My debrief')).toMatch(inOrder('You missed this', 'still to come'));
   await ben.press('Give feedback');
   expect(ben.form.about).toMatch(inOrder('Ticked', central.points[0]!.term, 'The bar'));
   const posts = await listPostsOf(() =>
@@ -62,7 +62,7 @@ it('takes one form, and gives all of it to the candidate and none to the thread'
 
   const debrief = await ana.press('My debrief');
   expect(debrief).toMatch(inOrder('Ben: No hire', ADVICE, 'Practice next'));
-  expect(debrief).not.toMatch(/wasn’t ticked|Assessed by|https:\/\/evil/);
+  expect(debrief).not.toMatch(/You missed this|Assessed by|https:\/\/evil/);
   await play(ana, 'Details', 'Download transcript');
   expect(ana.readFile('.txt')).toMatch(inOrder(central.question, 'No hire', ADVICE));
   expect(await ana.choose('Review an answer', central.id)).toContain(central.question);
