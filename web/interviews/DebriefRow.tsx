@@ -9,6 +9,7 @@ import { Markdown } from '../components/Markdown.tsx';
 import { LoadingOrError } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { SaveStoryButton } from '../stories/SaveStoryButton.tsx';
+import { LateQuestion } from './LateQuestion.tsx';
 
 const OUTCOMES = {
   made: { label: 'Made', mark: '✓', tone: 'success' },
@@ -32,8 +33,10 @@ export function openRow(rowId: string): void {
 }
 
 export function DebriefRow({ round, row, startsOpen }: RowProps & { readonly startsOpen: boolean }) {
-  const [showsTrace, setShowsTrace] = useState(false);
-  const showsAnswer = row.trace !== 'unseen' || showsTrace;
+  // Answering ends `canAnswer`, which must not take the result away.
+  const [isAsking, setAsking] = useState(row.canAnswer === true);
+  // An interviewer can still tick the topic while this page is open.
+  const isAssessed = row.points.some(({ assessor }) => assessor);
   return (
     <details id={getElementId(row.id)} open={startsOpen}>
       <summary>
@@ -46,24 +49,38 @@ export function DebriefRow({ round, row, startsOpen }: RowProps & { readonly sta
         </span>
       </summary>
       <div className="stack">
-        {row.story && (
-          <div className="toolbar">
-            <SaveStoryButton roundId={row.story.roundId} page={row.story.index} />
-          </div>
+        {isAsking && !isAssessed && 'interviewId' in round ? (
+          <LateQuestion {...round} row={row} onShowAnswer={() => setAsking(false)} />
+        ) : (
+          <Review round={round} row={row} />
         )}
-        {row.feedback && <Markdown source={row.feedback} />}
-        <Comparison exchanges={row.exchanges} references={showsAnswer ? row.references : []} />
-        {row.trace && !showsTrace && (
-          <p>
-            <button type="button" onClick={() => setShowsTrace(true)}>
-              Show the trace
-            </button>
-          </p>
-        )}
-        {showsTrace && 'interviewId' in round && <ColleagueTrace {...round} />}
-        {showsAnswer && row.points.length > 0 && <Points round={round} row={row} />}
       </div>
     </details>
+  );
+}
+
+function Review({ round, row }: RowProps) {
+  const [showsTrace, setShowsTrace] = useState(false);
+  const showsAnswer = row.trace !== 'unseen' || showsTrace;
+  return (
+    <>
+      {row.story && (
+        <div className="toolbar">
+          <SaveStoryButton roundId={row.story.roundId} page={row.story.index} />
+        </div>
+      )}
+      {row.feedback && <Markdown source={row.feedback} />}
+      <Comparison exchanges={row.exchanges} references={showsAnswer ? row.references : []} />
+      {row.trace && !showsTrace && (
+        <p>
+          <button type="button" onClick={() => setShowsTrace(true)}>
+            Show the trace
+          </button>
+        </p>
+      )}
+      {showsTrace && 'interviewId' in round && <ColleagueTrace {...round} />}
+      {showsAnswer && row.points.length > 0 && <Points round={round} row={row} />}
+    </>
   );
 }
 
@@ -93,7 +110,7 @@ function Comparison({ exchanges, references }: Pick<Row, 'exchanges' | 'referenc
   return (
     <div className="columns">
       <div className="stack">
-        <h3>{exchanges[0]?.answer === undefined ? 'The question' : 'What you said'}</h3>
+        <h3>{exchanges.every(({ answer }) => answer === undefined) ? 'The question' : 'What you said'}</h3>
         {exchanges.map(({ question, answer }, index) => (
           <div key={index} className="exchange">
             <Markdown source={question} />

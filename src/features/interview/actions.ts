@@ -189,8 +189,12 @@ const ownActions = defineActions('mock', {
   details: interviewArgs,
   'ask-about': interviewArgs,
   reference: interviewArgs,
-  /** A select supplies the topic as its value instead. */
-  review: interviewArgs.extend({ topic: z.string().optional(), tag: uniquenessTagArg }),
+  /** A select supplies the topic as its value instead. `answer` skips the chance to answer a topic that wasn't asked. */
+  review: interviewArgs.extend({
+    topic: z.string().optional(),
+    tag: uniquenessTagArg,
+    view: z.literal('answer').optional(),
+  }),
   /** Shows the colleague's design after the interview, or its trace. */
   colleague: interviewArgs.extend({ view: z.literal('trace').optional() }),
   /** `option` answers the question at `index`, provided that it still has this hash. */

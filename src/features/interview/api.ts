@@ -4,6 +4,7 @@ import type { Brief } from '@quorum/judge/notation';
 import type { Verdict } from '@quorum/judge/verdict';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { Drawing } from '../../lib/drawing.ts';
+import type { QuizItemRef } from '../practice/api.ts';
 
 /** 3 is SDE II, 4 is Senior SDE and 5 is Principal. */
 type ProblemLevel = 3 | 4 | 5;
@@ -508,7 +509,7 @@ export interface DebriefRow {
   /** `index` counts the stories that were told in that round, from 0. `isPractice` marks a retelling of a saved story. */
   readonly story?: { readonly roundId: number; readonly index: number; readonly isPractice: boolean };
   readonly wasAsked: boolean;
-  /** Each `answer` is the candidate's plain text, and is empty if they wrote nothing. A row that is only to be read has none. */
+  /** Each `answer` is the candidate's plain text, and is empty if they wrote nothing. A topic that wasn't asked has none. */
   readonly exchanges: readonly { readonly question: string; readonly answer?: string }[];
   /** What a model says about this story. */
   readonly feedback?: string;
@@ -518,6 +519,11 @@ export interface DebriefRow {
   readonly tickHint?: string;
   /** Only the colleague's design has a trace. While it is `unseen`, the candidate can still look for the bug. */
   readonly trace?: 'seen' | 'unseen';
+  /**
+   * Set for a topic that wasn't asked, until the candidate has answered it and ticked its points. Offer them that before
+   * the strong answer.
+   */
+  readonly canAnswer?: true;
 }
 
 /** A debrief as data, which chat and the browser both show. Its text, and that of its parts, is Markdown unless noted. */
@@ -600,6 +606,11 @@ export type DebriefApi = {
   };
   /** Starts a session of `/quiz` on the next step's questions. */
   'mock/practice': { input: DebriefRef; output: { readonly sessionId: number } };
+  /** Opens the question of a row that `canAnswer`, as the candidate left it. `QuizApi` shows it and takes the answer. */
+  'mock/late-question': {
+    input: { readonly interviewId: number; readonly rowId: string };
+    output: QuizItemRef;
+  };
   /** Show the debrief's `askNotice` first. It can take two minutes, and `label` says whose opinion the answer is. */
   'mock/ask-about': { input: DebriefRef & { readonly question: string }; output: Passage };
   /** Returns the user's focus in plain text, and what to show above the form for it. */

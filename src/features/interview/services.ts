@@ -20,7 +20,7 @@ import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { DesignRepository, DesignServices, DesignSubmissionRepository } from '../design/index.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
-import type { LearningService } from '../practice/index.ts';
+import type { LearningService, PracticeSessionRepository } from '../practice/index.ts';
 import type { RunStore } from '../run-view/index.ts';
 import type { Attendance, AttendanceRepository } from './store/attendance.ts';
 import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
@@ -54,6 +54,7 @@ interface InterviewStore
   readonly ratings: RatingRepository;
   readonly drafts: DraftRepository;
   readonly designs: DesignRepository;
+  readonly practiceSessions: PracticeSessionRepository;
   readonly designSubmissions: DesignSubmissionRepository;
 }
 

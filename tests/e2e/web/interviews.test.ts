@@ -747,3 +747,39 @@ it('carries advice into the next interview as a focus', async () => {
   await waitForText(candidate, `Hire · Focus: better · “${advice}”`);
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 120_000);
+
+it('asks a topic that was never reached before it shows the strong answer, and keeps what was typed', async () => {
+  const page = await workspace.openPage('Lou', `/interviews?problem=${PROBLEM_ID}`);
+  for (const name of ['Start interview', 'End', 'End interview']) await getButton(page, name).click();
+  await getDebrief(page).waitFor();
+  await page.setViewportSize(VIEWPORTS.phone);
+  const row = page.locator(`[id="row-${central.id}"]`);
+  const press = (name: string) => row.getByRole('button', { name, exact: true }).click();
+  const strongAnswer = row.getByText('A strong answer', { exact: true });
+  async function reopen() {
+    await page.reload();
+    await row.locator('summary').click();
+  }
+  await row.locator('summary').click();
+  await row.getByRole('button').last().scrollIntoViewIfNeeded();
+  expect(await auditViewOn('phone', page, 'late-question')).toEqual([]);
+  expect(await strongAnswer.count()).toBe(0);
+  await press('Answer it first');
+  await row.getByRole('textbox').fill(VAGUE_ANSWER);
+  expect(await auditViewOn('phone', page, 'late-question-typed')).toEqual([]);
+  await press('Skip');
+  await strongAnswer.waitFor();
+
+  await reopen();
+  await press('Answer it first');
+  await expect.poll(() => row.getByRole('textbox').inputValue()).toBe(VAGUE_ANSWER);
+  await row.locator('[type=submit]').click();
+  await strongAnswer.waitFor();
+  expect(await auditViewOn('phone', page, 'late-question-ticks')).toEqual([]);
+  await press('None of these');
+  await row.getByText('Not recalled yet').waitFor();
+  await reopen();
+  await row.getByText(VAGUE_ANSWER).waitFor();
+  await strongAnswer.waitFor();
+  await row.getByText('Not asked', { exact: true }).waitFor();
+});

@@ -7,10 +7,11 @@ import { recordFeedbackRating } from '../../../bot/rating.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { buildDraftAnswerBlocks, buildQuestionBlocks, formatBlockquote } from '../../practice/index.ts';
 import { type InterviewIdArgs, type MockPress, mockInterviewActions } from '../actions.ts';
 import type { DebriefRef } from '../api.ts';
 import { loadRow, saveOwnTicks } from '../debrief/assess.ts';
+import { openLateQuestion } from '../debrief/late-answers.ts';
 import { loadDebrief } from '../debrief/load.ts';
 import {
   askAboutInterview,
@@ -70,14 +71,32 @@ export async function showDebriefDetails(
   );
 }
 
-/** The colleague's design first shows only its question, so that the candidate can look for the bug. */
+async function offerLateQuestion(
+  interviewId: number,
+  topic: string,
+  context: InterviewContext,
+): Promise<Reply> {
+  const item = await openLateQuestion(await loadFinishedInterview(interviewId, context), topic, context);
+  if (item.sessionItem.draft !== undefined) return privateReply(...buildDraftAnswerBlocks(item, undefined));
+  return privateReply(
+    text(
+      'This topic wasn’t asked. Answer it now as practice, or skip to the strong answer, which counts as no miss.',
+    ),
+    ...buildQuestionBlocks(item),
+  );
+}
+
+/** The colleague's design and a topic that wasn't asked first show only their question, so that the candidate can try it. */
 export async function openDebriefRow(
   ref: DebriefRef,
   rowId: string | undefined,
   context: InterviewContext,
+  view?: 'answer',
 ): Promise<Reply> {
   if (rowId === undefined) return reviewAndOfferDebrief(ref, context);
   const row = await loadRow(ref, rowId, context);
+  if (row.canAnswer && !view && 'interviewId' in ref)
+    return offerLateQuestion(ref.interviewId, rowId, context);
   if (!row.trace || 'roundId' in ref) return privateReply(...buildRowBlocks(ref, row));
   const action = mockInterviewActions.colleague.id({ ...ref, view: 'trace' });
   return privateReply(

@@ -387,8 +387,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     review: {
       policy: interviewCandidatePolicy,
       ackMode: 'private',
-      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
-        openDebriefRow({ interviewId }, selectedValues[0] ?? topic, context),
+      run: ({ args: { interviewId, topic, view }, selectedValues }, context) =>
+        openDebriefRow({ interviewId }, selectedValues[0] ?? topic, context, view),
     },
     colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: openColleagueDesign },
     reassess: {

@@ -18,6 +18,7 @@ import { formatFocusResults } from '../views/focus.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../views/general-problems.ts';
 import { getProblemTitle } from '../views/names.ts';
 import { isCompleted } from '../views/outcome.ts';
+import { listLateQuestions } from './late-answers.ts';
 import { findAskNotice, isModelReviewDue } from './model.ts';
 import { chooseNextStep, chooseStoryStep, suggestInterview } from './next-step.ts';
 import { computeHeadline, listOpinions } from './opinions.ts';
@@ -104,7 +105,7 @@ async function describeDesign(
   return {
     nextStep: await chooseNextStep(outcome, context),
     verified: [...describeEstimates(state, problem), ...describeVerdicts(submissions)],
-    rows: listTopicRows(state, problem),
+    rows: listTopicRows(state, problem, await listLateQuestions(record, context)),
     background: compact([
       describeBar(problem, state.level),
       claims.length > 0 && `**These common claims are false:**\n${formatList(claims)}`,

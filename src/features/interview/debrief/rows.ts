@@ -3,7 +3,7 @@
 import { compact, union } from 'es-toolkit';
 import type { Principle } from '../../../content/behavioral-questions.ts';
 import { findTopic, type Problem, type Topic } from '../../../content/problems/index.ts';
-import { findInterviewQuestion } from '../../practice/index.ts';
+import { findInterviewQuestion, type QuizItem } from '../../practice/index.ts';
 import type { DebriefPoint, DebriefRow, Passage } from '../api.ts';
 import { formatPoint, getTopicTitle, listAllTopicIds } from '../rules/agenda.ts';
 import { type BehavioralStory, listExchanges, listToldStories } from '../rules/behavioral.ts';
@@ -15,6 +15,7 @@ import { listPointResults, type PointResult } from '../rules/point-results.ts';
 import { listCriteria } from '../rules/story-assessment.ts';
 import { formatFeedback } from '../rules/story-feedback.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { findLateQuestion } from './late-answers.ts';
 
 const NOT_ASKED_TEXT = 'This topic wasn’t asked, or came up only on a call, so it isn’t assessed.';
 
@@ -27,9 +28,14 @@ export function nameAssessor({ interviewer }: InterviewState, assessor: PointRes
 
 /**
  * Lists the topics that were asked or ticked, and the colleague's design, which can still be reviewed afterward. Any
- * other topic that has a strong answer is there only to be read, because a tick would make its other points misses.
+ * other topic that has a strong answer can be answered as practice, or only read. It takes no ticks here, because one
+ * would make its other points misses.
  */
-export function listTopicRows(state: InterviewState, problem: Problem): DebriefRow[] {
+export function listTopicRows(
+  state: InterviewState,
+  problem: Problem,
+  lateQuestions: readonly QuizItem[],
+): DebriefRow[] {
   const results = listPointResults(state, problem);
   return union(listAllTopicIds(state), ['design-review']).flatMap((id) => {
     const topic = findTopic(problem, id);
@@ -38,15 +44,21 @@ export function listTopicRows(state: InterviewState, problem: Problem): DebriefR
     const isReadOnly = !(id in state.discussions || own.length > 0 || id === 'design-review');
     if (!topic || (isReadOnly && !strongAnswer)) return [];
     const exchanges = listTopicExchanges(state, topic);
+    const late = findLateQuestion(lateQuestions, problem.id, id);
+    const lateAnswer = late?.sessionItem.draft;
     const hasSeenTrace = state.hasSeenReviewTrace || state.lateReview;
     return {
       id,
       title: getTopicTitle(topic),
       wasAsked: id in state.discussions,
-      exchanges: isReadOnly ? exchanges.map(({ question }) => ({ question })) : exchanges,
+      exchanges: [
+        ...(isReadOnly ? exchanges.map(({ question }) => ({ question })) : exchanges),
+        ...(lateAnswer ? [{ question: 'You answered afterward:', answer: lateAnswer }] : []),
+      ],
       references: strongAnswer ? [{ label: 'A strong answer', text: strongAnswer }] : [],
       points: listTopicPoints(state, topic, own),
       ...(isReadOnly && { tickHint: NOT_ASKED_TEXT }),
+      ...(isReadOnly && !late?.review && { canAnswer: true }),
       ...(id === 'design-review' && { trace: hasSeenTrace ? 'seen' : 'unseen' }),
     };
   });

@@ -109,8 +109,13 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
   ];
 }
 
-function formatExchange({ question, answer }: DebriefRow['exchanges'][number], index: number): string {
-  const limit = MAX_QUOTE_LENGTHS[index === 0 ? 'answer' : 'followUp'];
+function formatExchange(
+  { question, answer }: DebriefRow['exchanges'][number],
+  index: number,
+  all: DebriefRow['exchanges'],
+): string {
+  const isFirstAnswer = all.slice(0, index).every((earlier) => earlier.answer === undefined);
+  const limit = MAX_QUOTE_LENGTHS[isFirstAnswer ? 'answer' : 'followUp'];
   if (answer === undefined) return truncateAtWord(question, limit);
   const quote = escapeDisplayName(toExcerpt(answer, limit));
   return `${truncateAtWord(question, limit)}\n${answer === '' ? '*You gave no written answer.*' : formatBlockquote(quote)}`;

@@ -34,6 +34,10 @@ export interface QuizFilter {
   readonly isInStory?: true;
   /** The button that ends the session, instead of a plain Continue and the offer of more questions. */
   readonly nextButton?: { readonly action: string; readonly label: string };
+  /** Takes the place of “I don’t know”, where going on without an answer must not record a miss. */
+  readonly skipButton?: { readonly action: string; readonly label: string };
+  /** Set if the session's one question is a topic that this interview never reached. */
+  readonly interviewId?: number;
 }
 
 export interface PracticeSession {

@@ -43,7 +43,7 @@ export function buildQuestionBlocks(
   const { question, sessionItem, displayOrder } = item;
   const kind = getQuestionKindHandler(question);
   const hint = sessionItem.hinted ? kind.getHint(question, displayOrder) : undefined;
-  const { isInStory, nextButton } = sessionItem.session.filter;
+  const { isInStory, nextButton, skipButton } = sessionItem.session.filter;
   const blocks: MessageBlock[] = [
     isInStory && question.subject ? heading(question.subject) : footnote(formatQuestionHeaderLine(item)),
     ...splitMarkdownIntoBlocks(question.prompt),
@@ -61,7 +61,7 @@ export function buildQuestionBlocks(
           { action: quizActions.hint.id({ ...args, ...order }), label: 'Hint', disabled: sessionItem.hinted },
           isFlashcard(item)
             ? { action: quizActions.show.id(args), label: 'Show answer' }
-            : { action: quizActions.skip.id(args), label: 'I don’t know' },
+            : (skipButton ?? { action: quizActions.skip.id(args), label: 'I don’t know' }),
           buildReportQuestionButton(item),
         ];
   if (kind.selectionMode === 'each') {

@@ -103,7 +103,8 @@ it('has the strong answers of the topics that a call never opened, and calls non
   expect(await ana.press('My debrief')).not.toMatch(/missed/i);
   for (const id of ['design', ...Object.keys(uber.rubric.agenda.deepDives), 'follow-up', 'failure']) {
     const { question, answer = '' } = getTopic(uber, id);
-    expect(await ana.choose('Review an answer', id)).toMatch(inOrder(question, answer, 'wasn’t asked'));
+    expect(await ana.choose('Review an answer', id)).not.toContain(answer);
+    expect(await ana.press('Show the strong answer')).toMatch(inOrder(question, answer, 'wasn’t asked'));
     expect(ana.replyText).not.toMatch(/✗|no written answer|did you say|None of these/);
   }
   expect(await ana.forgePress('mock:reassess:1:design')).toContain('wasn’t asked');

@@ -2,8 +2,10 @@
 
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
+import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { DebriefApi } from '../../api.ts';
-import { saveOwnTicks } from '../../debrief/assess.ts';
+import { loadRow, saveOwnTicks } from '../../debrief/assess.ts';
+import { openLateQuestion } from '../../debrief/late-answers.ts';
 import { loadDebrief } from '../../debrief/load.ts';
 import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
 import { playQuizMove } from '../../debrief/quiz.ts';
@@ -13,7 +15,7 @@ import { saveFocus } from '../../flows/focus.ts';
 import { describeReminder, shareFocus } from '../../flows/focus-sharing.ts';
 import { interviewPreferences } from '../../rules/preferences.ts';
 import type { InterviewServices } from '../../services.ts';
-import { loadLatestPart } from '../../store/rounds.ts';
+import { loadFinishedInterview, loadLatestPart } from '../../store/rounds.ts';
 import { describeCurrentFocus, describeFormAdvice } from '../../views/focus.ts';
 import { describeReviewTrace, loadReviewedProblem } from '../../whiteboard/colleague-design.ts';
 import { focusSourcePolicy, debriefCandidatePolicy as policy } from '../policies.ts';
@@ -55,6 +57,16 @@ export const debriefEndpoints = defineEndpoints<DebriefApi, InterviewServices>({
           'This debrief has no questions to practice. Reload the page to see what is next.',
         );
       return { sessionId: item.sessionItem.session.id };
+    },
+  },
+  'mock/late-question': {
+    input: interviewInput.extend({ rowId: shortText }),
+    policy,
+    async run({ interviewId, rowId }, context) {
+      if (!(await loadRow({ interviewId }, rowId, context)).canAnswer)
+        throw new UserError('This topic was already asked or answered. Reload the page to see it.');
+      const record = await loadFinishedInterview(interviewId, context);
+      return toQuizItemArgs(await openLateQuestion(record, rowId, context));
     },
   },
   'mock/ask-about': {
