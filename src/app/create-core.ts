@@ -217,9 +217,11 @@ function createLanguageModels(
   const logFailure = (why: string) =>
     log.warn({ model: endpoint.modelName, why }, 'the language model request failed');
   const createTurnModel = () => createInterviewerModel(turnEndpoint, budget, now, logFailure);
+  const translatorModel = createTurnModel();
+  const { destination } = translatorModel;
   return {
-    model: createLanguageModelClient(endpoint, budget, now, logFailure),
-    translatorModel: createTurnModel(),
+    model: { ...createLanguageModelClient(endpoint, budget, now, logFailure), destination },
+    translatorModel,
     ...(isInterviewer && { interviewerModel: createTurnModel() }),
   };
 }

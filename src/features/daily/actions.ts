@@ -45,6 +45,8 @@ export const dailyActions = {
     answers: discussionArgs,
     'answer-page': discussionArgs.extend({ page: integerArg }),
     'delete-answer': discussionArgs,
+    /** Sends the member's own answer to the language model. */
+    feedback: discussionArgs,
     /** A select supplies the answer's author. */
     unshare: discussionArgs,
     /** Lists a channel's discussions, and a page of its members. A select supplies the discussion to open. */

@@ -18,6 +18,7 @@ import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type {
   AnswerRepository,
   CardRepository,
+  FeedbackModel,
   LearningService,
   QuestionReportRepository,
   ReviewPuzzleSource,
@@ -74,7 +75,7 @@ export interface DailyServices extends ProcessServices {
   readonly workers: WorkerPool;
   readonly learning: LearningService;
   /** The language model, if one is configured. A written answer offers its feedback. */
-  readonly model?: { readonly name: string };
+  readonly model?: FeedbackModel;
   readonly planAdvisor: ReminderPlanSource & UnitQuestionSource & ReviewPuzzleSource;
 }
 

@@ -30,6 +30,8 @@ export const quizActions = {
     strong: itemArgs.extend({ fixKey: z.string().optional() }),
     /** Takes a written answer to a personal daily question's follow-up. The question's ID lets the form repeat it. */
     say: itemArgs.extend({ questionId: z.string().default('') }),
+    /** Sends that answer to the language model. It isn't stored, so a form carries it. */
+    'say-feedback': itemArgs,
     order: itemArgs.extend(orderArgs.shape),
     hint: itemArgs.extend(orderArgs.shape),
     show: itemArgs,

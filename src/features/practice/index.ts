@@ -19,6 +19,7 @@ export {
   recordFinishedProblem,
   recordPractice,
 } from './flows/achievements.ts';
+export { requestFollowUpFeedback } from './flows/follow-up-feedback.ts';
 export { createLearningService } from './flows/learning.ts';
 export { saveQuestionRun } from './flows/quiz.ts';
 export { startWeakDrill } from './flows/start.ts';
@@ -42,6 +43,7 @@ export {
   tallyReviews,
 } from './rules/workload.ts';
 export type {
+  FeedbackModel,
   LearningService,
   LessonQuiz,
   PracticeServices,
@@ -53,6 +55,7 @@ export type { AnswerRepository, AnswerSummary } from './store/answers.ts';
 export type { CardRepository } from './store/cards.ts';
 export type { QuestionReport, QuestionReportRepository } from './store/question-reports.ts';
 export type { PracticeSessionRepository } from './store/sessions.ts';
+export { AI_FEEDBACK_LABEL, findFeedbackModel, formatFeedbackNotice } from './views/ai-feedback.ts';
 export { formatAnkiExport } from './views/anki.ts';
 export { buildDraftAnswerBlocks } from './views/draft.ts';
 export { findDuePuzzle } from './views/due-reviews.ts';

@@ -8,9 +8,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { TestGroup } from '../../support/group/index.ts';
 import { answerPost, play } from '../../support/group/steps.ts';
+import { startFakeLlmServer } from '../../support/models/llm-server.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
-it('draws a week of seven posts as a table whose marks have names, on its page and in the chat, adds an answer from Today, and shares a follow-up that was private', async () => {
+it('draws a week of seven posts as a table whose marks have names, on its page and in the chat, adds an answer from Today, shares a follow-up that was private, and gets a model’s feedback on it', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-board-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const DATABASE_URL = `file:${join(folder, 'quorum.db')}`;
@@ -27,8 +28,12 @@ it('draws a week of seven posts as a table whose marks have names, on its page a
   await answerPost(ana, false);
   await group.advance({ days: 5 });
 
+  const model = await startFakeLlmServer('{"opinion":"It never says which load to shed."}');
+  onTestFinished(model.close);
   const workspace = await startWorkspace({
     DATABASE_URL,
+    MODEL_URL: model.url,
+    MODEL_NAME: 'ollama',
     NODE_OPTIONS: `--import=${new URL('../../support/processes/frozen-clock.ts', import.meta.url)}`,
     FROZEN_TIME: new Date(group.now).toISOString(),
   });
@@ -85,4 +90,8 @@ it('draws a week of seven posts as a table whose marks have names, on its page a
   expect(await form.getByLabel('Only me').isChecked()).toBe(true);
   await write('This channel, with my name');
   await page.getByText('Your answer is shared with the channel.').waitFor();
+  await page.getByText('sent to a model server on the machine that runs Quorum').last().waitFor();
+  await page.getByRole('button', { name: 'Get AI feedback' }).last().click();
+  await page.getByText('It never says which load to shed.').waitFor();
+  expect(await auditView(page, 'ai-feedback')).toEqual([]);
 });

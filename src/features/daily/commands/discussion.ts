@@ -5,7 +5,11 @@ import type { ActionInteraction, AuthorizationPolicy } from '../../../bot/comman
 import { privateReply, text } from '../../../chat/index.ts';
 import { MAX_MEMBER_TEXT_LENGTH } from '../../practice/index.ts';
 import type { DailyPostArgs, dailyActions } from '../actions.ts';
-import { gradeAndShowDiscussion, saveWrittenAnswer } from '../flows/discussion/answers.ts';
+import {
+  gradeAndShowDiscussion,
+  requestAnswerFeedback,
+  saveWrittenAnswer,
+} from '../flows/discussion/answers.ts';
 import { changeAnswer } from '../flows/discussion/thread.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import { assertIsMember, requireDiscussion } from '../views/discussion/access.ts';
@@ -32,6 +36,11 @@ export const discussionHandlers = {
     policy: memberPolicy,
     ackMode: 'private',
     run: async ({ args }, context) => privateReply(...(await gradeAndShowById(args, context))),
+  },
+  feedback: {
+    policy: memberPolicy,
+    ackMode: 'private',
+    run: ({ args }, context) => requestAnswerFeedback(args, context),
   },
   // These replace their message instead of editing it, so that a forged press can't put answers in a public one.
   'answer-page': {

@@ -7,7 +7,12 @@ import {
   type LearnerResponse,
   type Question,
 } from '../../../content/questions/index.ts';
-import { buildDraftAnswerBlocks, buildQuestionBlocks, saveQuestionRun } from '../../practice/index.ts';
+import {
+  buildDraftAnswerBlocks,
+  buildQuestionBlocks,
+  findFeedbackModel,
+  saveQuestionRun,
+} from '../../practice/index.ts';
 import { buildPuzzleMessage, enterDailyPost, resumePuzzle } from '../../puzzles/index.ts';
 import { type DailyPost, getPostedPuzzle, isPostOpen } from '../rules/post.ts';
 import { addBatchToSplit } from '../rules/split.ts';
@@ -102,7 +107,7 @@ export async function gradeAndShowPost(
   if (!item.review)
     return item.sessionItem.draft === undefined
       ? buildQuestionBlocks(item, ANSWER_OPTIONS_CHANGED_MESSAGE)
-      : buildDraftAnswerBlocks(item, context.model?.name);
+      : buildDraftAnswerBlocks(item, findFeedbackModel(context));
   const answered = { ...learning.toAnsweredItem({ ...item, review: item.review }), pointsNotice };
   const split = getQuestionKindHandler(question).manualGrading
     ? undefined

@@ -27,6 +27,7 @@ import {
   REVEALED_FLASHCARD_DRAFT,
 } from '../rules/sessions.ts';
 import type { PracticeContext } from '../services.ts';
+import { findFeedbackModel } from '../views/ai-feedback.ts';
 import { buildDraftAnswerBlocks } from '../views/draft.ts';
 import { renderQuizItem } from '../views/question.ts';
 import {
@@ -53,7 +54,7 @@ export async function resumeQuestion(
 ): Promise<Reply> {
   if (item.review) return finishQuestion(item, context);
   if (item.sessionItem.draft !== undefined)
-    return reply(...buildDraftAnswerBlocks(item, context.model?.name));
+    return reply(...buildDraftAnswerBlocks(item, findFeedbackModel(context)));
   return reply(...(await renderQuizItem(item, context, notice, placed)));
 }
 

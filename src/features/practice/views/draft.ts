@@ -8,10 +8,15 @@ import { compact } from 'es-toolkit';
 import { type Button, buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import { getQuestionKindHandler } from '../../../content/questions/index.ts';
 import type { ModelTurnResult } from '../../../infra/llm/interviewer-model.ts';
-import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { quizActions } from '../actions.ts';
 import { DEEP_DIVE_POINTS_PROMPT } from '../rules/labels.ts';
 import { isFinalAnswer, type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
+import {
+  AI_FEEDBACK_LABEL,
+  buildOpinionBlock,
+  type FeedbackModelInfo,
+  formatFeedbackNotice,
+} from './ai-feedback.ts';
 import { formatFollowUp } from './follow-up.ts';
 import { buildPointSelectOptions } from './forms.ts';
 import {
@@ -24,10 +29,10 @@ import {
   splitMarkdownIntoBlocks,
 } from './question.ts';
 
-/** `modelName` is the language model's, if one is configured, and `opinion` is its reply, once it has been requested. */
+/** `model` is the one that can give feedback, if any, and `opinion` is its reply, once it has been requested. */
 export function buildDraftAnswerBlocks(
   item: QuizItem,
-  modelName: string | undefined,
+  model: FeedbackModelInfo | undefined,
   opinion?: ModelTurnResult,
 ): MessageBlock[] {
   const { question, sessionItem } = item;
@@ -59,6 +64,7 @@ export function buildDraftAnswerBlocks(
     label,
   });
   const isEditable = !isFinalAnswer(item);
+  const offersFeedback = model !== undefined && opinion === undefined;
   const controls = compact<Button | false>([
     { ...createButton('mark', 'Grade my answer'), style: 'primary' },
     isEditable &&
@@ -67,7 +73,7 @@ export function buildDraftAnswerBlocks(
         label: 'Answer follow-up',
       },
     isEditable && createButton('write', 'Rewrite answer'),
-    modelName !== undefined && opinion === undefined && createButton('think', 'Get AI feedback'),
+    offersFeedback && createButton('think', AI_FEEDBACK_LABEL),
     buildReportQuestionButton(item),
   ]);
   return [
@@ -76,9 +82,9 @@ export function buildDraftAnswerBlocks(
     text(formatBlockquote(truncateAtWord(draftText, maxDraftLength))),
     text(pointsText),
     ...(followUp === undefined ? [] : [text(formatFollowUp(followUp))]),
-    ...(modelName !== undefined && opinion !== undefined ? [buildOpinionBlock(modelName, opinion)] : []),
+    ...(model && opinion ? [buildOpinionBlock(model, opinion)] : []),
     footnote(
-      `Each quote shows where your answer seems to cover a rubric point, based on keywords. You decide which points you covered.${truncationNote}`,
+      `Each quote shows where your answer seems to cover a rubric point, based on keywords. You decide which points you covered.${truncationNote}${offersFeedback ? ` ${formatFeedbackNotice(model)}` : ''}`,
     ),
     buttons(...controls),
   ];
@@ -108,11 +114,4 @@ function buildDeepDiveDraftBlocks(item: QuizItem, points: readonly string[]): Me
     },
     buttons({ action: quizActions.marked.id({ ...args, tag: 'none' }), label: 'None of these' }),
   ];
-}
-
-function buildOpinionBlock(name: string, opinion: ModelTurnResult): MessageBlock {
-  if (!opinion.failure)
-    return text(`**AI feedback** (from ${name}; doesn’t affect your grade)\n> ${opinion.text}`);
-  const reason = opinion.failure === 'over-budget' ? USAGE_LIMIT_TEXT : `${name} didn’t respond`;
-  return footnote(`${reason}. This doesn’t affect your grade.`);
 }

@@ -9,6 +9,7 @@ import { createDailyScheduler } from '../../../../src/features/daily/index.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { DiscordRejectionError } from '../../../support/discord/rules.ts';
 import { TestGroup } from '../../../support/group/index.ts';
+import { createFakeLlmClient, startFakeLlmServer } from '../../../support/models/llm-server.ts';
 import { fill, listMessages, press, run, waitForChange } from '../../../support/platforms/guest-bot.ts';
 import type { TestChatUser } from '../../../support/platforms/test-chat.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
@@ -135,6 +136,17 @@ describe.each([
     removeAna();
     await close();
     expect(await readPublic()).toMatch(/^(?!.*Buy my).*Shed load/s);
+  });
+
+  it('shows a model’s feedback on an answer only to its author, and notifies nobody', async () => {
+    const { ana, share, group, readPublic } = await start();
+    const model = await startFakeLlmServer('{"opinion":"Say which load. @everyone <!channel>"}');
+    onTestFinished(model.close);
+    Object.assign(group.services, { model: createFakeLlmClient(model) });
+    const receipt = await share(ana, 'Shed load.');
+    const feedback = await press(ana, receipt, 'Get AI feedback', /Say which load/);
+    expect([feedback.private, feedback.notified]).toEqual([true, []]);
+    expect(await readPublic()).not.toContain('Say which load');
   });
 
   it('cancels the waiting messages of a deleted thread, and sends nobody to a moderator', async () => {

@@ -1,15 +1,21 @@
-/** Opens a discussion for a member, and saves what they write in it. */
+/** Opens a discussion for a member, saves what they write in it, and gets a model's feedback on that. */
 
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { cacheFormText } from '../../../../bot/form-drafts.ts';
 import { createRefusalError, findOwnPublishRefusal } from '../../../../bot/publishing.ts';
 import { type MessageBlock, privateReply, type Reply, text } from '../../../../chat/index.ts';
-import { escapeMemberText, readMemberText } from '../../../practice/index.ts';
-import type { SayArgs } from '../../actions.ts';
+import {
+  escapeMemberText,
+  offerReviewsOrContinue,
+  readMemberText,
+  requestFollowUpFeedback,
+} from '../../../practice/index.ts';
+import type { DailyPostArgs, SayArgs } from '../../actions.ts';
 import type { DailyContext } from '../../services.ts';
 import { type Discussion, loadAccess, requireDiscussion } from '../../views/discussion/access.ts';
 import {
   buildDiscussionBlocks,
+  createFeedbackButton,
   getAnswerTextName,
   getAudience,
   getAudienceName,
@@ -79,4 +85,19 @@ export async function saveWrittenAnswer(
     ...warning,
     ...(await gradeAndShowDiscussion(discussion, context)),
   );
+}
+
+/** Only the member's own answer is sent, whether or not they shared it. */
+export async function requestAnswerFeedback(args: DailyPostArgs, context: DailyContext): Promise<Reply> {
+  const { post, question } = await requireDiscussion(args, context);
+  const answer = await context.store.discussions.findAnswer(post.id, context.learner.id);
+  if (!answer)
+    throw new UserError(
+      'You have no written answer to this question, so there is nothing to give feedback on.',
+    );
+  const controls = {
+    retryAction: createFeedbackButton(post.id).action,
+    next: await offerReviewsOrContinue(question, post.season?.unitId, context),
+  };
+  return requestFollowUpFeedback(question, answer.text, controls, context);
 }

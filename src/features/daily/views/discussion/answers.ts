@@ -22,9 +22,12 @@ import {
 import type { Question } from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import {
+  AI_FEEDBACK_LABEL,
   buildComparisonBlocks,
   buildSayItForm,
   escapeMemberText,
+  findFeedbackModel,
+  formatFeedbackNotice,
   offerReviewsOrContinue,
   SAY_IT_LABEL,
 } from '../../../practice/index.ts';
@@ -50,6 +53,11 @@ export const toMemberOption = (member: {
 const createSayButton = (postId: number, question: Question): Button => ({
   action: dailyActions.say.id({ kind: 'post', postId, questionId: question.id }),
   label: SAY_IT_LABEL,
+});
+
+export const createFeedbackButton = (postId: number): Button => ({
+  action: dailyActions.feedback.id({ kind: 'post', postId }),
+  label: AI_FEEDBACK_LABEL,
 });
 
 /** These name a member's answer and its audience, in the cache from which forms are built. Both are empty if they have none. */
@@ -118,6 +126,11 @@ export async function buildDiscussionBlocks(
   const index = page === 'none' || page >= pages.length ? 0 : page;
   const shown = canRead && !isWithheld && page !== 'none' ? (pages[index] ?? []) : [];
   const isPaged = shown.length > 0 && pages.length > 1;
+  const canRemove = isModerator && shown.length > 0;
+  // Only the first page shows the member's own answer.
+  const model = ownAnswer && index === 0 && !isWithheld ? findFeedbackModel(context) : undefined;
+  // A phone has room for five controls, and the closed post has this one too.
+  const offersResult = !isOpen && !(model && (isPaged || canRemove));
   const notes = compact([
     ownAnswer &&
       (others.length < shared.length
@@ -131,16 +144,18 @@ export async function buildDiscussionBlocks(
       !canRead &&
       `To read ${formatCountWithNoun(others.length, 'answer')} from your group, write your own, or wait until ${formatTimeTag(closesAt)}.`,
     isOpen && ownAnswer && 'The next post’s **Previous** button will show any answers that come later.',
+    model && formatFeedbackNotice(model),
   ]);
   const controls = compact<Button | false | undefined>([
     await offerReviewsOrContinue(question, post.season?.unitId, context),
+    model && createFeedbackButton(post.id),
     hasPlayed && !ownAnswer && createSayButton(post.id, question),
     page === 'none' && canRead && others.length > 0 && createReadButton(post.id),
     isPaged && {
       action: dailyActions['answer-page'].id({ ...args, page: index + 1 }),
       label: index + 1 < pages.length ? 'Older answers' : 'Newest answers',
     },
-    !isOpen && { ...buildOwnAnswerButton(post), ...(!hasPlayed && { label: 'Play it' }) },
+    offersResult && { ...buildOwnAnswerButton(post), ...(!hasPlayed && { label: 'Play it' }) },
     hasPlayed &&
       ownAnswer && {
         action: dailyActions.say.id({
@@ -160,14 +175,13 @@ export async function buildDiscussionBlocks(
     ...shown.map(buildAnswerBlock),
     notes.length > 0 && footnote(notes.join(' ')),
     buttons(...controls),
-    isModerator &&
-      shown.length > 0 && {
-        kind: 'select',
-        role: 'compact-menu',
-        action: dailyActions.unshare.id(args),
-        placeholder: 'Remove an answer (organizers only)',
-        options: shown.map(toMemberOption),
-      },
+    canRemove && {
+      kind: 'select',
+      role: 'compact-menu',
+      action: dailyActions.unshare.id(args),
+      placeholder: 'Remove an answer (organizers only)',
+      options: shown.map(toMemberOption),
+    },
   ]);
 }
 

@@ -1,10 +1,9 @@
 import type * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
-import type { ActionArgs } from '../../../../bot/action-id.ts';
 import { allowAll, type Command, defineCommand } from '../../../../bot/command.ts';
 import { createCommandButton } from '../../../../bot/command-buttons.ts';
 import { offerSubjects, toSubjectOption } from '../../../../bot/subjects.ts';
-import { appendBlocks, buttons, privateReply, type Reply, reply, text } from '../../../../chat/index.ts';
+import { appendBlocks, privateReply, type Reply, reply } from '../../../../chat/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   createAnswerFromOptionHashes,
@@ -23,22 +22,16 @@ import { startQuizOrThrow } from '../../flows/start.ts';
 import { createQuestionNotFoundError, type QuizItem, quizOptionsSchema } from '../../rules/sessions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { listQuizCandidates } from '../../views/choosing.ts';
-import { buildFixReply, requireStrongAnswer } from '../../views/fix.ts';
-import {
-  buildComparisonBlocks,
-  buildSayItForm,
-  MAX_MEMBER_TEXT_LENGTH,
-  readMemberText,
-} from '../../views/follow-up.ts';
+import { buildFixReply } from '../../views/fix.ts';
 import { parseOrderingProgress } from '../../views/ordering.ts';
-import { formatBlockquote, renderQuizItem } from '../../views/question.ts';
+import { renderQuizItem } from '../../views/question.ts';
 import {
   buildRevealedAnswerBlocks,
   buildSelfGradeConfirmation,
   requireAnsweredQuizItem,
 } from '../../views/result.ts';
-import { offerReviewsOrContinue } from '../../views/session-summary.ts';
 import { quizEndpoints } from './endpoints.ts';
+import { followUpHandlers } from './follow-up.ts';
 import {
   createPresentedQuestionHandler,
   createQuizItemHandler,
@@ -101,32 +94,7 @@ const quizCommand: Command<PracticeServices> = defineCommand({
       (item, context, { args }) => buildFixReply(item, args.optionKey, context),
       'private',
     ),
-    strong: createQuizItemHandler(async (item, context, { args }) => {
-      const { followUp, strongAnswer } = await requireStrongAnswer(item, args.fixKey, context);
-      return privateReply(
-        text(formatBlockquote(followUp)),
-        ...buildComparisonBlocks(undefined, strongAnswer),
-      );
-    }, 'private'),
-    // Nobody else could read this answer, so it isn't stored.
-    say: {
-      ...createQuizItemHandler<ActionArgs<typeof quizActions.say>>(async (item, context, { fields }) => {
-        const { followUp, strongAnswer } = await requireStrongAnswer(item, undefined, context);
-        const { isInStory, nextButton } = item.sessionItem.session.filter;
-        return privateReply(
-          text(formatBlockquote(followUp)),
-          ...buildComparisonBlocks(readMemberText(fields.answer), strongAnswer),
-          buttons(
-            isInStory && nextButton
-              ? { ...nextButton, style: 'primary' }
-              : await offerReviewsOrContinue(item.question, undefined, context),
-          ),
-        );
-      }, 'form'),
-      maxFieldLength: MAX_MEMBER_TEXT_LENGTH,
-      form: ({ args }, { learning }) =>
-        buildSayItForm(quizActions.say.id(args), learning.bank.get(args.questionId)?.followUp),
-    },
+    ...followUpHandlers,
     ...writtenAnswerHandlers,
     ...questionReportHandlers,
     show: createQuizItemHandler(async (item, context) => {

@@ -19,6 +19,7 @@ import { finishQuestion, resumeQuestion, submitAnswerAndShowResult } from '../..
 import { parseAnswerForm, parseAnswerGradingForm } from '../../rules/responses.ts';
 import { ALREADY_ANSWERED_MESSAGE, assertDraftIsEditable, type QuizItem } from '../../rules/sessions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
+import { findFeedbackModel } from '../../views/ai-feedback.ts';
 import { buildDraftAnswerBlocks } from '../../views/draft.ts';
 import { buildAnswerForm, buildAnswerGradingForm, buildFollowUpAnswerForm } from '../../views/forms.ts';
 import { createQuizItemHandler } from './handlers.ts';
@@ -45,18 +46,21 @@ export const writtenAnswerHandlers = {
   }),
   /** Shows a language model's opinion of the draft, on request. */
   think: createQuizItemHandler(async (item, context) => {
-    const { model } = context;
+    const model = findFeedbackModel(context);
     const { draft } = item.sessionItem;
     if (item.review || !model || draft === undefined) return resumeQuestion(item, context);
     const opinion = await requestLlmFeedback(model, item.question.prompt, [draft], context.learner.id);
-    return reply(...buildDraftAnswerBlocks(item, model.name, opinion));
+    return reply(...buildDraftAnswerBlocks(item, model, opinion));
   }),
   mark: createFormOpener(buildAnswerGradingForm),
   marked: createQuizItemHandler((item, context, { fields, selectedValues }) => {
     const response = parseAnswerGradingForm(item, { covered: selectedValues, ...fields });
     return response
       ? submitAnswerAndShowResult(item, response, context)
-      : reply(footnote(ANSWER_OPTIONS_CHANGED_MESSAGE), ...buildDraftAnswerBlocks(item, context.model?.name));
+      : reply(
+          footnote(ANSWER_OPTIONS_CHANGED_MESSAGE),
+          ...buildDraftAnswerBlocks(item, findFeedbackModel(context)),
+        );
   }),
 } satisfies Partial<ActionHandlers<typeof quizActions, PracticeServices>>;
 
