@@ -75,6 +75,34 @@ describe('a mistake in the second use of a row', () => {
     );
   });
 
+  it.each([
+    ['3 s', '1 second'],
+    ['2 min', '1 minute'],
+  ])('is found if a refusal sets a timer of %s that ends the next use', (delay, wait) => {
+    // Nobody can leave early, so only the timer's length decides whom it meets.
+    const { specification } = parseProblem(`
+operation take (visit, desk): identified by visit, can refuse with taken
+when nothing fails "A desk has one user for ten minutes."
+  for each take: not exists (other take with the same desk in the last 10 min)
+  for each refused take: exists (other take with the same desk in the last 11 min)`).problem!;
+    const findViolation = (condition: string) => {
+      const text = `table desks in postgres, key (desk)
+on take:
+  ${TAKE.replace(' else return taken', '')}
+  if found: return ok
+  select visit as holder from desks where desk = :desk and expires > now
+  if found: send to cleanups after ${delay}
+  return taken
+on message in cleanups:
+  delete from desks where desk = :desk and ${condition}`;
+      return searchSecondUses(compileDesign(specification, text)!, { effort: 1 }).violation;
+    };
+    expect(findViolation('visit = :holder and expires < now')).toBeUndefined();
+    expect(findViolation('visit != :holder')?.scenario.title).toBe(
+      `A sends \`take\`. After just under 10 minutes, B sends \`take\`. After ${wait}, C sends \`take\`.`,
+    );
+  });
+
   it('is found if a write at the last moment fails to renew a TTL', () => {
     const { specification } = parseProblem(`
 operation ping (device)

@@ -10,7 +10,8 @@
  * Each request that does something new in some state becomes a scenario, and so does each new pair that can interfere.
  * The search then tries every order of it, together with any work that has just come due.
  *
- * Two kinds are staggered in time: a request that sets a timer halfway to another, and one whose work outlasts a deadline.
+ * Three kinds are staggered in time: a request that sets a timer halfway to another, one that meets the timer of a refused
+ * or repeated request, and one whose work outlasts a deadline.
  */
 import { getElementOrThrow, SECONDS_PER_DAY } from '@quorum/util';
 import { intersection, sortBy } from 'es-toolkit';
@@ -173,13 +174,13 @@ function describeStory({ setting, story, requests }: SecondUse, cast: Cast): str
   const describe = ({ client, operation, isRepeat }: StoryRequest) =>
     `${client} sends \`${operation.name}\`${isRepeat ? ' again' : ''}`;
   const steps = [
-    ...story.sent.map(({ request, seconds }) => ({ text: describe(request), seconds })),
-    { text: requests.map(describe).join(' while '), seconds: story.seconds },
+    ...story.sent.map((one) => ({ ...one, text: describe(one.request) })),
+    { text: requests.map(describe).join(' while '), seconds: story.seconds, isLastMoment: story.isLastMoment },
   ];
-  const sentences = steps.map(({ text, seconds }, index) => {
+  const sentences = steps.map(({ text, seconds, isLastMoment }, index) => {
     const waited = seconds - (steps[index - 1]?.seconds ?? 0);
     if (index === 0) return `${text}.`;
-    if (story.isLastMoment && index === steps.length - 1)
+    if (isLastMoment)
       return `After just under ${formatWait(waited + LAST_MOMENT_SECONDS)}, ${text}.`;
     return waited > 0 ? `After ${formatWait(waited)}, ${text}.` : `Then ${text}.`;
   });

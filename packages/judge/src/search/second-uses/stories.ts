@@ -1,6 +1,6 @@
 /** Finds the states that a design's rows can reach, by sending requests one at a time and waiting for its own deadlines. */
 import { getElementOrThrow } from '@quorum/util';
-import { difference, partition, uniqBy } from 'es-toolkit';
+import { difference, uniqBy } from 'es-toolkit';
 import { Machine } from '../../interpreter/machine.ts';
 import type { Move, State } from '../../interpreter/move.ts';
 import type { Program } from '../../interpreter/program.ts';
@@ -37,6 +37,7 @@ interface SentRequest {
   readonly request: StoryRequest;
   readonly seconds: number;
   readonly status: string;
+  readonly isLastMoment?: boolean;
 }
 
 export interface Story {
@@ -47,7 +48,7 @@ export interface Story {
   readonly waitCount: number;
   /** It ends with a wait until just before a deadline. */
   readonly isLastMoment?: boolean;
-  /** It has a request halfway to a timer, or the next one comes then. */
+  /** The next request comes halfway to a timer, or before one that a refused or repeated request has set. */
   readonly isStaggered?: boolean;
   /** If it ends with a wait: the state before the work that came due at its end, and that work. */
   readonly dueWork?: { readonly state: State; readonly moves: readonly Move[] };
@@ -59,9 +60,11 @@ export interface Step extends Effect {
   readonly next: Story;
 }
 
+const hasStatement = (moves: readonly Move[]): boolean =>
+  moves.some(({ events }) => events.some(({ kind }) => kind === 'statement'));
+
 /** Whether a story ends with a wait after which a timer or a delayed message ran a statement. */
-export const hasDueWork = ({ dueWork }: Story): boolean =>
-  (dueWork?.moves ?? []).some(({ events }) => events.some(({ kind }) => kind === 'statement'));
+export const hasDueWork = ({ dueWork }: Story): boolean => hasStatement(dueWork?.moves ?? []);
 
 /** Whether a request was accepted for the first time, as opposed to refused or repeated. */
 const hasSucceeded = ({ request, next }: Step): boolean =>
@@ -160,7 +163,10 @@ export class StoryExplorer {
     if (!status) return undefined;
     const effect = getEffect(machine, story.state, moves, request.client);
     const due = this.#getDueEffect(story, request.client);
-    const sent = [...story.sent, { request, seconds: story.seconds, status }];
+    const sent = [
+      ...story.sent,
+      { request, seconds: story.seconds, status, isLastMoment: story.isLastMoment },
+    ];
     return {
       ...effect,
       shape: `${request.as} ${status} ${effect.shape} ${due?.targets.length ? due.shape : ''}`,
@@ -237,6 +243,7 @@ export class StoryExplorer {
     for (const story of waits.filter(({ isLastMoment }) => isLastMoment)) {
       const steps = this.#listSteps(story);
       yield [story, steps];
+      yield* this.#exploreStrayTimers(story, steps, story.seconds + LAST_MOMENT_SECONDS + OVERSHOOT_SECONDS);
       const renewal = steps.find(
         ({ request, next }) => !request.isRepeat && findDeadline(next) > findDeadline(story),
       );
@@ -250,38 +257,66 @@ export class StoryExplorer {
     return moves && { ...story, state: getLastState(story.state, moves), seconds };
   }
 
-  /** Lists the next writes that set a new deadline, which comes after this time. */
-  #listDeadlineSetters(story: Story, seconds: number): Step[] {
+  /** Lists the deadlines that a write adds to a story, and that come after this time. */
+  #listNewDeadlines(story: Story, { request, next }: Step, seconds: number): number[] {
+    if (this.#model.isRead(request.operation.name)) return [];
     const { clock } = this.#machine;
-    const known = clock.listDeadlines(story.state);
-    return this.#listSteps(story).filter(
-      ({ request, next }) =>
-        !this.#model.isRead(request.operation.name) &&
-        difference(clock.listDeadlines(next.state), known).some((time) => time > START_TIME + seconds),
-    );
+    return difference(clock.listDeadlines(next.state), clock.listDeadlines(story.state))
+      .map((time) => time - START_TIME)
+      .filter((time) => time > seconds);
+  }
+
+  /** Returns a staggered story with those of its next steps that succeed, and set a deadline after this time. */
+  #stagger(story: Story, steps: readonly Step[], seconds: number): [Story, Step[]] {
+    return [
+      { ...story, isStaggered: true },
+      steps.filter((step) => hasSucceeded(step) && this.#listNewDeadlines(story, step, seconds).length > 0),
+    ];
+  }
+
+  /** Returns the first of these deadlines at which a statement runs. A stored time or a TTL alone is no timer. */
+  #findTimer({ state }: Story, deadlines: readonly number[]): number | undefined {
+    for (const seconds of deadlines.slice(0, MAX_DEADLINES)) {
+      const runTo = (time: number) =>
+        unlessEndless(() => runUntil(this.#machine, state, START_TIME + time)) ?? [];
+      state = getLastState(state, runTo(seconds - OVERSHOOT_SECONDS));
+      if (hasStatement(runTo(seconds + OVERSHOOT_SECONDS))) return seconds;
+    }
+    return undefined;
   }
 
   /**
-   * Timers that are set together also fire together, so each request that sets a deadline is sent halfway to a timer too.
-   * If it succeeds, that timer meets its row. If not, its own timer meets the row of whoever comes once the first has fired.
+   * A refused or repeated request can leave a timer that outlasts the row that it met. The next client then comes once
+   * that row has ended, and shortly enough before the timer that its own row is still live, however long the timer is.
+   *
+   * @param endSeconds The time just after the deadline at which the row may end.
    */
+  *#exploreStrayTimers(story: Story, steps: readonly Step[], endSeconds: number): Generator<[Story, Step[]]> {
+    const lifeSeconds = endSeconds - (story.sent.at(-1)?.seconds ?? 0);
+    const refusedOrRepeated = steps.filter((step) => !hasSucceeded(step));
+    for (const step of uniqBy(refusedOrRepeated, ({ shape }) => shape)) {
+      const timer = this.#findTimer(step.next, this.#listNewDeadlines(story, step, endSeconds));
+      if (timer === undefined) continue;
+      const delay = timer - story.seconds;
+      // If nobody gets in at first, the row may end at a later deadline.
+      for (const wait of [delay - Math.min(delay, lifeSeconds) / 2, delay - 1]) {
+        const later = this.#advance(step.next, Math.max(endSeconds, story.seconds + Math.floor(wait)));
+        const staggered = later && this.#stagger(later, this.#listSteps(later), later.seconds);
+        if (!staggered?.[1].length) continue;
+        yield staggered;
+        break;
+      }
+    }
+  }
+
+  /** Timers that are set together also fire together, so each request that sets a deadline is sent halfway to a timer too. */
   *#exploreHalfway(story: Story, waits: readonly Story[]): Generator<[Story, Step[]]> {
     const fired = story.waitCount === 0 && waits.find(hasDueWork);
     const halfway = fired && this.#advance(story, Math.floor((story.seconds + fired.seconds) / 2));
     if (!halfway || halfway.seconds <= story.seconds) return;
-    const [successes, refusedOrRepeated] = partition(
-      this.#listDeadlineSetters(halfway, fired.seconds),
-      hasSucceeded,
-    );
-    yield [{ ...halfway, isStaggered: true }, successes];
-    for (const { next } of uniqBy(refusedOrRepeated, ({ shape }) => shape)) {
-      const later = this.#advance(next, fired.seconds);
-      if (!later) continue;
-      yield [
-        { ...later, isStaggered: true },
-        this.#listDeadlineSetters(later, later.seconds).filter(hasSucceeded),
-      ];
-    }
+    const steps = this.#listSteps(halfway);
+    yield this.#stagger(halfway, steps, fired.seconds);
+    yield* this.#exploreStrayTimers(halfway, steps, fired.seconds);
   }
 
   /** Yields up to this many stories that end in different states, each with its next steps. Those that did something new come first. */
