@@ -160,6 +160,39 @@ every 1 s, for each row in holds where expires < now:
   });
 });
 
+describe('a repeated request', () => {
+  const findViolation = (onRepeat: string, cleanup = 'return') => {
+    const repeat = `
+  if found: return ok
+  select 1 from desks where desk = :desk and visit = :visit else return taken
+  ${onRepeat}`;
+    const text = `${RIGHT.replace(' else return taken\n  return ok', repeat)}
+on message in cleanups:
+  ${cleanup}`;
+    return searchSecondUses(compile(text), { effort: 1 }).violation;
+  };
+  const SET_TIMER = 'send to cleanups after 2 min\n  return ok';
+
+  it('may cost its client its own promises', () => {
+    expect(
+      findViolation(SET_TIMER, 'delete from desks where desk = :desk and visit = :visit'),
+    ).toBeUndefined();
+  });
+
+  it('may not end the next client’s use', () => {
+    expect(findViolation(SET_TIMER, 'delete from desks where desk = :desk')?.scenario.title).toBe(
+      'A sends `take`. After just under 10 minutes, A sends `take` again. After 1 minute, B sends `take`.',
+    );
+  });
+
+  it('may not get another client refused', () => {
+    const extend = 'update desks set expires = now + 1 h where desk = :desk and visit = :visit';
+    expect(findViolation(`${extend}\n  send to cleanups\n  return ok`)?.broken?.message).toMatch(
+      /^[BC]'s `take` was refused/,
+    );
+  });
+});
+
 it('lets a timer tick late in its period', () => {
   const { specification } = parseProblem(`
 operation order (id): identified by id

@@ -35,6 +35,8 @@ export interface Outline {
   /** A `written` one is sent exactly as it is. A `reader` is another outline with a read added. A `crowd` is long. A `second use` has times that the design chose. */
   readonly kind?: 'written' | 'reader' | 'crowd' | 'second use';
   readonly later?: readonly Visit[];
+  /** Those of its requests that are sent a second time, which costs their clients the promises that don't hold `always`. */
+  readonly repeats?: readonly Visit[];
   readonly extraRows?: readonly ExtraRows[];
   readonly startSeconds?: number;
   readonly dueSeconds?: number;

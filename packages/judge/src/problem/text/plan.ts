@@ -65,6 +65,8 @@ export interface Plan {
   readonly isWindow: boolean;
   /** The earlier requests came at times that nobody chose for the rules, so their ages can be close to a time in one. */
   readonly hasArbitraryAges: boolean;
+  /** The requests whose clients lose their own promises, apart from those that hold `always`. */
+  readonly repeats: readonly Visit[];
   /** At least this much time has passed once all work has finished. */
   readonly settlingSeconds: number;
   /** The checks of the rules that apply. */
@@ -325,6 +327,7 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     endSeconds,
     isWindow,
     hasArbitraryAges: outline.kind === 'second use',
+    repeats: outline.repeats ?? [],
     settlingSeconds,
     checks,
     isTimed,

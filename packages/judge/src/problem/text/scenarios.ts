@@ -62,7 +62,10 @@ function createRules(plan: Plan, strongest: Rule['holds'], skipsNormalRules?: bo
 
   return requirements.flatMap(({ obligations, ...requirement }) => {
     const checks = obligations.filter((one) => one !== NO_OTHER_REFUSALS);
-    const { copies, records } = model.rules.find(({ name }) => name === requirement.requirement) ?? {};
+    // These checks look at the tables, which don't show whose promise is broken.
+    const checksTables = plan.repeats.length === 0 || requirement.holds === 'always';
+    const { copies, records } =
+      model.rules.find(({ name }) => checksTables && name === requirement.requirement) ?? {};
     const atEnd: Rule = {
       ...requirement,
       holds: STRENGTHS.find((one) => one === requirement.holds || one === strongest) ?? strongest,

@@ -17,7 +17,7 @@ import { getElementOrThrow, SECONDS_PER_DAY } from '@quorum/util';
 import { intersection, sortBy } from 'es-toolkit';
 import type { Program } from '../../interpreter/program.ts';
 import { createSearchBudget } from '../../problem/budget.ts';
-import { getPromiseDays, type Scenario } from '../../problem/specification.ts';
+import { getPromiseDays } from '../../problem/specification.ts';
 import { Cast } from '../../problem/text/cast.ts';
 import { getModel, type ProblemModel } from '../../problem/text/model.ts';
 import { describeSetup, type Outline } from '../../problem/text/outlines.ts';
@@ -175,13 +175,16 @@ function describeStory({ setting, story, requests }: SecondUse, cast: Cast): str
     `${client} sends \`${operation.name}\`${isRepeat ? ' again' : ''}`;
   const steps = [
     ...story.sent.map((one) => ({ ...one, text: describe(one.request) })),
-    { text: requests.map(describe).join(' while '), seconds: story.seconds, isLastMoment: story.isLastMoment },
+    {
+      text: requests.map(describe).join(' while '),
+      seconds: story.seconds,
+      isLastMoment: story.isLastMoment,
+    },
   ];
   const sentences = steps.map(({ text, seconds, isLastMoment }, index) => {
     const waited = seconds - (steps[index - 1]?.seconds ?? 0);
     if (index === 0) return `${text}.`;
-    if (isLastMoment)
-      return `After just under ${formatWait(waited + LAST_MOMENT_SECONDS)}, ${text}.`;
+    if (isLastMoment) return `After just under ${formatWait(waited + LAST_MOMENT_SECONDS)}, ${text}.`;
     return waited > 0 ? `After ${formatWait(waited)}, ${text}.` : `Then ${text}.`;
   });
   const refusal = setting.refusedCall ? ` \`${setting.refusedCall}\` is refused for A.` : '';
@@ -204,19 +207,15 @@ function createOutline(use: SecondUse): Outline {
     before: story.sent.map(({ request, seconds }) => ({ ...toVisit(request), atSeconds: seconds })),
     clients: requests.map(toVisit),
     later: use.later?.map(toVisit),
+    repeats: listRequests(use)
+      .filter(({ isRepeat }) => isRepeat)
+      .map(toVisit),
     startSeconds: story.seconds,
     dueSeconds: story.dueWork && 3 * OVERSHOOT_SECONDS,
     refusedCall: setting.refusedCall,
     hasFaults: false,
     isUnobserved: !use.hasWritten && !use.story.dueWork,
   };
-}
-
-/** Only a fault makes a client repeat a request, so only the rules that hold `always` apply then. */
-function keepApplicableRules(model: ProblemModel, use: SecondUse, scenario: Scenario): Scenario {
-  if (!listRequests(use).some(({ isRepeat }) => isRepeat)) return scenario;
-  const names = model.rules.filter(({ holds }) => holds === 'always').map(({ name }) => name);
-  return { ...scenario, rules: scenario.rules.filter(({ requirement }) => names.includes(requirement)) };
 }
 
 interface Options {
@@ -252,9 +251,7 @@ export function searchSecondUses(
       );
     const chosen = drawSample(all, Math.ceil(effort * MAX_SCENARIOS[part]));
     const scenarios = chosen
-      .map(({ use, timing }) =>
-        keepApplicableRules(model, use, createScenario(createOutline(use), timing, promiseDays)),
-      )
+      .map(({ use, timing }) => createScenario(createOutline(use), timing, promiseDays))
       .filter(({ rules }) => rules.length > 0);
     const result = searchForViolation(program, scenarios, createSearchBudget(shouldStop), {
       maxWork: getMaxWork(part, effort),
