@@ -40,15 +40,16 @@ export function countSiblingReads(
     const own = listKeys(statement, column);
     return own.length > 0 && intersection(own, listKeys(read, column)).length === 0;
   }
-  // A read that most runs skip takes next to nothing off the others.
-  const isRare = (read: Statement) =>
-    misses.has(read) || listThrottles(context, usage).some(({ guarded }) => guarded.includes(read));
-  return [...sampled.keys()].filter(
-    (read) =>
+  const candidates = [...sampled.keys()].filter(
+    (read): read is typeof statement =>
       read.verb === 'select' &&
       read.table === statement.table &&
-      keyColumns.some((column) => hasOtherKeys(read, column)) &&
-      isEqual(describeLookup(read), describeLookup(statement)) &&
-      !isRare(read),
-  ).length;
+      keyColumns.some((column) => hasOtherKeys(read, column)),
+  );
+  if (candidates.length === 0) return 0;
+  const lookup = describeLookup(statement);
+  const throttled = listThrottles(context, usage).flatMap(({ guarded }) => guarded);
+  // A read that most runs skip takes next to nothing off the others.
+  const isRare = (read: Statement) => misses.has(read) || throttled.includes(read);
+  return candidates.filter((read) => isEqual(describeLookup(read), lookup) && !isRare(read)).length;
 }
