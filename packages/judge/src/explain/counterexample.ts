@@ -77,9 +77,13 @@ const isWait = ({ delay }: TimeEvent): boolean => !delay || delay.cause === 'lat
 
 function describeTime(event: TimeEvent): CounterexampleStep {
   const duration = formatWait(event.seconds);
-  const toStep = (text: string, label: string) => ({ text, event: { kind: 'time', label } as const });
+  const toStep = (text: string, label: string): CounterexampleStep => ({
+    text,
+    event: { kind: 'time', label, isDelay: true },
+  });
   const { cause, holdsWork, holdsReplication } = event.delay ?? {};
-  if (isWait(event)) return toStep(`Time passes: ${duration}.`, `${duration} later`);
+  if (isWait(event))
+    return { text: `Time passes: ${duration}.`, event: { kind: 'time', label: `${duration} later` } };
   if (cause === 'slow work')
     return toStep(
       `The work in progress takes ${duration}, which is within its normal bounds.`,

@@ -276,6 +276,8 @@ export interface SequenceEvent {
   readonly client?: string;
   /** No row matched, the key was taken or the call was refused. */
   readonly hasFailed?: boolean;
+  /** The time that passes holds up work or replication, unlike an ordinary wait. */
+  readonly isDelay?: boolean;
 }
 
 export interface ComponentUsage {

@@ -33,8 +33,7 @@ export function formatChallenge(verdict: Verdict, designText: string): string | 
 /** Describes the scenario and its disturbances, each with the step after which it strikes. */
 function describeRace({ scenario = '', summary, counterexample }: Verdict): string {
   const disturbances = counterexample.flatMap(({ event, text, isDecisive }, index) => {
-    // A pause disturbs the run, but an ordinary wait doesn't.
-    const isPause = event?.kind === 'time' && isDecisive && !text.startsWith('Time passes');
+    const isPause = event?.isDelay && isDecisive;
     if (event?.kind !== 'fault' && !isPause) return [];
     const previous = counterexample[index - 1]?.event;
     const isWork = previous && ['read', 'write', 'send', 'call'].includes(previous.kind);

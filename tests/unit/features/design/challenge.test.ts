@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import tutorial from '../../../../content/tutorials/tutorial-4-background-work/judge.ts';
+import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { formatChallenge } from '../../../../src/features/design/rules/challenge.ts';
 import { judgeSampled } from '../../../support/judge/judge.ts';
 
@@ -9,9 +11,19 @@ it('doesn’t contradict the story of a wrong answer', () => {
   expect(formatChallenge({ ...verdict, summary }, '')).toContain('at once. Nothing fails. Walk me through');
 });
 
-it('doesn’t take a decisive wait for a fault', () => {
-  const verdict = judgeSampled(tutorial, 'on sign_up:\n  call welcome\n  call welcome');
-  const event = { kind: 'time', label: '8 minutes later' } as const;
-  const counterexample = [{ text: 'Time passes: 8 minutes.', event, isDecisive: true }];
-  expect(formatChallenge({ ...verdict, counterexample }, '')).toContain('Nothing fails.');
-});
+it.each([
+  ['a wait', 'takeover-keeps-old-expiry', 'Time passes', false],
+  ['a delay', 'slow-sale-takes-next-hold', 'work in progress', true],
+])(
+  'mentions %s between the decisive steps only if it holds up work',
+  { tags: 'slow' },
+  async (_, name, words, isMentioned) => {
+    const { specification } = (await loadJudgedProblem('ticket-sales'))!;
+    const design = readFileSync(`tests/fixtures/second-uses/ticket-sales--${name}.wrong.design`, 'utf8');
+    const verdict = judgeSampled(specification, design);
+    expect(verdict.counterexample.some(({ text, isDecisive }) => isDecisive && text.includes(words))).toBe(
+      true,
+    );
+    expect(formatChallenge(verdict, '')?.includes(words)).toBe(isMentioned);
+  },
+);
