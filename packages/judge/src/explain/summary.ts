@@ -193,7 +193,11 @@ export function summarizeViolation(
     .join(' ')
     .replace('Later,', `${describeGap(equalTimes)},`);
   const expected = finding?.expected ?? rule.expected;
-  const clients = describeClients(machine.program.specification, requests);
+  // A title can name a client whose steps are all left out.
+  const unshown = listRequests(machine, trace, trace).filter(
+    ({ client }) => story.split(/\W/).includes(client) && !requests.some((one) => one.client === client),
+  );
+  const clients = describeClients(machine.program.specification, [...requests, ...unshown]);
   // The faults are told after the story, but they come before its later requests.
   const conditions =
     disturbances.length > 0 && /\b(later|afterward), /i.test(story)

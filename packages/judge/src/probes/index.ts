@@ -131,7 +131,8 @@ function isExercised({ flow }: WhatIf, { before = [], clients }: Scenario): bool
 }
 
 function describeDisturbance(disturbance: Disturbance, { design, failovers, hosts }: Program): string {
-  if (disturbance === 'none') return 'Nothing fails, but the steps can happen in any order.';
+  // The scenario can have a failure of its own, such as a provider's outage.
+  if (disturbance === 'none') return 'Nothing else goes wrong, but the steps can happen in any order.';
   if (disturbance === 'pause')
     return 'A server may pause between any two steps, for long enough that timers fire and things expire.';
   const faults = [

@@ -1,4 +1,6 @@
 import type { DesignMistake, Verdict } from '@quorum/judge/verdict';
+import { joinWithAnd } from '@quorum/util';
+import { uniq } from 'es-toolkit';
 
 const FAULT_QUESTIONS: Partial<Record<DesignMistake, string>> = {
   'lost-server':
@@ -30,7 +32,7 @@ export function formatChallenge(verdict: Verdict, designText: string): string | 
   return requirement ? `${question} Can you still promise this?\n> ${requirement}` : question;
 }
 
-/** Describes the scenario and its disturbances, each with the step after which it strikes. */
+/** Describes the clients, the scenario and its disturbances, each with the step after which it strikes. */
 function describeRace({ scenario = '', summary, counterexample }: Verdict): string {
   const disturbances = counterexample.flatMap(({ event, text, isDecisive }, index) => {
     const isPause = event?.isDelay && isDecisive;
@@ -41,9 +43,21 @@ function describeRace({ scenario = '', summary, counterexample }: Verdict): stri
       ? `Right after \`${previous.label}\`, ${text.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())}`
       : text;
   });
-  // A wrong answer needs no overlap, but its story may still have requests that come at once, so their order is left out.
-  const calm = summary?.isWrongAnswer
-    ? 'Nothing fails.'
-    : 'Nothing fails, but the steps can happen in any order.';
-  return [summary?.story ?? scenario, ...(disturbances.length > 0 ? disturbances : [calm])].join(' ');
+  // A story can have a failure of its own, such as a provider's outage, so the question never says that nothing fails.
+  const isRace = disturbances.length === 0 && !summary?.isWrongAnswer;
+  return [
+    summary?.clients ?? introduceClients(counterexample),
+    summary?.story ?? scenario,
+    ...disturbances,
+    isRace && 'The steps can happen in any order.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Says what the letters stand for in a problem that gives its clients no roles. */
+function introduceClients(steps: Verdict['counterexample']): string | undefined {
+  const clients = uniq(steps.flatMap(({ event }) => event?.client ?? [])).sort();
+  if (clients.length === 0) return undefined;
+  return `${joinWithAnd(clients)} ${clients.length > 1 ? 'are clients' : 'is a client'}.`;
 }

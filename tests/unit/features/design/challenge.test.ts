@@ -8,7 +8,20 @@ import { judgeSampled } from '../../../support/judge/judge.ts';
 it('doesn’t contradict the story of a wrong answer', () => {
   const verdict = judgeSampled(tutorial, 'on sign_up:\n  call welcome\n  call welcome');
   const summary = { ...verdict.summary!, story: 'A and B sign up at once.' };
-  expect(formatChallenge({ ...verdict, summary }, '')).toContain('at once. Nothing fails. Walk me through');
+  expect(formatChallenge({ ...verdict, summary }, '')).toContain('at once. Walk me through');
+});
+
+it('says who the clients are, and doesn’t deny the failure in its story', async () => {
+  const { specification, designs } = (await loadJudgedProblem('notifications'))!;
+  const { text } = designs.find(({ name }) => name.endsWith('mark-then-send'))!;
+  expect(formatChallenge(judgeSampled(specification, text), '')).toMatch(
+    /^A acts as a team\. A submits [^.]+\. The `deliver` call for A is refused\. Walk me through/,
+  );
+});
+
+it('introduces clients that have no role', () => {
+  const verdict = judgeSampled({ ...tutorial, senders: {} }, 'on sign_up:\n  call welcome\n  call welcome');
+  expect(formatChallenge(verdict, '')).toMatch(/^A is a client\. /);
 });
 
 it.each([
