@@ -98,3 +98,13 @@ it.each(listDesigns('right'))('accepts %s', { tags: 'slow' }, async (file) => {
   const { specification, text } = await load(file);
   expect(judgeDesign(specification, text).verdict).toBe('accepted');
 });
+
+it('marks a timer that sets the state of a row that has moved on', { tags: 'slow' }, async () => {
+  const { counterexample } = await judgeWrong('ride-hailing--timer-frees-a-driver-on-a-trip');
+  expect(counterexample.filter(({ cause }) => cause)).toMatchObject([
+    {
+      text: expect.stringContaining("set state = 'free'"),
+      cause: expect.stringContaining('doesn’t check `state`'),
+    },
+  ]);
+});

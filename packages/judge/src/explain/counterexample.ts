@@ -32,6 +32,7 @@ import {
   markAsCause,
 } from './causes/index.ts';
 import { describeKind } from './causes/kinds.ts';
+import { listLateBatches } from './causes/late-work.ts';
 import { findPlainRead } from './causes/stale-reads.ts';
 import { describeGap, type EqualTimes, findEqualTimes } from './equal-times.ts';
 import {
@@ -899,7 +900,7 @@ export function describeViolation(violation: Violation): TestFailure {
   const lateTimers = broken.rule.checked === 'at the end' ? describeLateTimers(violation) : [];
   const idleFlows = cause || lateTimers.length > 0 ? [] : listIdleFlows(machine, relevance);
   const isOnlyLate =
-    disturbances.length === 0 && (lateTimers.length > 0 || hasLateBatch(violation, relevance));
+    disturbances.length === 0 && (lateTimers.length > 0 || listLateBatches(evidence).length > 0);
   return {
     trigger,
     ...summarizeViolation(violation, broken, trace, shown, [...summaries], equalTimes),
@@ -925,14 +926,6 @@ export function describeViolation(violation: Violation): TestFailure {
     ...(foldedSteps.length > 0 && { foldedSteps }),
   };
 }
-
-/** Whether work that the rule depends on is collected for longer than the scenario's deadline. */
-const hasLateBatch = ({ machine, scenario }: Violation, { statements }: Relevance): boolean =>
-  machine.program.design.flows.some(
-    (flow) =>
-      (flow.batchSeconds ?? 0) > (scenario.withinSeconds ?? Infinity) &&
-      flattenStatements(flow.statements).some((one) => statements.has(one)),
-  );
 
 /** How long a stale entry lasts, and whether it is stored at all, is set on a line that no step runs. */
 function describeCaches({ program }: Machine, { event }: TraceEvent): CounterexampleStep[] {

@@ -14,10 +14,11 @@ import {
   listReferences,
   listTestedColumns,
 } from '../../notation/queries.ts';
-import type { StatementOf } from '../../notation/syntax.ts';
+import type { StatementOf, TableStatement } from '../../notation/syntax.ts';
 import type { Fields, Rule } from '../../problem/specification.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import type { Relevance } from '../relevance.ts';
+import { getArguments } from '../step-values.ts';
 import { isStatementEvent, listWrittenCells, type StatementEvent, type TraceEvent } from '../trace.ts';
 import { classifyDisturbance, isRequest, listLaterStatements } from './kinds.ts';
 
@@ -46,6 +47,10 @@ export interface Cause {
 export type Read = StatementEvent & { readonly event: { readonly statement: StatementOf<'select'> } };
 
 export type Delete = StatementEvent & { readonly event: { readonly statement: StatementOf<'delete'> } };
+
+type TableEvent = StatementEvent & { readonly event: { readonly statement: TableStatement } };
+
+const isTableEvent = (one: StatementEvent): one is TableEvent => isTableStatement(one.event.statement);
 
 export const isRead = (one: TraceEvent): one is Read =>
   isStatementEvent(one) && one.event.statement.verb === 'select';
@@ -78,6 +83,28 @@ const isCopy = (a: TraceEvent, b: TraceEvent): boolean =>
   'run' in a.event &&
   'run' in b.event &&
   isEqual(a.event.run.start, b.event.run.start);
+
+/** Returns the arguments of the request that led to an event. A timer's tick has none. */
+export function findArguments({ machine, trace }: Evidence, { attempt }: TraceEvent): Fields | undefined {
+  const first = trace.find((one) => one.attempt?.origin === attempt?.origin);
+  return first && 'run' in first.event && first.event.run.request
+    ? getArguments(machine, first.event.run, first.world)
+    : undefined;
+}
+
+/** Whether two events come from equal requests, whichever flows they are in. */
+export function isSameRequest(evidence: Evidence, a: TraceEvent, b: TraceEvent): boolean {
+  const fields = findArguments(evidence, a);
+  return (
+    fields !== undefined &&
+    a.attempt?.origin.flow === b.attempt?.origin.flow &&
+    isEqual(fields, findArguments(evidence, b))
+  );
+}
+
+export function findRow({ machine }: Evidence, address: string, world: World): Fields | undefined {
+  return toRecord(getContents(world, machine.layout.getRows(getTableName(address))).entries)[address];
+}
 
 /** Whether anything later in the flow can depend on a read. Calls and messages take names without listing them. */
 export function isResultUsed({ event: { statement }, attempt }: Read): boolean {
@@ -132,6 +159,32 @@ export function findWriter(
   );
 }
 
+/** Lists the earlier writes that changed one of the rows that a write changes. */
+export function listRowWriters(evidence: Evidence, write: StatementEvent): StatementEvent[] {
+  const rows = listCommittedRows(evidence, write);
+  return evidence.events
+    .filter(isTableWrite)
+    .filter((one) => one.index < write.index)
+    .filter((one) => listCommittedRows(evidence, one).some((row) => rows.includes(row)));
+}
+
+/** Returns a statement of the last run that the rule looks at, if it gets its result because of this write by another. */
+export function findVictim(evidence: Evidence, write: StatementEvent): StatementEvent | undefined {
+  const last = evidence.observed.at(-1);
+  const commit = findCommit(evidence, write);
+  if (!last || !commit || last.attempt === write.attempt) return undefined;
+  return listStatements(evidence, last)
+    .filter(isTableEvent)
+    .filter((one) => one.index > commit.index && one.event.statement.verb !== 'insert')
+    .find((one) => {
+      const now = evidence.machine.layout.getTime(one.world);
+      const [before, after, met] = [commit.world, commit.move.state.world, one.world].map((world) =>
+        readCommitted(evidence, one, world, now),
+      );
+      return !isEqual(before, after) && isEqual(after, met);
+    });
+}
+
 export function classifyFault(evidence: Evidence, ...kinds: readonly CauseKind[]): CauseKind | undefined {
   return evidence.disturbances.map(classifyDisturbance).find((kind) => kind && kinds.includes(kind));
 }
@@ -158,8 +211,9 @@ export function comparesPair(evidence: Evidence, a: TraceEvent, b: TraceEvent): 
 /** Returns what a read would get from the committed rows of a world, without caches, replicas or locks. */
 export function readCommitted(
   evidence: Evidence,
-  { event: { statement, run } }: Read | Delete,
+  { event: { statement, run } }: TableEvent,
   world: World,
+  now = evidence.machine.layout.getTime(world),
 ) {
   const { program, layout } = evidence.machine;
   const table = getTable(program.design, statement.table);
@@ -178,10 +232,7 @@ export function readCommitted(
   const { instance } = run;
   const visible =
     instance && isLocalTable(program.design, table.name) ? restrictToInstance(view, instance) : view;
-  const result = executeStatement(visible, table, statement, {
-    now: layout.getTime(world),
-    names: run.names,
-  });
+  const result = executeStatement(visible, table, statement, { now, names: run.names });
   const { isFound, values } = describeRows(
     view.contract,
     statement,

@@ -29,14 +29,20 @@ import {
   findRepeatedError,
   findSeparateMemory,
 } from './faults.ts';
+import { findMissingStateCheck, findOverdraft, findSecondCall } from './guards.ts';
 import { isEffect } from './kinds.ts';
+import { findLongInterval, findUnfinishedWork } from './late-work.ts';
+import { findDroppedInsert, findEarlyExpiry, findReplacedRow } from './lost-rows.ts';
 import {
+  findCoarseKey,
   findIgnoredRefusal,
   findIgnoredResult,
+  findMissingElse,
   findMissingRow,
   findPartialRefusal,
   findSharedKey,
   findSkippedCall,
+  findUncompensatedCall,
   findUnindexedRow,
 } from './omissions.ts';
 import {
@@ -113,7 +119,25 @@ export function findCause(evidence: Evidence): Cause | undefined {
     findIgnoredResult(evidence) ??
     findIgnoredRefusal(evidence) ??
     findEarlyCall(evidence) ??
-    findKeptDeadline(evidence)
+    findKeptDeadline(evidence) ??
+    (evidence.disturbances.length === 0 ? findCauseWithoutFault(evidence) : undefined)
+  );
+}
+
+/** These patterns also fit the traces of other bugs, so they count only if nothing else does and nothing has failed. */
+function findCauseWithoutFault(evidence: Evidence): Cause | undefined {
+  return (
+    findLongInterval(evidence) ??
+    findEarlyExpiry(evidence) ??
+    findUnfinishedWork(evidence) ??
+    findMissingStateCheck(evidence) ??
+    findOverdraft(evidence) ??
+    findSecondCall(evidence) ??
+    findUncompensatedCall(evidence) ??
+    findCoarseKey(evidence) ??
+    findMissingElse(evidence) ??
+    findReplacedRow(evidence) ??
+    findDroppedInsert(evidence)
   );
 }
 

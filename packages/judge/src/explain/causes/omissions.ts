@@ -15,17 +15,19 @@ import { describeUnindexedRow } from '../unindexed-rows.ts';
 import {
   type Cause,
   type Evidence,
+  findArguments,
   findTableName,
   hasEffect,
   isConditional,
   isNewCall,
   isRefused,
+  isSameRequest,
   isTableWrite,
   isUnchecked,
   listStatements,
   takesExit,
 } from './evidence.ts';
-import { isEffect, isUnconditional } from './kinds.ts';
+import { isEffect, isUnconditional, listLaterStatements } from './kinds.ts';
 
 /** Whether a branch tests only what earlier statements found, any of which is as likely to be the mistake. */
 function testsOnlyResults({ event: { statement, run } }: StatementEvent): boolean {
@@ -78,6 +80,24 @@ function lacksCompensation(evidence: Evidence, failed: StatementEvent): boolean 
   );
 }
 
+/** The last work that the rule looks at makes a call, and then gives up at a write without undoing that call. */
+export function findUncompensatedCall(evidence: Evidence): Cause | undefined {
+  const call = evidence.observed.at(-1);
+  if (!call || !isNewCall(call) || evidence.rule.checked !== 'at the end') return undefined;
+  const at = listStatements(evidence, call).at(-1);
+  if (!at || at.index <= call.index || !takesExit(at) || !lacksCompensation(evidence, at)) return undefined;
+  const skipsCall = listLaterStatements(at.attempt?.flow, at.event.statement).some(
+    (one) => one.verb === 'call' && evidence.callNames.has(one.name),
+  );
+  if (!skipsCall) return undefined;
+  return {
+    at,
+    kind: 'missing-compensation',
+    cited: [call],
+    explain: (step) => `The run ends here, but nothing undoes the call in step ${step}.`,
+  };
+}
+
 /** A call is taken for a repeat of one that another request made with different arguments. */
 export function findSharedKey(evidence: Evidence): Cause | undefined {
   const calls = evidence.observed.filter(isStatementEvent);
@@ -96,6 +116,39 @@ export function findSharedKey(evidence: Evidence): Cause | undefined {
       };
   }
   return undefined;
+}
+
+/** The last call is taken for a repeat of another request's. Their arguments are equal, so only the key could differ. */
+export function findCoarseKey(evidence: Evidence): Cause | undefined {
+  const calls = evidence.observed.filter(isStatementEvent);
+  const at = calls.at(-1);
+  if (
+    at?.event.statement.verb !== 'call' ||
+    at.event.note !== 'repeated' ||
+    !at.event.statement.idempotencyKey
+  )
+    return undefined;
+  const { statement, values } = at.event;
+  const first = calls.find(
+    (one) => isNewCall(one) && one.event.statement === statement && isEqual(one.event.values, values),
+  );
+  // With a third request, the repeat may be right, and the call that is missing another one.
+  const isPair = evidence.events.every(
+    ({ attempt }) => !attempt || [first, at].some((one) => one?.attempt?.origin === attempt.origin),
+  );
+  if (!first || !isPair || first.attempt?.origin.flow !== at.attempt?.origin.flow) return undefined;
+  const request = findArguments(evidence, at);
+  if (!request || isSameRequest(evidence, first, at)) return undefined;
+  // A call about something else than its request has got its values from an earlier mistake.
+  if (Object.entries(values ?? {}).some(([name, value]) => name in request && !isEqual(request[name], value)))
+    return undefined;
+  return {
+    at,
+    kind: 'shared-key',
+    cited: [first],
+    explain: (step) =>
+      `This call is for a different request from the one in step ${step}, but it has the same key.`,
+  };
 }
 
 /** A request is refused halfway, and a later one reads what it had written by then. */
@@ -182,16 +235,34 @@ export function findMissingRow(evidence: Evidence, scope?: 'never created'): Cau
   );
 }
 
+/** An operation that never refuses may well mean its write to be skipped, as for an old version. */
+const canRefuse = ({ machine }: Evidence, { attempt }: TraceEvent): boolean =>
+  attempt?.flow.trigger.kind === 'operation' &&
+  Boolean(machine.program.specification.operations[attempt.flow.trigger.operation]?.refusals?.length);
+
+const IGNORED_WRITE = 'This write changes nothing, but the run goes on as if it had succeeded.';
+
+/** The last request that the rule looks at ends with a write whose condition fails, and succeeds all the same. */
+export function findMissingElse(evidence: Evidence): Cause | undefined {
+  const reply = evidence.observed.at(-1);
+  if (reply?.event.kind !== 'reply' || !canRefuse(evidence, reply) || isRefused(evidence, reply))
+    return undefined;
+  const at = evidence.trace
+    .filter(isStatementEvent)
+    .findLast((one) => one.attempt === reply.attempt && one.index < reply.index && findTableName(one));
+  if (!at || at.event.isFound || !isEffect(at.event.statement)) return undefined;
+  if (!isConditional(evidence, at) || !isUnchecked(at)) return undefined;
+  return { at, kind: 'ignored-result', cited: [], explain: () => IGNORED_WRITE };
+}
+
 /** A run's last write is refused because of another client's, and the run goes on as if it had succeeded. */
 export function findIgnoredResult(evidence: Evidence): Cause | undefined {
   // Nothing may depend on such a write, which is the bug, so it need not be among the relevant events.
   const statements = evidence.trace.filter(isStatementEvent);
   const isImmediate = evidence.rule.checked === 'at every step';
-  // An operation that never refuses may well mean its write to be skipped, as for an old version.
-  const canRefuse = ({ attempt }: TraceEvent) =>
-    attempt?.flow.trigger.kind === 'operation' &&
-    evidence.machine.program.specification.operations[attempt.flow.trigger.operation]?.refusals?.length;
-  for (const result of isImmediate ? evidence.observed.slice(-1) : evidence.observed.filter(canRefuse)) {
+  for (const result of isImmediate
+    ? evidence.observed.slice(-1)
+    : evidence.observed.filter((one) => canRefuse(evidence, one))) {
     const own = statements.filter(({ attempt, index }) => attempt === result.attempt && index < result.index);
     // An insert that finds its key taken is often meant to do nothing, so it is blamed only for an immediate violation.
     const verbs = isImmediate ? ['insert', 'update'] : ['update'];
@@ -209,7 +280,7 @@ export function findIgnoredResult(evidence: Evidence): Cause | undefined {
         at,
         kind: 'ignored-result',
         cited: [],
-        explain: () => 'This write changes nothing, but the run goes on as if it had succeeded.',
+        explain: () => IGNORED_WRITE,
       };
   }
   return undefined;

@@ -291,7 +291,7 @@ export function findOvertakenMessage(evidence: Evidence): Cause | undefined {
         at,
         kind: 'out-of-order',
         blamed: evidence.machine.program.design.components.filter(
-          ({ name }) => trigger?.kind === 'message' && trigger.queue === name,
+          ({ name, key }) => !key && trigger?.kind === 'message' && trigger.queue === name,
         ),
         cited: [overtaker],
         explain: (step) => `This comes after step ${step}, although its request was sent first.`,
@@ -309,9 +309,10 @@ export function findEarlyCall(evidence: Evidence): Cause | undefined {
   const listOwnChanges = memoize((read: (typeof reads)[number]) => listChanges(evidence, read));
   for (const at of evidence.observed.filter(isNewCall))
     for (const read of reads.filter(({ index }) => index > at.index)) {
-      const change = listOwnChanges(read).find(
-        (one) => one.index > read.index && isRequest(one) && one.attempt?.origin === at.attempt?.origin,
+      const changes = listOwnChanges(read).filter(
+        (one) => one.index > read.index && one.attempt?.origin === at.attempt?.origin,
       );
+      const change = changes.find((one) => isRequest(one) || one.attempt === at.attempt);
       if (change)
         return {
           at,
@@ -320,6 +321,24 @@ export function findEarlyCall(evidence: Evidence): Cause | undefined {
           explain: (readStep, writeStep) =>
             `This call comes before the write in step ${writeStep}, so the read in step ${readStep} misses it.`,
         };
+      const trigger = at.attempt?.flow.trigger;
+      for (const late of changes) {
+        const send = listStatements(evidence, late).find(
+          ({ event: { statement }, index }) =>
+            index < at.index &&
+            statement.verb === 'send' &&
+            trigger?.kind === 'message' &&
+            trigger.queue === statement.queue,
+        );
+        if (send)
+          return {
+            at: send,
+            kind: 'publish-before-commit',
+            cited: [at, findChangingStep(evidence, read, late), read],
+            explain: (callStep, writeStep, readStep) =>
+              `This leads to the call in step ${callStep} before the write in step ${writeStep}, so the read in step ${readStep} misses that write.`,
+          };
+      }
     }
   return undefined;
 }

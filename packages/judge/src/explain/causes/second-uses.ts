@@ -1,7 +1,6 @@
 /** The causes that show only once a row has passed from one owner to the next. */
 import { isEqual } from 'es-toolkit';
 import { getAddress } from '../../interpreter/storage.ts';
-import { getContents, toRecord } from '../../interpreter/world.ts';
 import { listLookupColumns } from '../../notation/access.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
 import {
@@ -15,26 +14,20 @@ import {
 } from '../../notation/queries.ts';
 import type { Statement } from '../../notation/syntax.ts';
 import { type Fields, START_TIME, type Value } from '../../problem/specification.ts';
-import { getArguments } from '../step-values.ts';
 import { formatValue } from '../stored-values.ts';
 import { isStatementEvent, type StatementEvent } from '../trace.ts';
 import {
   type Cause,
   type Evidence,
+  findArguments,
   findCommit,
+  findRow,
   findTableName,
   hasEffect,
   isTableWrite,
   listCommittedRows,
 } from './evidence.ts';
 import { isRequest } from './kinds.ts';
-
-/** Returns the names that a write's run began with, and the arguments of the request that led to it. */
-function getOwnNames({ machine, trace }: Evidence, { attempt, event }: StatementEvent): Fields {
-  const first = trace.find((one) => one.attempt?.origin === attempt?.origin);
-  const request = first && 'run' in first.event && getArguments(machine, first.event.run, first.world);
-  return { ...request, ...event.run.start.names };
-}
 
 /** Lists the columns that a write sets to a plain name, as in `occupant = :package_id`. */
 const listCopies = (statement: Statement) =>
@@ -72,13 +65,13 @@ const listHandledColumns = ({ events }: Evidence, write: StatementEvent): string
 
 /** Returns the cause if an update or a delete meets a row in which another request has named a different owner. */
 function checkOwner(evidence: Evidence, at: StatementEvent, writes: StatementEvent[]): Cause | undefined {
-  const { layout, program } = evidence.machine;
+  const { program } = evidence.machine;
   const { statement, writtenRows: [written] = [] } = at.event;
   if (!written || (statement.verb !== 'update' && statement.verb !== 'delete') || isIncrement(statement))
     return undefined;
   const table = getTable(program.design, statement.table);
   const address = getAddress(table, written);
-  const row = toRecord(getContents(at.world, layout.getRows(table.name)).entries)[address];
+  const row = findRow(evidence, address, at.world);
   // Anyone may clear a row whose time is up.
   if (findLapsedColumn(evidence, at, row)) return undefined;
   const history = writes.filter(
@@ -91,7 +84,7 @@ function checkOwner(evidence: Evidence, at: StatementEvent, writes: StatementEve
   const lookups = listStatements(program.design).flatMap((one) =>
     isTableStatement(one) && one.table === table.name ? listLookupColumns(one.where) : [],
   );
-  const names = getOwnNames(evidence, at);
+  const names = { ...findArguments(evidence, at), ...at.event.run.start.names };
   for (const { column, name } of earlier.flatMap(({ event }) => listCopies(event.statement))) {
     const [owner = null, own = null] = [row?.[column], names[name]];
     if (handled.includes(column) || owner === null || own === null || isEqual(owner, own)) continue;

@@ -3,7 +3,12 @@ import { isInDax } from '../../notation/aws/check.ts';
 import { findTransaction } from '../../notation/branches.ts';
 import { listManualFills } from '../../notation/manual-caches.ts';
 import { findStore, listCacheChain } from '../../notation/names.ts';
-import { isTableStatement, listAssignments, listTestedColumns } from '../../notation/queries.ts';
+import {
+  flattenStatements,
+  isTableStatement,
+  listAssignments,
+  listTestedColumns,
+} from '../../notation/queries.ts';
 import { findStalePlainRead } from '../../search/plain-reads.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import { readsFrom } from '../relevance.ts';
@@ -66,6 +71,23 @@ export function findPlainRead(evidence: Evidence, trace: readonly TraceEvent[]):
   );
 }
 
+/** Lists the invalidations that came before the write that a cached read misses, or else the caches that have none at all. */
+function listStalenessSources(evidence: Evidence, read: Read, change: TraceEvent): Cause['blamed'] {
+  const { design } = evidence.machine.program;
+  if (classifyStaleRead(design, read) !== 'stale-cache') return [];
+  const early = listStatements(evidence, change)
+    .filter(({ index, event }) => index < change.index && changesCache(design, event.statement))
+    .map(({ event }) => event.statement);
+  if (early.length > 0) return early;
+  const invalidated = design.flows
+    .flatMap((flow) => flattenStatements(flow.statements))
+    .filter(isTableStatement)
+    .filter(isEffect);
+  return listCacheChain(design, read.event.statement.table).filter(
+    ({ name }) => !invalidated.some(({ table }) => table === name),
+  );
+}
+
 /** A cache or a replica returns something other than what the table holds. */
 export function findStaleRead(evidence: Evidence, candidates = evidence.events): Cause | undefined {
   const { design } = evidence.machine.program;
@@ -78,10 +100,7 @@ export function findStaleRead(evidence: Evidence, candidates = evidence.events):
       return {
         at: read,
         kind: note === 'snapshot' ? findWriteSkew(evidence)?.kind : classifyStaleRead(design, read),
-        blamed:
-          classifyStaleRead(design, read) === 'stale-cache'
-            ? listCacheChain(design, read.event.statement.table)
-            : [],
+        blamed: listStalenessSources(evidence, read, change),
         cited: [findChangingStep(evidence, read, change)],
         explain: (step) => `This read is stale: it misses step ${step}.${suggestConsistent(evidence, read)}`,
       };
