@@ -205,7 +205,7 @@ priorities:
     lesson/interview-method, simulation/cache/stampede, problem/url-shortener, simulation/raft/leader-crash,
     simulation/cap/cp-partition, questions/data-and-failover, simulation/kinesis/hot-shard, questions/streams,
     simulation/dynamodb/hot-partition, lesson/leadership-principles,
-    # The most asked problems. Four weeks at six hours gets this far, even after a missed week.
+    # The most asked problems. Four weeks at six hours gets this far, and keeps most of them after a missed week.
     simulation/saga/orchestrated-compensate, problem/checkout, simulation/rate-limiter/token-bucket, problem/rate-limiter,
     problem/amazon-locker, problem/hotel-booking, problem/ride-hailing, problem/best-sellers,
     simulation/consistency/replication-lag, problem/news-feed, simulation/bulkhead/shared-pool-collapse,
@@ -246,7 +246,7 @@ priorities:
     problem/checkout, simulation/raft/leader-crash, simulation/cap/cp-partition, questions/data-and-failover,
     simulation/kinesis/hot-shard, questions/streams, simulation/dynamodb/hot-partition,
     simulation/dns-race/empty-record, reading/operations, questions/operations, lesson/leadership-principles,
-    # The most asked problems. Four weeks at six hours gets this far, even after a missed week.
+    # The most asked problems. Four weeks at six hours gets this far, and keeps most of them after a missed week.
     simulation/event-sourcing/two-withdrawals, problem/payments, simulation/consistency/replication-lag, problem/news-feed,
     simulation/bulkhead/shared-pool-collapse, problem/notifications, simulation/timeout-retry/storm, problem/chat,
     problem/best-sellers, simulation/rate-limiter/token-bucket, problem/rate-limiter, reading/queues-and-bulkheads, lesson/sqs,
@@ -285,7 +285,7 @@ priorities:
     simulation/cap/cp-partition, questions/data-and-failover, simulation/kinesis/hot-shard, questions/streams,
     simulation/dns-race/empty-record, reading/operations, questions/operations, problem/deployment-pipeline,
     lesson/leadership-principles,
-    # The most asked problems. Four weeks at six hours gets this far, even after a missed week.
+    # The most asked problems. Four weeks at six hours gets this far, and keeps most of them after a missed week.
     simulation/saga/orchestrated-compensate, problem/checkout, simulation/event-sourcing/two-withdrawals, problem/payments,
     problem/object-store, problem/metrics, simulation/lock/lease-expired-in-pause, problem/metadata-service,
     simulation/bulkhead/shared-pool-collapse, problem/notifications, problem/best-sellers,

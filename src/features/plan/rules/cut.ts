@@ -2,11 +2,12 @@
  * Cuts the list where the time runs out. Dates are the learner's local dates, as `YYYY-MM-DD`.
  *
  * Time is first set aside for the behavioral rounds and the final round. The plan is then the longest prefix of the list
- * that fits. A missed day shortens it, and the mock interviews go last. Working ahead never lengthens it, or it could never
- * be finished.
+ * that fits, without the mock interviews for which there are too few days. A missed day shortens it, in the order of
+ * `triage.ts`. Working ahead never lengthens it, or it could never be finished.
  */
 
 import {
+  difference,
   dropRightWhile,
   intersection,
   partition,
@@ -14,7 +15,6 @@ import {
   sortBy,
   takeRight,
   takeWhile,
-  union,
   unionBy,
 } from 'es-toolkit/array';
 import { clamp, range, sumBy } from 'es-toolkit/math';
@@ -26,15 +26,10 @@ import { buildCalendar, getWeeklyTaskMinutes } from './calendar.ts';
 import type { ActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
 import { OPENING_LESSONS, type StudyList, sortByUnit } from './list.ts';
-import {
-  getTaskKey,
-  isCompleted,
-  isNotationTask,
-  isProblemTask,
-  prependReading,
-  type StudyTask,
-} from './task.ts';
+import { isClearOfMocks, isMock, listMockDeadlines } from './mock-spacing.ts';
+import { getTaskKey, isCompleted, isNotationTask, isProblemTask, type StudyTask } from './task.ts';
 import { createFinalRound } from './tasks/problems.ts';
+import { sortForTriage } from './triage.ts';
 
 /** The time that is set aside for a behavioral round. It is fixed, so that the stories told can't move the cut. */
 const ROUND_MINUTES = { first: 80, later: 45 };
@@ -92,12 +87,22 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
 
   const isLeftOn = (day: string) => (task: StudyTask) =>
     task.completedAt === undefined || toDay(task.completedAt) >= day;
-  const candidates = list.tasks
-    .filter((task) => !skippedKeys.has(getTaskKey(task)))
-    .filter(isLeftOn(startedOn));
+  const { budget, finalDay: plannedFinalDay } = divideTime(startedOn, []);
+  const allMockDeadlines = listMockDeadlines(sessions, plannedFinalDay);
+  const wanted = list.tasks.filter((task) => !skippedKeys.has(getTaskKey(task))).filter(isLeftOn(startedOn));
+  const candidates = difference(wanted, wanted.filter(isMock).slice(allMockDeadlines.length));
   const firstProblem = candidates.find(isProblemTask);
-  const { budget } = divideTime(startedOn, []);
   const base = takePrefix(candidates, budget, firstProblem);
+  const essentials = takeWhile(list.tasks, ({ id }) => id !== OPENING_LESSONS[1]);
+  // Whoever has a problem to repeat has had their first, so their weakest one is kept in its place.
+  const [weakest] = list.repeats;
+  const exceptions = {
+    firstProblem: weakest ? undefined : firstProblem,
+    firstDesign: base.find(({ kind }) => kind === 'design'),
+    repeats: list.repeats,
+    // The behavioral rounds need the lesson that follows the essentials.
+    essentials: list.tasks.slice(0, essentials.length + 1),
+  };
 
   /** Returns the plan as it stood on the morning of a day, so its `tasks` include those completed since. */
   function cut(day: string) {
@@ -113,10 +118,16 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
       );
     const minutes = time.budget - overrun;
     const left = base.filter(isLeftOn(day));
-    const tasks = intersection(left, takePrefix(putMocksFirst(left, firstProblem), minutes, firstProblem));
+    const mockDays = list.completedTasks.flatMap((task) =>
+      isMock(task) && task.day >= startedOn && task.day < day ? task.day : [],
+    );
+    const mockDeadlines = allMockDeadlines.filter((one) => one >= day && isClearOfMocks(one, mockDays));
+    const surplusMocks = left.filter(isMock).slice(mockDeadlines.length);
+    const ranked = sortForTriage(difference(left, surplusMocks), exceptions);
+    const tasks = intersection(left, takePrefix(ranked, minutes, weakest ?? firstProblem));
     /** The share of each day's free time that the tasks need. Working ahead frees days instead of lowering it. */
     const pace = Math.min(1, Math.max(getShare(base, budget), getShare(tasks, minutes)));
-    return { ...time, tasks, pace };
+    return { ...time, tasks, pace, mockDeadlines, surplusMocks };
   }
 
   // An interview on any other problem completes the one that the plan had next.
@@ -136,7 +147,7 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
     else if (next) base[base.indexOf(next)] = { ...next, completedAt: at };
   }
 
-  // A weak problem takes the time of the least important new sketch, but ranks high, so that a missed day doesn't drop it.
+  // A weak problem takes the time of the least important new sketch.
   const chosenAt = interviewPreferences.of(history.learner).repeats?.chosenAt;
   if (chosenAt !== undefined) {
     const repeats = list.repeats.filter((task) => !skippedKeys.has(getTaskKey(task)));
@@ -152,7 +163,7 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
   return {
     cut,
     /** The head of the list, which has the subjects that no plan should lose. */
-    essentials: takeWhile(list.tasks, ({ id }) => id !== OPENING_LESSONS[1]),
+    essentials,
     /** What the learner has done since the plan started, whether or not it was planned. */
     completedTasks: list.completedTasks.filter(({ day }) => day >= startedOn),
     finalRound: hasFinalRound ? finalRound : undefined,
@@ -176,20 +187,16 @@ export type PlanCutter = ReturnType<typeof createPlanCutter>;
 const getShare = (tasks: readonly StudyTask[], minutes: number): number =>
   sumBy(tasks, getWholeMinutes) / Math.max(1, minutes);
 
-/** Nothing else rehearses the interview, so the mocks and their reading outlast everything but the plan's first problem. */
-function putMocksFirst(tasks: readonly StudyTask[], firstProblem: StudyTask | undefined): StudyTask[] {
-  const required = tasks.slice(0, firstProblem ? tasks.indexOf(firstProblem) + 1 : 0);
-  const mocks = tasks.filter(({ kind }) => kind === 'mock');
-  return union(required, [...prependReading(mocks, tasks), ...tasks]);
-}
-
-/** The plan's first problem is kept even if it doesn't fit, so that the final round is never a learner's first. */
+/**
+ * @param required It is kept even if it doesn't fit, with whatever precedes it. For a plan's first problem, this means that
+ *   the final round is never a learner's first.
+ */
 function takePrefix(
   tasks: readonly StudyTask[],
   budget: number,
-  firstProblem: StudyTask | undefined,
+  required: StudyTask | undefined,
 ): StudyTask[] {
-  const lastRequired = firstProblem ? tasks.indexOf(firstProblem) : -1;
+  const lastRequired = required ? tasks.indexOf(required) : -1;
   let minutes = 0;
   const prefix = takeWhile([...tasks.entries()], ([index, task]) => {
     minutes += getWholeMinutes(task);

@@ -30,7 +30,7 @@ export interface StudyPlan {
   readonly today: string;
   /** One entry per day, from today to the day before the interview. */
   readonly days: readonly ScheduledDay[];
-  /** The tasks for which there is no time, with the most important first. */
+  /** The tasks that more hours would make room for, with the most important first. */
   readonly omittedTasks: readonly StudyTask[];
   /** What the learner has done since the plan started, except for reviews. */
   readonly completedTasks: readonly CompletedStudyTask[];
@@ -110,7 +110,7 @@ export function buildPlan(
     goal,
     today,
     days,
-    omittedTasks: cutter.openTasks.filter((task) => !keptCut.tasks.includes(task)),
+    omittedTasks: difference(cutter.openTasks, [...keptCut.tasks, ...keptCut.surplusMocks]),
     completedTasks,
     completedToday: [
       ...completedTasks.filter(({ day }) => day === today),

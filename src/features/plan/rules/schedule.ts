@@ -5,6 +5,7 @@ import { countDaysBetween } from '../../../lib/time/index.ts';
 import { getWholeMinutes, type PlanCutter } from './cut.ts';
 import type { StudyHistory } from './history.ts';
 import { OPENING_LESSONS, sortByUnit } from './list.ts';
+import { isClearOfMocks, isMock } from './mock-spacing.ts';
 import {
   type CompletedStudyTask,
   getTaskKey,
@@ -48,7 +49,7 @@ export function buildSchedule(
   { today, remedies = [], bookings = [], todayKeys, isReturning }: ScheduleOptions,
   history: StudyHistory,
 ): ScheduledDay[] {
-  const { tasks, rounds, finalDay, pastDays, days, budget, pace } = cut(today);
+  const { tasks, rounds, finalDay, pastDays, days, budget, pace, mockDeadlines } = cut(today);
   const isReplaced = (task: StudyTask) =>
     remedies.some(({ kind, id }) => kind === task.kind && id === task.id);
   const openTasks = sortByUnit(tasks.filter((task) => !isCompleted(task) && !isReplaced(task)));
@@ -75,6 +76,7 @@ export function buildSchedule(
   const sessions = days.filter(({ isSession }) => isSession).map(({ day }) => day);
   const firstMockDay = findFirstMockDay(sessions, completedTasks, today);
   const waitingRemedies = [...remedies];
+  const mockDays = [...completedTasks, ...appointments].filter(isMock).map(({ day }) => day);
   let laterMinutes = budget;
   return days.map(({ day, isSession, freeMinutes }) => {
     laterMinutes -= freeMinutes;
@@ -83,6 +85,7 @@ export function buildSchedule(
     const deal = (task: StudyTask | undefined) => {
       if (!task) return;
       dealt.push(task);
+      if (isMock(task)) mockDays.push(day);
       for (const source of [queue, waitingRemedies]) pull(source, [task]);
     };
     if (isSession && day === today && todayKeys) {
@@ -102,15 +105,20 @@ export function buildSchedule(
           .flatMap((mock) => listReading(mock, queue)),
       ];
       for (const task of prependReading(dueTasks, queue)) deal(task);
+      const laterDeadlineCount = mockDeadlines.filter((one) => one > day).length;
+      if (mockDeadlines.includes(day) && queue.filter(isMock).length > laterDeadlineCount)
+        for (const task of listNextMockTasks(queue, opening)) deal(task);
       // A day takes tasks until the rest fit the days after it, so someone who follows the plan never loses one.
       const room = pace * laterMinutes - sumBy(booked, (task) => (task.day > day ? task.durationMinutes : 0));
       const getExcess = () => sumBy(queue, getWholeMinutes) - Math.max(0, Math.round(room));
       while (getExcess() > 0) {
         // Filling a day with later tasks would leave the first mock's preparation to the day of the mock.
         const preparation = intersection(queue, opening).filter(({ kind }) => kind !== 'mock');
-        const choices = preparation.length > 0 ? preparation : queue;
+        const allowed = isClearOfMocks(day, mockDays) ? queue : queue.filter((task) => !isMock(task));
+        if (allowed.length === 0) break;
+        const choices = preparation.length > 0 ? preparation : allowed;
         const isEmpty = dealt.length + fixed.length === 0 && !completedTasks.some((task) => task.day === day);
-        deal(isEmpty ? queue[0] : chooseFitting(choices, getExcess()));
+        deal(isEmpty ? allowed[0] : chooseFitting(choices, getExcess()));
       }
     }
     if (day === finalDay) dealt.push(...queue.splice(0));
@@ -166,6 +174,15 @@ function listOpeningTasks(queue: readonly StudyTask[], completed: readonly Study
       : index <= firstProblemIndex || (task.kind === 'simulation' && task.unitId === mock.unitId),
   );
   return prependReading([...tasks, mock], queue);
+}
+
+/** Lists the next mock interview with what is left of its preparation, in order. */
+function listNextMockTasks(queue: readonly StudyTask[], opening: readonly StudyTask[]): StudyTask[] {
+  const mock = queue.find(isMock);
+  if (!mock) return [];
+  if (opening.includes(mock)) return intersection(queue, opening);
+  const simulations = queue.filter(({ kind, unitId }) => kind === 'simulation' && unitId === mock.unitId);
+  return prependReading([...simulations, mock], queue);
 }
 
 /**

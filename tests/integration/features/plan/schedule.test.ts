@@ -1,6 +1,6 @@
 /** Checks the plans that the real content gives a new learner against the rules that a coach would apply. */
 
-import { difference, intersection, uniq } from 'es-toolkit/array';
+import { difference, intersection, partition, takeWhile, uniq } from 'es-toolkit/array';
 import { range } from 'es-toolkit/math';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createAppCore } from '../../../../src/app/create-core.ts';
@@ -18,14 +18,13 @@ import { buildSchedule } from '../../../../src/features/plan/rules/schedule.ts';
 import {
   getTaskKey,
   isCompleted,
-  isInterview,
   isProblemTask,
   type StudyTask,
   sumMinutes,
 } from '../../../../src/features/plan/rules/task.ts';
 import { loadStudyHistory } from '../../../../src/features/plan/views/history.ts';
 import { listTutorials } from '../../../../src/features/plan/views/state.ts';
-import { addDays, getIsoWeekday } from '../../../../src/lib/time/index.ts';
+import { addDays, countDaysBetween, getIsoWeekday } from '../../../../src/lib/time/index.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 import { IS_FULL_SWEEP } from '../../../support/runner/sweep.ts';
 
@@ -115,12 +114,12 @@ const listReadingKeys = ({ id, unitId }: StudyTask) => [
   ...(getProblemCatalog().find(id)?.lessons ?? []).map((lessonId) => `lesson_${lessonId}`),
 ];
 
-/** No problem precedes its reading, and only a sketch goes without any of the reading that is still open. */
+/** No problem precedes its reading, and an interview never goes without any of the reading that is still open. */
 function expectReadingFirst(tasks: readonly StudyTask[], list: readonly StudyTask[]) {
   const keys = tasks.map(getTaskKey);
   const openKeys = list.filter((task) => !isCompleted(task)).map(getTaskKey);
   for (const task of tasks.filter(isProblemTask)) {
-    const required = intersection(listReadingKeys(task), task.kind === 'sketch' ? keys : openKeys);
+    const required = intersection(listReadingKeys(task), task.kind === 'mock' ? openKeys : keys);
     expect(difference(required, keys.slice(0, tasks.indexOf(task))), task.title).toEqual([]);
   }
 }
@@ -129,6 +128,14 @@ function expectEarlyMock(tasks: readonly DealtTask[]) {
   const mock = tasks.find(isUnitMock);
   if (mock) expect(uniq(tasks.map(({ day }) => day)).indexOf(mock.day)).toBeLessThan(4);
 }
+
+function expectDayBetweenMocks(tasks: readonly DealtTask[]) {
+  const days = tasks.filter(({ kind }) => kind === 'mock').map(({ day }) => day);
+  expect(days.slice(1).filter((day, index) => countDaysBetween(days[index]!, day) < 2)).toEqual([]);
+}
+
+const isDesign = ({ kind }: StudyTask) => kind === 'design';
+const isSketch = ({ kind }: StudyTask) => kind === 'sketch';
 
 it.each(GOALS)(
   'plans $days days at level $level with $hours hours, days off $daysOff and $reservedCount reserved problems',
@@ -146,32 +153,41 @@ it.each(GOALS)(
 
     const keys = tasks.map(getTaskKey);
     expect(keys).toEqual([...new Set(keys)]);
-    expect(plan.list.tasks.map((task) => Number(keys.includes(getTaskKey(task)))).join('')).toMatch(/^1+0*$/);
+    for (const part of partition(plan.list.tasks, isUnitMock))
+      expect(part.map((task) => Number(keys.includes(getTaskKey(task)))).join('')).toMatch(/^1*0*$/);
     expect(keys.includes('tutorial_')).toBe(days > 21 && tasks.some(({ kind }) => kind === 'design'));
     for (const [unitId, [first]] of Map.groupBy(tasks, (task) => task.unitId))
       if (unitId) expect(first!.kind).toBe('simulation');
 
     expectEarlyMock(tasks);
     expectReadingFirst(tasks, plan.list.tasks);
+    expectDayBetweenMocks(tasks);
 
-    // If missed days cost a mock, nothing is left but the other interviews, their reading and the first problem.
-    const mocks = tasks.filter(isUnitMock);
-    const protectedKeys = [
-      ...plan.list.tasks.slice(0, plan.list.tasks.findIndex(isProblemTask) + 1).map(getTaskKey),
-      ...mocks.flatMap(listReadingKeys),
+    const listKeys = (some: readonly StudyTask[]) => some.map(getTaskKey);
+    const openingKeys = listKeys(plan.list.tasks.slice(0, plan.list.tasks.findIndex(isProblemTask) + 1));
+    const essentialKeys = [
+      ...listKeys(takeWhile(plan.list.tasks, ({ id }) => id !== 'leadership-principles')),
+      'lesson_leadership-principles',
     ];
+    const readingKeys = tasks.filter(isUnitMock).flatMap(listReadingKeys);
     for (const share of [0.1, 0.5, 0.9]) {
       const left = plan.listTasks(Math.floor(share * days));
       expectReadingFirst(left, plan.list.tasks);
-      if (left.filter(isUnitMock).length < mocks.length)
-        expect(difference(left.filter((task) => !isInterview(task)).map(getTaskKey), protectedKeys)).toEqual(
-          [],
-        );
+      expectDayBetweenMocks(left);
+      // Missed days cost the last judged design only after the sketches, and a sketch only after the other kinds of study.
+      if (tasks.some(isDesign) && !left.some(isDesign))
+        expect(difference(listKeys(left.filter(isSketch)), openingKeys)).toEqual([]);
+      const study = left.filter(({ kind }) =>
+        /^(simulation|reading|quiz|lesson|puzzle|exercise)$/.test(kind),
+      );
+      if (left.filter(isSketch).length < tasks.filter(isSketch).length)
+        expect(difference(listKeys(study), [...essentialKeys, ...readingKeys])).toEqual([]);
     }
 
     expect(plan.measure(0)).toBe(0);
     const done = plan.follow(range(days));
     expectEarlyMock(done);
+    expectDayBetweenMocks(done);
     expectReadingFirst(done, plan.list.tasks);
     expect(done.map(getTaskKey).sort()).toEqual(keys.sort());
     expect(plan.measure(days - 1)).toBe(100);
@@ -180,13 +196,15 @@ it.each(GOALS)(
 
 describe.each(INTERVIEW_LEVELS)('six hours a week at level %i', (level) => {
   it.each([1, 2, 3, 4])(
-    'cover 12 problems, CAP, Raft, DynamoDB and a stream in four weeks, without week %i',
+    'cover 11 problems, a judged design, CAP, Raft, DynamoDB and a stream in four weeks, without week %i',
     async (week) => {
-      const done = (await createPlan(28, level, 6)).follow(
-        range(28).filter((day) => Math.floor(day / 7) + 1 !== week),
-      );
+      const plan = await createPlan(28, level, 6);
+      const done = plan.follow(range(28).filter((day) => Math.floor(day / 7) + 1 !== week));
       // The last week has the final round, and nothing can make up for it.
-      if (week < 4) expect(done.filter(isProblemTask).length).toBeGreaterThanOrEqual(12);
+      if (week < 4) {
+        expect(done.filter(isProblemTask).length).toBeGreaterThanOrEqual(11);
+        expect(done.some(isDesign)).toBe(true);
+      }
       expect(sumMinutes(done)).toBeLessThanOrEqual(3 * 6 * 60);
       const paths = done.map(({ path }) => path).join();
       for (const part of [
