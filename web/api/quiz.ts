@@ -4,7 +4,7 @@ import { createApiClient } from '../lib/api.ts';
 
 export const quizApi = createApiClient<QuizApi & ProgressApi & PlanApi>();
 
-/** Starts a session. A `lesson` or a `unit` takes precedence over the other options. */
+/** Starts a session. A `lesson` or a `unit` takes precedence over the other options, except that a lesson narrows the `weak` mode. */
 export async function startQuiz({
   lesson,
   unit,
@@ -13,5 +13,6 @@ export async function startQuiz({
   QuizApi['quiz/start']['output']
 > {
   if (unit) return { item: await quizApi.call('plan/quiz', { unit }) };
+  if (lesson && request.mode === 'weak') return quizApi.call('progress/practice-lesson', { lesson });
   return lesson ? { item: await quizApi.call('plan/quiz', { lesson }) } : quizApi.call('quiz/start', request);
 }

@@ -3,7 +3,12 @@ import type { WeakSpots } from '../../src/features/plan/api.ts';
 import { todayApi } from '../api/today.ts';
 import { RequestButton } from '../components/RequestButton.tsx';
 
-const PATHS = { topics: '/quiz?mode=weak', bugs: '/puzzles/next', stories: '/stories' };
+const PATHS = {
+  topics: '/quiz?mode=weak',
+  questions: '/quiz?mode=weak',
+  bugs: '/puzzles/next',
+  stories: '/stories',
+};
 
 /** Lists the weak spots that matter most, each with the way to work on it. */
 export const Priorities = ({ priorities }: Pick<WeakSpots, 'priorities'>) => (

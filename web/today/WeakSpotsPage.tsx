@@ -1,5 +1,4 @@
 import './today.css';
-import { upperFirst } from 'es-toolkit/string';
 import { Printer } from 'lucide-react';
 import { Link } from 'wouter';
 import type { WeakProblem, WeakSpots } from '../../src/features/plan/api.ts';
@@ -9,13 +8,14 @@ import { Page, PendingPage } from '../components/Page.tsx';
 import { FocusButton } from '../interviews/FocusButton.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { Prose } from '../problems/Prose.tsx';
+import { MissedQuestions } from './MissedQuestions.tsx';
 import { Panel } from './Panel.tsx';
 import { PracticeButton, Priorities } from './Priorities.tsx';
 
 export default function WeakSpotsPage() {
   const query = todayApi.useQuery('progress/weak-spots', {}, ALWAYS_RELOAD);
   if (!query.data) return <PendingPage query={query} />;
-  const { priorities, focus, latestAdvice, problems, topics, takeaways, bugs, memory, principles } =
+  const { priorities, focus, latestAdvice, problems, topics, missedQuestions, bugs, memory, principles } =
     query.data;
   return (
     <Page
@@ -44,22 +44,7 @@ export default function WeakSpotsPage() {
       {problems.map((problem) => (
         <ProblemPanel key={problem.id} {...problem} />
       ))}
-      {takeaways.length > 0 && (
-        <Panel
-          title="Missed questions"
-          action={
-            <Link className="button" href="/quiz?mode=weak">
-              Try again
-            </Link>
-          }
-        >
-          {takeaways.map(({ title, text }) => (
-            <p key={text}>
-              <strong>{title}.</strong> {text}
-            </p>
-          ))}
-        </Panel>
-      )}
+      {missedQuestions.length > 0 && <MissedQuestions questions={missedQuestions} />}
       <SubjectPanel title="Weak topics" subjects={topics} />
       <SubjectPanel title="Bugs to watch for" subjects={bugs} />
       {principles.length > 0 && (
@@ -86,19 +71,20 @@ const OwnWords = ({ title, words }: { readonly title: string; readonly words: st
   </div>
 );
 
-function ProblemPanel({ id, title, result, missedPoints, summary, notes }: WeakProblem) {
-  const action =
-    missedPoints.length > 0 ? (
-      <PracticeButton problemId={id} title={title} />
-    ) : (
-      <Link className="button" href={`/problems/${id}/sketch`} aria-label={`Sketch ${title}`}>
-        Sketch
-      </Link>
-    );
-  const points = missedPoints.map(({ term, text }) => `- **${upperFirst(term)}:** ${text}`);
+function ProblemPanel({ id, title, result, missedPoints, summary, hasSketch, notes }: WeakProblem) {
+  const sketchLabel = hasSketch ? 'Open my sketch' : 'Sketch it';
   return (
-    <Panel title={title} action={action}>
-      <Markdown source={[`${result}.`, ...points].join('\n')} />
+    <Panel title={title}>
+      <p>{result}.</p>
+      {missedPoints.map(({ term, text, advice }, index) => (
+        <Markdown key={index} source={`**${term}:** ${text}\n> ${advice}`} />
+      ))}
+      <div className="entry-actions">
+        {missedPoints.length > 0 && <PracticeButton problemId={id} title={title} />}
+        <Link className="button" href={`/problems/${id}/sketch`} aria-label={`${sketchLabel}: ${title}`}>
+          {sketchLabel}
+        </Link>
+      </div>
       {summary && (
         <div>
           <h3>Summary of the model answer</h3>

@@ -43,7 +43,7 @@ export const progressActions = defineActions('progress', {
   page: z.object({ pageId: z.string().optional() }),
   /** Asks the questions whose points are still missed in this problem. */
   practice: z.object({ problemId: z.string() }),
-  /** Asks the questions that the learner is most likely to forget. */
+  /** Asks the missed questions, or else those that the learner is most likely to forget. */
   drill: noArgs,
 });
 

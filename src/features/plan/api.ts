@@ -1,5 +1,7 @@
 /** The JSON API of the unit's card, progress and the study plan. See `src/chat/endpoints.ts`. */
 
+import type { QuizApi } from '../practice/api.ts';
+
 export interface PlanTask {
   readonly kind:
     | 'lesson'
@@ -132,7 +134,7 @@ export interface ProgressOverview {
   }[];
   /** The number of questions that a review would ask today. */
   readonly due: number;
-  /** Whether a quiz in the `weak` mode would have questions. */
+  /** Whether the latest answer to any question was a miss. */
   readonly hasMissedQuestions: boolean;
   readonly hasPracticedToday: boolean;
   readonly streak: { readonly length: number; readonly freezes: number };
@@ -141,7 +143,7 @@ export interface ProgressOverview {
 
 /** One of the things that matter most. All strings are plain text. */
 export interface WeakSpot {
-  readonly kind: 'advice' | 'problem' | 'topics' | 'bugs' | 'stories';
+  readonly kind: 'advice' | 'problem' | 'topics' | 'questions' | 'bugs' | 'stories';
   readonly problemId?: string;
   readonly title: string;
   readonly text: string;
@@ -152,11 +154,27 @@ export interface WeakProblem {
   readonly title: string;
   /** A sentence without its period, such as `You still miss 3 of 9 points`. */
   readonly result: string;
-  /** In Markdown, as is the `summary` of the model answer. */
-  readonly missedPoints: readonly { readonly term: string; readonly text: string }[];
+  /** `text` is a point's goal, and `advice` is how to meet it. They are Markdown, as is the `summary` of the model answer. */
+  readonly missedPoints: readonly { readonly term: string; readonly text: string; readonly advice: string }[];
   readonly summary?: string;
+  /** Whether the learner has saved notes or a drawing in the problem's sketch. */
+  readonly hasSketch: boolean;
   /** The notes of the learner's sketch, in plain text. */
   readonly notes?: string;
+}
+
+/** A question whose latest answer was a miss. Its wording is Markdown. */
+export interface MissedQuestion {
+  readonly id: string;
+  /** The title of its lesson, in plain text. */
+  readonly subject: string;
+  readonly prompt: string;
+  /** The right answer, with its label. It is empty if the question can no longer be generated. */
+  readonly answer: string;
+  /** The first paragraph of its explanation, which may be empty. */
+  readonly explanation: string;
+  /** The app path of the learner's own answer, with the question's diagram and whole explanation. */
+  readonly path?: string;
 }
 
 /** A topic or a kind of bug, and the app path at which to work on it. */
@@ -178,8 +196,8 @@ export interface WeakSpots {
   };
   readonly problems: readonly WeakProblem[];
   readonly topics: readonly WeakSubject[];
-  /** For each question that is still missed, its lesson's title and the start of its explanation, in plain text. */
-  readonly takeaways: readonly { readonly title: string; readonly text: string }[];
+  /** All of them, lesson by lesson. There are none during an exam. */
+  readonly missedQuestions: readonly MissedQuestion[];
   readonly bugs: readonly WeakSubject[];
   /** A sentence on how much the learner remembers, once they have been asked anything. */
   readonly memory?: string;
@@ -194,6 +212,8 @@ export type ProgressApi = {
   'progress/weak-spots': { input: object; output: WeakSpots };
   /** Starts a session of the questions whose points are still missed, for the `quiz/…` endpoints. */
   'progress/practice': { input: { problem: string }; output: { sessionId: number } };
+  /** Works like `quiz/start` in the `weak` mode, for one lesson. */
+  'progress/practice-lesson': { input: { lesson: string }; output: QuizApi['quiz/start']['output'] };
 };
 
 export interface PlanList {

@@ -105,7 +105,7 @@ export interface QuestionView {
 }
 
 export interface QuizRequest {
-  /** `extra` reviews beyond the daily limit, and `weak` asks the questions most likely to be forgotten. */
+  /** `extra` reviews beyond the daily limit, and `weak` asks the missed questions, or else those most likely to be forgotten. */
   readonly mode?: 'quiz' | 'review' | 'extra' | 'weak';
   readonly topic?: string;
   readonly level?: number;

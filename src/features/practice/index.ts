@@ -4,7 +4,7 @@
  *
  * Reading order:
  * 1. `rules/`: `sessions.ts` and `answer-log.ts` have the records. `selection.ts` ranks questions, `scoring.ts` grades an
- *    answer, `fsrs.ts` schedules its card, and `workload.ts` limits a day's reviews.
+ *    answer, `misses.ts` defines a miss, `fsrs.ts` schedules its card, and `workload.ts` limits a day's reviews.
  * 2. `store/`: start with `answers.ts`. `services.ts` declares `LearningService`, which other features call.
  * 3. `views/`: `choosing.ts` and `due-reviews.ts` find what to ask. `question.ts`, `result.ts` and `session-summary.ts` word
  *    it for chat, and `web-question.ts` for the web app.
@@ -23,7 +23,7 @@ export { requestFollowUpFeedback } from './flows/follow-up-feedback.ts';
 export { createLearningService } from './flows/learning.ts';
 export { saveQuestionRun } from './flows/quiz.ts';
 export { startWeakDrill } from './flows/start.ts';
-export { type LearnerProgress, type Review, toBugCardId } from './rules/answer-log.ts';
+export { type LearnerProgress, type QuestionRecall, type Review, toBugCardId } from './rules/answer-log.ts';
 export {
   findInterviewQuestion,
   formatDeepDiveCardId,
@@ -31,6 +31,7 @@ export {
   readTicks,
 } from './rules/deep-dives.ts';
 export { scheduleCardOnceMissed } from './rules/fsrs.ts';
+export { isMiss } from './rules/misses.ts';
 export { practicePreferences, type StudyGoal } from './rules/preferences.ts';
 export { parseAnswerForm, parseQuizAnswer, quizResponseSchema } from './rules/responses.ts';
 export { type AnsweredQuizItem, type QuizItem, toQuizItemArgs } from './rules/sessions.ts';

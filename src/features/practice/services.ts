@@ -23,7 +23,13 @@ import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { ExposureStore } from '../season/index.ts';
-import type { FsrsGrade, LearnerProgress, ReplayedCardHistory, Review } from './rules/answer-log.ts';
+import type {
+  FsrsGrade,
+  LearnerProgress,
+  QuestionRecall,
+  ReplayedCardHistory,
+  Review,
+} from './rules/answer-log.ts';
 import type { FsrsMemoryModel } from './rules/fsrs.ts';
 import type {
   AnsweredQuizItem,
@@ -189,6 +195,11 @@ export interface LearningService extends PracticeSessionService, AnswerService {
   /** A written question is retired by its header, and a generator by being deleted. */
   isRetiredQuestion(card: string): boolean;
   getProgress(learner: Learner, scope: string, now: number): Promise<LearnerProgress>;
+  /**
+   * Lists the written and generated questions that the learner was asked and would be asked again: first the missed ones,
+   * oldest first, and then the most likely to be forgotten. An interview's questions count under their problem instead.
+   */
+  listRecalls(learner: Learner, now: number): Promise<QuestionRecall[]>;
   /** Returns the model that schedules the learner's cards. */
   loadMemoryModel(learner: number, now: number): Promise<FsrsMemoryModel>;
   /** Returns a function that merges two histories of one question when accounts are linked. */

@@ -164,6 +164,8 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await page.getByRole('link', { name: 'Weak spots', exact: true }).click();
     const summary = page.getByRole('heading', { name: 'Summary of the model answer' });
     await summary.waitFor();
+    const sketch = page.getByRole('link', { name: /^Sketch it/ });
+    expect(await sketch.getAttribute('href')).toBe('/problems/payments/sketch');
     expect(await auditView(page, 'weak-spots')).toEqual([]);
     await page.emulateMedia({ media: 'print' });
     expect(await page.getByRole('button').count()).toBe(0);
@@ -175,6 +177,31 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
       .first()
       .click();
     await page.getByRole('region', { name: 'Question 1' }).getByText('Walk me through your design').waitFor();
+    await page.close();
+  });
+
+  it('shows every missed question on a small phone, and leads to an answer and to a weak lesson’s questions', async () => {
+    const page = await workspace.openPage('Mia', '/');
+    await page.setViewportSize({ width: 350, height: 700 });
+    const [learning, learner] = [createLearningService({ store, bank }), await findLearner(page)];
+    const stories = bank.questions.filter(({ id }) => id.startsWith('leadership-')).slice(0, 4);
+    for (const { id } of [bank.filter({ topic: 'aws' })[0]!, ...stories]) {
+      const item = await learning.startDrill(learner, [id], Date.now());
+      const context = { learner, scope: '', eventKey: `missed:${id}`, now: Date.now() };
+      await learning.submitAnswer(item!, { kind: 'none' }, context);
+    }
+    await page.goto('/weak-spots');
+    const questions = page.getByRole('region', { name: 'Missed questions' }).getByRole('article');
+    await questions.first().waitFor();
+    expect(await questions.count()).toBe(3);
+    await page.getByRole('button', { name: 'Show all 5' }).click();
+    expect(await questions.count()).toBe(5);
+    expect(await auditView(page, 'missed-questions')).toEqual([]);
+    await page.getByRole('link', { name: 'See my answer' }).first().click();
+    await page.getByRole('region', { name: 'Question 1' }).getByText('keeps the hiring standard').waitFor();
+    await page.goBack();
+    await page.getByRole('link', { name: /Leadership Principles/ }).click();
+    await page.getByText('1 of 4').first().waitFor();
     await page.close();
   });
 

@@ -209,6 +209,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'progress/overview': NO_INPUT,
     'progress/priorities': NO_INPUT,
     'progress/weak-spots': NO_INPUT,
+    'progress/practice-lesson': { lesson: 'raft' },
     'progress/practice': { problem: 'payments' },
     'quiz/start': NO_INPUT,
     'settings/assistant': NO_INPUT,

@@ -2,7 +2,7 @@
 
 import { sortBy, uniqBy } from 'es-toolkit';
 import { findInterviewProblem, type Problem, type RubricPoint } from '../../../content/problems/index.ts';
-import { type AnswerSummary, formatDeepDiveCardId, readTicks } from '../../practice/index.ts';
+import { type AnswerSummary, formatDeepDiveCardId, isMiss, readTicks } from '../../practice/index.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import { listPointResults } from '../rules/point-results.ts';
 import type { InterviewViewStore } from '../services.ts';
@@ -89,7 +89,7 @@ export async function loadProblemResults(
   }
   const isCleared = ({ questionId, point, at }: AssessedPoint) => {
     const result = latestResults.get(questionId);
-    return result && result.at >= at && (ticks.get(questionId)?.[point.id] ?? result.score >= 1);
+    return result && result.at >= at && (ticks.get(questionId)?.[point.id] ?? !isMiss(result));
   };
   const newestFirst = sortBy(assessments, [({ at }) => -at]);
   const results = [...Map.groupBy(newestFirst, ({ problem }) => problem)].map(([problem, all]) => {

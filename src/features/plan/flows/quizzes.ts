@@ -1,16 +1,16 @@
-/** Starts the quizzes on a lesson, on a unit and on a problem's missed points. */
+/** Starts the quizzes on a lesson, on a unit, and on what was missed in a problem or a lesson. */
 
 import { partition, uniq } from 'es-toolkit/array';
 import { UserError } from '../../../bot/command.ts';
 import { createContinueButton } from '../../../bot/links.ts';
-import { getCurriculum, startQuizOnLesson } from '../../course/index.ts';
-import type { QuizItem } from '../../practice/index.ts';
+import { createLessonFinder, getCurriculum, startQuizOnLesson } from '../../course/index.ts';
+import { type QuizItem, startWeakDrill } from '../../practice/index.ts';
 import { listLessonQuestionIds } from '../rules/tasks/lessons.ts';
 import { trackQuestions } from '../rules/tasks/questions.ts';
 import type { PlanContext } from '../services.ts';
 import { requireUnit } from '../views/card.ts';
 import { loadStudyHistory } from '../views/history.ts';
-import { loadTriedProblems } from '../views/weak-spots.ts';
+import { loadTriedProblems } from '../views/weak-problems.ts';
 
 const QUIZ_LENGTH = 5;
 
@@ -73,4 +73,10 @@ export async function practiceProblem(problemId: string, context: PlanContext): 
       'That problem has no missed points to practice right now. Open Weak spots again with `/progress weak`.',
     );
   return item;
+}
+
+/** Asks a lesson's missed questions, or else those that may have been forgotten. Returns nothing if it has neither. */
+export function practiceLesson(lessonId: string, context: PlanContext): Promise<QuizItem | undefined> {
+  const findLesson = createLessonFinder(context);
+  return startWeakDrill(context, ({ id }) => findLesson(id)?.id === lessonId);
 }

@@ -21,7 +21,7 @@ import {
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { TURNOUT_BUTTON } from '../../daily/index.ts';
 import { describeStanding } from '../../leaderboard/index.ts';
-import type { LearnerProgress } from '../../practice/index.ts';
+import { isMiss, type LearnerProgress } from '../../practice/index.ts';
 import { WEAK_SPOTS_BUTTON } from '../actions.ts';
 import type { ProgressOverview, UnitProgress } from '../api.ts';
 import { markUnits, measureMarks } from '../rules/marks.ts';
@@ -56,7 +56,7 @@ export async function loadProgress(state: StudyState, context: PlanViewContext) 
       total: questionCount,
     })),
     due: state.plan?.dueCount ?? (await learning.countDueReviews(learner, now())),
-    hasMissedQuestions: memory.weakestQuestions.length > 0,
+    hasMissedQuestions: (await learning.listRecalls(learner, now())).some(({ isMissed }) => isMissed),
     hasPracticedToday: memory.lastPracticedOn === state.history.today,
     streak: { length: memory.streak.lengthDays, freezes: memory.streak.remainingFreezes },
     points: memory.points,
@@ -112,7 +112,7 @@ export async function buildSeasonSummary(
       at < to &&
       (context.learning.isRetiredQuestion(question) || context.learning.isKnownQuestion(question)),
   );
-  const rightCount = answers.filter(({ score }) => score >= 1).length;
+  const rightCount = answers.filter((answer) => !isMiss(answer)).length;
   const points = await store.leaderboards.sumPoints(board, learner.id);
   return [
     heading(`Your season: ${measureMarks(state.units)}% of the ${state.units.length} units`),

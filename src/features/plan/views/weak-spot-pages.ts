@@ -2,7 +2,6 @@
 
 import { truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit/array';
-import { upperFirst } from 'es-toolkit/string';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
@@ -17,25 +16,34 @@ import {
 } from '../../../chat/index.ts';
 import { adaptMarkdownForChat } from '../../../content/markdown.ts';
 import { createFocusButton, formatAdvice, formatFocus, MY_STORIES_BUTTON } from '../../interview/index.ts';
-import { escapeMemberText } from '../../practice/index.ts';
+import { escapeMemberText, formatBlockquote } from '../../practice/index.ts';
 import { progressActions } from '../actions.ts';
-import type { WeakProblem, WeakSpot, WeakSpots } from '../api.ts';
+import type { MissedQuestion, WeakProblem, WeakSpot } from '../api.ts';
 import type { PlanViewContext } from '../services.ts';
 import { buildMenu, MAX_MENU_OPTIONS } from './plan.ts';
+import { loadMissedQuestions, type Miss } from './weak-questions.ts';
+import type { WeakSpotsOutline } from './weak-spots.ts';
 
 /** In characters. The browser shows all of a longer text. */
 const MAX_LENGTHS = { advice: 3000, notes: 1500 };
-const TAKEAWAYS_PER_PAGE = 5;
+/** A sketch has about this many points, so its problem usually takes one page. */
+const POINTS_PER_PAGE = 8;
+const QUESTIONS_PER_PAGE = 2;
 
 interface Page {
   readonly id: string;
   readonly title: string;
   readonly blocks: readonly MessageBlock[];
+  /** The questions that follow the blocks. They are loaded only for the page that is shown. */
+  readonly misses?: readonly Miss[];
   readonly actions: readonly Button[];
+  /** The page goes on from the one before it, and so isn't in the menu. */
+  readonly isContinuation?: boolean;
 }
 
 const { puzzle, mock } = crossFeatureActions;
-const TOPICS_BUTTON: Button = { action: progressActions.drill.id(), label: 'Practice missed questions' };
+const QUESTIONS_BUTTON: Button = { action: progressActions.drill.id(), label: 'Practice missed questions' };
+const TOPICS_BUTTON: Button = { ...QUESTIONS_BUTTON, label: 'Practice weak topics' };
 const BUGS_BUTTON: Button = { action: puzzle.review.id(), label: 'Play a puzzle' };
 
 const createPracticeButton = (problemId: string, label: string): Button => ({
@@ -49,10 +57,16 @@ function createPriorityButton({ kind, problemId = '', title }: WeakSpot): Button
       problemId,
       fitButtonLabel(`Practice ${title}`, 'Practice the weakest problem'),
     );
-  return { advice: undefined, topics: TOPICS_BUTTON, bugs: BUGS_BUTTON, stories: MY_STORIES_BUTTON }[kind];
+  return {
+    advice: undefined,
+    topics: TOPICS_BUTTON,
+    questions: QUESTIONS_BUTTON,
+    bugs: BUGS_BUTTON,
+    stories: MY_STORIES_BUTTON,
+  }[kind];
 }
 
-function buildFirstPage({ priorities, problems, memory }: WeakSpots): Page {
+function buildFirstPage({ priorities, problems, memory }: WeakSpotsOutline): Page {
   const lines = priorities.map((one, index) => {
     const words = one.kind === 'advice' ? escapeMemberText(one.text) : one.text;
     return `${index + 1}. **${one.title}.** ${words}`;
@@ -71,10 +85,12 @@ function buildFirstPage({ priorities, problems, memory }: WeakSpots): Page {
 }
 
 /** The button's form has to be cached before it is shown. */
-export const hasFocusButton = ({ focus, latestAdvice }: WeakSpots, context: PlanViewContext): boolean =>
-  Boolean(focus || latestAdvice) && canSender('use-focus', context);
+export const hasFocusButton = (
+  { focus, latestAdvice }: WeakSpotsOutline,
+  context: PlanViewContext,
+): boolean => Boolean(focus || latestAdvice) && canSender('use-focus', context);
 
-function buildAdvicePage(spots: WeakSpots, context: PlanViewContext): Page | undefined {
+function buildAdvicePage(spots: WeakSpotsOutline, context: PlanViewContext): Page | undefined {
   const { focus, latestAdvice } = spots;
   if (!focus && !latestAdvice) return undefined;
   return {
@@ -88,39 +104,67 @@ function buildAdvicePage(spots: WeakSpots, context: PlanViewContext): Page | und
   };
 }
 
-const buildProblemPage = ({ id, title, result, missedPoints, summary, notes }: WeakProblem): Page => ({
-  id: `problem-${id}`,
-  title,
-  blocks: compact([
-    text(
-      [`${result}.`, ...missedPoints.map((point) => `- **${upperFirst(point.term)}:** ${point.text}`)].join(
-        '\n',
-      ),
+/** The missed points come first. The summary and the notes then have a page of their own, so that each fits one message. */
+function buildProblemPages(problem: WeakProblem): Page[] {
+  const { id, title, result, missedPoints, summary, hasSketch, notes } = problem;
+  const actions = compact([
+    missedPoints.length > 0 && createPracticeButton(id, 'Practice these points'),
+    { action: mock.sketch.id({ problemId: id }), label: hasSketch ? 'Open my sketch' : 'Sketch it' },
+  ]);
+  const pointParts = chunk(missedPoints, POINTS_PER_PAGE).map((points, index) => ({
+    title: index === 0 ? title : 'More missed points',
+    blocks: points.map((point) =>
+      text(`**${point.term}:** ${point.text}\n${formatBlockquote(point.advice)}`),
     ),
+  }));
+  const reading = compact([
     summary && text(`**Summary of the model answer**\n${adaptMarkdownForChat(summary)}`),
     notes && text('**Your notes**'),
     notes && code(truncateAtWord(notes, MAX_LENGTHS.notes)),
-  ]),
-  actions: [
-    missedPoints.length > 0
-      ? createPracticeButton(id, 'Practice these points')
-      : { action: mock.sketch.id({ problemId: id }), label: 'Sketch it' },
-  ],
-});
+  ]);
+  const [first, ...rest] = [
+    ...pointParts,
+    ...(reading.length > 0 ? [{ title: summary ? 'The model answer' : 'Your notes', blocks: reading }] : []),
+  ];
+  return [
+    { id: `problem-${id}`, title, blocks: [text(`${result}.`), ...(first?.blocks ?? [])], actions },
+    ...rest.map((part, index) => ({
+      id: `problem-${id}-${index + 2}`,
+      title: part.title,
+      blocks: [footnote(title), ...part.blocks],
+      actions,
+      isContinuation: true,
+    })),
+  ];
+}
 
-const buildQuestionPages = ({ takeaways }: WeakSpots): Page[] =>
-  chunk(takeaways, TAKEAWAYS_PER_PAGE).map((part, index) => ({
+const buildQuestionPages = ({ misses }: WeakSpotsOutline): Page[] =>
+  chunk(misses, QUESTIONS_PER_PAGE).map((part, index) => ({
     id: `questions-${index}`,
     title: index === 0 ? 'Missed questions' : 'More missed questions',
-    blocks: part.map((one) => text(`**${one.title}.** ${escapeMemberText(one.text)}`)),
-    actions: [TOPICS_BUTTON],
+    blocks: [],
+    misses: part,
+    actions: [QUESTIONS_BUTTON],
+    isContinuation: index > 0,
   }));
 
+function buildMissedQuestionBlocks(
+  { id, subject, prompt, answer, explanation }: MissedQuestion,
+  misses: readonly Miss[],
+): MessageBlock[] {
+  const number = misses.findIndex(({ cardId }) => cardId === id) + 1;
+  return compact([
+    text(`**${number} of ${misses.length}: ${subject}**\n${formatBlockquote(prompt)}`),
+    answer && text(answer),
+    explanation && text(explanation),
+  ]);
+}
+
 function buildLastPage(
-  { topics, bugs, memory, principles }: WeakSpots,
+  { topics, bugs, memory, principles }: WeakSpotsOutline,
   { learner, now }: PlanViewContext,
 ): Page {
-  const buildList = (title: string, rows: WeakSpots['topics']) =>
+  const buildList = (title: string, rows: WeakSpotsOutline['topics']) =>
     rows.length > 0 &&
     text([`**${title}**`, ...rows.map(({ name, detail }) => `- **${name}:** ${detail}`)].join('\n'));
   return {
@@ -142,18 +186,15 @@ function buildLastPage(
 }
 
 /** Shows the page with this ID, or the first one if there is none. */
-export function buildWeakSpotBlocks(
-  spots: WeakSpots,
+export async function buildWeakSpotBlocks(
+  spots: WeakSpotsOutline,
   pageId: string | undefined,
   context: PlanViewContext,
-): MessageBlock[] {
+): Promise<MessageBlock[]> {
   const [first, last] = [buildFirstPage(spots), buildLastPage(spots, context)];
-  const middle = compact([
-    buildAdvicePage(spots, context),
-    ...buildQuestionPages(spots),
-    ...spots.problems.map(buildProblemPage),
-  ]);
-  const pages = [first, ...middle, last];
+  const middle = compact([buildAdvicePage(spots, context), ...spots.problems.flatMap(buildProblemPages)]);
+  const closing = [...buildQuestionPages(spots), last];
+  const pages = [first, ...middle, ...closing];
   const page = pages.find(({ id }) => id === pageId) ?? first;
   const number = pages.indexOf(page) + 1;
   const next = pages[number];
@@ -161,13 +202,17 @@ export function buildWeakSpotBlocks(
     action: progressActions.page.id({ pageId: next.id }),
     label: fitButtonLabel(`Next: ${next.title}`, 'Next page'),
   };
-  const choices = [first, ...middle.slice(0, MAX_MENU_OPTIONS - 2), last].map(({ id, title }) => ({
-    value: id,
-    label: title,
-  }));
+  const isListed = ({ isContinuation }: Page) => !isContinuation;
+  // The problems for which the menu has no room are the strongest, and Next still leads to them.
+  const choices = [
+    ...[first, ...middle].filter(isListed).slice(0, MAX_MENU_OPTIONS - closing.filter(isListed).length),
+    ...closing.filter(isListed),
+  ].map(({ id, title }) => ({ value: id, label: title }));
+  const questions = await loadMissedQuestions(page.misses ?? [], context);
   return [
     heading(page === first ? 'Weak spots' : page.title),
     ...page.blocks,
+    ...questions.flatMap((question) => buildMissedQuestionBlocks(question, spots.misses)),
     footnote(`Weak spots, page ${number} of ${pages.length}`),
     buttons(
       ...page.actions.map(

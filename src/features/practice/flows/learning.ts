@@ -11,7 +11,7 @@ import type { Learner } from '../../../infra/db/index.ts';
 import { findDeepDive } from '../rules/deep-dives.ts';
 import type { LearningService, LearningStore } from '../services.ts';
 import { createLearnerMemoryModels } from '../views/memory-models.ts';
-import { loadLearnerProgress } from '../views/progress.ts';
+import { listRecalls, loadLearnerProgress } from '../views/progress.ts';
 import { createAnswerService } from './answering.ts';
 import { createPracticeSessionService } from './asking.ts';
 
@@ -45,6 +45,7 @@ export function createLearningService({
     ...createPracticeSessionService(store, services),
     ...createAnswerService(store, models),
     getProgress: (learner, scope, now) => loadLearnerProgress(learner, scope, now, services),
+    listRecalls: (learner, now) => listRecalls(learner, now, services),
     loadMemoryModel: models.load,
     getReplayer: models.getReplayer,
   };

@@ -1,24 +1,25 @@
 /** Starts the sessions that a learner asks for. */
 
 import { UserError } from '../../../bot/command.ts';
-import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import type { QuestionRecall } from '../rules/answer-log.ts';
 import type { QuizItem, QuizOptions } from '../rules/sessions.ts';
 import type { PracticeContext } from '../services.ts';
 import { explainEmptyQuiz, listQuizCandidates, type QuizSubject } from '../views/choosing.ts';
 
 const WEAK_DRILL_LENGTH = 10;
+/** A question may have been forgotten once the chance of recalling it is below this. */
+const FADING_RECALL = 0.9;
 
-/** Asks the questions that the learner is most likely to forget, in one topic or in all. Returns nothing if there are none. */
+/** Asks the missed questions of a subject, or else those that may have been forgotten. Returns nothing if it has neither. */
 export async function startWeakDrill(
-  context: Pick<PracticeContext, 'learning' | 'learner' | 'channelRef' | 'now'>,
-  topicId?: string,
+  { learning, learner, now }: Pick<PracticeContext, 'learning' | 'learner' | 'now'>,
+  isInSubject: (question: QuestionRecall) => boolean = () => true,
 ): Promise<QuizItem | undefined> {
-  const { learning, learner, channelRef, now } = context;
-  const { weakestQuestions } = await learning.getProgress(learner, getWorkspaceScope(channelRef), now());
-  const ids = weakestQuestions.flatMap(({ question: { id, topic } }) =>
-    !topicId || topic === topicId ? id : [],
-  );
-  return learning.startDrill(learner, ids.slice(0, WEAK_DRILL_LENGTH), now());
+  const recalls = (await learning.listRecalls(learner, now())).filter(isInSubject);
+  const missed = recalls.filter(({ isMissed }) => isMissed);
+  const weakest = missed.length > 0 ? missed : recalls.filter(({ recall }) => recall < FADING_RECALL);
+  const ids = weakest.slice(0, WEAK_DRILL_LENGTH).map(({ id }) => id);
+  return learning.startDrill(learner, ids, now());
 }
 
 /**

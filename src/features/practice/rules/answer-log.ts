@@ -1,7 +1,7 @@
 /** The records of the answer log and the review cards that are derived from it. Times are epoch milliseconds. */
 
 import type { Bug } from '@quorum/judge/bugs';
-import type { Question, QuestionTopic } from '../../../content/questions/index.ts';
+import type { QuestionTopic } from '../../../content/questions/index.ts';
 import type { Credit, StudyStreak } from '../../leaderboard/index.ts';
 
 /** The FSRS ratings are 1 (again), 2 (hard), 3 (good) and 4 (easy). */
@@ -85,10 +85,6 @@ export interface AnswerGradeAndPoints extends Credit {
   readonly card?: FsrsCardState;
 }
 
-/** Returns whether the question was missed and has not been recalled since. */
-export const isCardLearningOrRelearning = (card: { readonly state: number }): boolean =>
-  card.state === 1 || card.state === 3;
-
 /** An achievement's ID starts with one of these and a colon. */
 export const ACHIEVEMENT_TYPES = ['exercise', 'puzzle', 'bug', 'design', 'interview', 'streak'] as const;
 
@@ -100,20 +96,25 @@ export const toBugCardId = ({ id }: Bug) => `bug:${id}` as const;
 
 export const isBugCardId = (id: string): boolean => id.startsWith('bug:');
 
-/** What a learner remembers of the questions that they were asked, with their streak and points. */
+/** How well a learner knows a question that they were asked. */
+export interface QuestionRecall {
+  /** The ID of its card, which for a generated question is the generator's. */
+  readonly id: string;
+  readonly topic: string;
+  /** The chance that they would recall it now, from 0 to 1. It is 0 for a missed question. */
+  readonly recall: number;
+  readonly isMissed: boolean;
+}
+
+/** How much of the bank a learner has seen, with their streak and points. */
 export interface LearnerProgress {
   readonly topics: readonly {
     readonly topic: QuestionTopic;
     readonly questionCount: number;
     readonly seenCount: number;
-    /** How many of the seen questions the learner would recall now. It is an expected value, and so has a fraction. */
-    readonly recalledCount: number;
   }[];
-  readonly seenCount: number;
   readonly streak: StudyStreak;
   /** The learner's local date of their latest practice. */
   readonly lastPracticedOn?: string;
-  /** The questions that the learner may forget, the most likely first. A missed one hasn't been recalled since. */
-  readonly weakestQuestions: readonly { readonly question: Question; readonly isMissed: boolean }[];
   readonly points: { readonly week: number; readonly all: number };
 }

@@ -6,8 +6,8 @@ import type { Subject } from '../../../bot/subjects.ts';
 import { isGeneratedQuestionId, type Question } from '../../../content/questions/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { loadExposure } from '../../season/index.ts';
-import { isCardLearningOrRelearning } from '../rules/answer-log.ts';
 import { isDeepDiveId, UNASSESSED_DEEP_DIVE_LEVEL } from '../rules/deep-dives.ts';
+import { listMissedIds } from '../rules/misses.ts';
 import {
   rankQuestionsByRelevance,
   selectBankQuestions,
@@ -86,13 +86,14 @@ export async function chooseReviewQuestions(
   shouldExceedLimit: boolean,
   services: LearningViewServices,
 ): Promise<string[]> {
-  const { bank, models, rankWeakProblems } = services;
+  const { store, bank, models, rankWeakProblems } = services;
   const { newIds, due, loadWorkload } = await collectDueReviews(learner, now, services);
-  const [load, model] = await Promise.all([loadWorkload(), models.load(learner.id, now)]);
-  const missedIds = new Set([
-    ...newIds,
-    ...due.filter(isCardLearningOrRelearning).map((card) => card.question),
+  const [load, model, answers] = await Promise.all([
+    loadWorkload(),
+    models.load(learner.id, now),
+    store.answers.listSummaries(learner.id),
   ]);
+  const missedIds = new Set([...newIds, ...listMissedIds(answers)]);
   const putMissesFirst = (cardIds: readonly string[]) => partition(cardIds, (id) => missedIds.has(id)).flat();
   const ids = putMissesFirst([
     ...newIds,

@@ -1,7 +1,7 @@
 /** What follows a session's last question: the score, the streak, the upcoming reviews and at most one request. */
 
 import { getElementOrThrow, WEEK_MS } from '@quorum/util';
-import { compact } from 'es-toolkit/array';
+import { compact, partition } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { createContinueButton, crossFeatureActions, SET_UP_PLAN_BUTTON } from '../../../bot/links.ts';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
@@ -11,6 +11,7 @@ import type { Question } from '../../../content/questions/index.ts';
 import { loadCurrentStreak } from '../../leaderboard/index.ts';
 import { quizActions } from '../actions.ts';
 import type { Review } from '../rules/answer-log.ts';
+import { isMiss } from '../rules/misses.ts';
 import type { PracticeSession } from '../rules/sessions.ts';
 import type { ReviewWorkload } from '../rules/workload.ts';
 import type { PracticeViewContext, ReviewPuzzleSource } from '../services.ts';
@@ -56,8 +57,7 @@ function formatSessionResult(
   { learning, planAdvisor }: PracticeViewContext,
   showsPoints: boolean,
 ): string {
-  const right = answers.filter(({ score }) => score >= 1);
-  const missed = answers.filter(({ score }) => score < 1);
+  const [missed, right] = partition(answers, isMiss);
   const points = sumBy(answers, (answer) => answer.points);
   const tally = `**${right.length} of ${answers.length} correct${showsPoints && points > 0 ? `, ${points} points` : ''}.**`;
   const outcome = planAdvisor.getQuizOutcome(answers);

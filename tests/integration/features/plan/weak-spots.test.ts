@@ -100,11 +100,27 @@ describe('Weak spots', () => {
       ),
     );
     expect([ana.reply?.private, ana.buttons.length <= 3]).toEqual([true, true]);
-    expect(await ana.press(/^Next/)).toMatch(
-      inOrder('7 of 7', 'Summary of the model answer', 'One table of lockers.'),
-    );
+    expect(await ana.press(/^Next/)).toContain('7 of 7');
+    expect(await ana.press(/^Next/)).toMatch(inOrder('Summary of the model answer', 'One table of lockers.'));
     expect(await ana.press('Practice these points')).toContain(`**${getTitle('amazon-locker')}:**`);
     expect((await loadSpots(group.join('Ben'))).problems).toEqual([]);
+  });
+
+  it('gives each missed point’s advice, and leads to the sketch', async () => {
+    await sketch('news-feed', (index) => index === 0);
+    const advice = 'Serve photos from a CDN, because they are nearly all of the bytes and they never change.';
+    expect((await loadSpots()).problems).toMatchObject([
+      {
+        hasSketch: false,
+        missedPoints: expect.arrayContaining([expect.objectContaining({ term: 'Photo delivery', advice })]),
+      },
+    ]);
+    expect(await play(ana, '/progress weak', /^Next/)).toMatch(inOrder('**Photo delivery:**', advice));
+    await ana.press('Sketch it');
+    await ana.fill('Write notes', { notes: 'Photos are in the database.' });
+    expect(await play(ana, '/progress weak', /^Next/, 'Open my sketch')).toMatch(
+      inOrder('Sketch, then read', 'Photos are in the database.'),
+    );
   });
 
   it('clears a point when a review ticks it or it is made again, until it is missed again', async () => {
@@ -125,30 +141,6 @@ describe('Weak spots', () => {
     expect(await loadResults()).toEqual([['payments', count]]);
     await sketch('payments', (index) => index > 1);
     expect(await loadResults()).toEqual([['payments', 2]]);
-  });
-
-  it('has the point of each missed question, except during an exam', async () => {
-    await play(ana, '/quiz sqs count=1', 'I don’t know');
-    expect((await loadSpots()).takeaways).toEqual([
-      { title: 'Amazon SQS', text: expect.stringMatching(/^\w.*\.$/) },
-    ]);
-    await play(ana, '/assess start', 'Start exam');
-    expect((await loadSpots()).takeaways).toEqual([]);
-  });
-
-  it('leads from a weak topic to the missed questions in that topic', async () => {
-    await play(ana, '/quiz sqs count=1', 'I don’t know');
-    await play(ana, '/quiz raft count=1', 'I don’t know');
-    const { topics } = await loadSpots();
-    expect(topics).toHaveLength(2);
-    for (const { name, path } of topics) {
-      const request = Object.fromEntries(new URLSearchParams(path.split('?')[1]));
-      const { item } = await ana.callEndpoint<{ item: QuizItemRef }>('quiz/start', request);
-      expect(await ana.callEndpoint('quiz/question', item)).toMatchObject({ topic: name, outcomes: [null] });
-    }
-    expect(await ana.callEndpoint('quiz/start', { mode: 'weak', topic: 'networking' })).toEqual({
-      message: 'You have no missed questions in this topic right now.',
-    });
   });
 
   it('has what a debrief calls missed, but not what a partner left unticked, or a running interview’s answer', async () => {
@@ -227,6 +219,35 @@ describe('a plan', () => {
     await savePlan('2027-02-12');
     expect(await listRepeats()).toEqual([]);
   });
+
+  it('keeps its only judged design, and every sketch, after two days away', async () => {
+    await savePlan('2027-01-25');
+    const listProblems = async () =>
+      (await listOpenTasks()).filter(({ kind }) => /design|sketch/.test(kind)).map(({ title }) => title);
+    const planned = await listProblems();
+    expect(planned.filter((title) => title.startsWith('Design'))).toHaveLength(1);
+    await group.advance({ days: 2 });
+    expect([await listProblems(), (await loadToday()).note]).toEqual([
+      planned,
+      expect.stringContaining('it drops'),
+    ]);
+  });
+
+  it.each([
+    { hoursPerWeek: 20, days: 14, repeats: ['chat', 'payments'], mockCount: 3 },
+    { hoursPerWeek: 7, days: 14, repeats: ['chat', 'payments'], mockCount: 2 },
+    { hoursPerWeek: 7, days: 18, repeats: ['payments'], mockCount: 1 },
+  ])(
+    'repeats $repeats at $hoursPerWeek hours after $days days away, with $mockCount mock interviews',
+    async ({ hoursPerWeek, days, repeats, mockCount }) => {
+      await ana.callEndpoint('plan/save', { interviewDate: '2027-01-25', level: 4, hoursPerWeek });
+      for (const problem of ['chat', 'payments'])
+        await sketch(problem, (index) => problem === 'chat' && index === 0);
+      await group.advance({ days });
+      expect((await listRepeats()).toSorted()).toEqual(repeats);
+      expect((await listOpenTasks()).filter(({ kind }) => kind === 'mock')).toHaveLength(mockCount);
+    },
+  );
 
   it('asks for a repeat even if the problem was sketched earlier that day', async () => {
     await savePlan('2027-01-12');

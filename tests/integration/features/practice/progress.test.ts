@@ -22,12 +22,12 @@ describe('/progress', () => {
     expect(ana.replyText.match(/^[✅🔶➖]{5} /gmu)).toHaveLength(listUnits().length);
     expect(ana.buttons.length).toBeLessThanOrEqual(5);
     expect(await play(ana, 'Weak spots', 'Next: Missed questions')).toMatch(
-      /^Missed questions\n.*[Cc]locks.*\.\*\* \w/,
+      inOrder('1 of 1: Clocks**', 'The longest election timeout?', 'Answer', '300 ms'),
     );
     expect(await ana.press(/^Next/)).toMatch(
       inOrder('1 of the 2 questions', 'Weak topics', 'Clocks:** You would remember 0 of 1'),
     );
-    expect(await ana.press('Practice missed questions')).toContain('clocks · level 4');
+    expect(await ana.press('Practice weak topics')).toContain('clocks · level 4');
   });
 
   it('does not call a topic weak while it counts every question as remembered', async () => {

@@ -290,9 +290,9 @@ describe('/progress', () => {
     expect(user.replyText).toMatch(inOrder(0, 'week', 2, 'total'));
     await user.press('Weak spots');
     expect(await user.choose('Go to a page', /^Topics/)).toMatch(
-      inOrder('of the 5 questions', 'Weak topics', 'Consensus', '0 of 3'),
+      inOrder('of the 5 questions', 'Weak topics', 'Consensus', '0 of 2', 'Raft', '0 of 1'),
     );
-    await user.press('Practice missed questions');
+    await user.press('Practice weak topics');
     expect(user.replyText).toContain('1 of 5');
     await user.run('/progress');
     await user.press('Review 4 due');

@@ -83,10 +83,7 @@ it('keeps cards and points, but leaves the cards out of reviews, counts and remi
   expect(listReminders()).toHaveLength(1);
   const { learning } = group.services;
   expect(await learning.countDueReviews(learner, group.now)).toBe(0);
-  expect(await learning.getProgress(learner, '', group.now)).toMatchObject({
-    seenCount: 0,
-    weakestQuestions: [],
-  });
+  expect(await learning.listRecalls(learner, group.now)).toEqual([]);
   expect(await ana.run('/review')).not.toContain('[A]');
   await ana.run('/daily now');
   expect(await answerQuestion(ana)).toContain('[Continue]');

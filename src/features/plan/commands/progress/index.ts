@@ -11,11 +11,11 @@ import {
 import { privateReply, type Reply } from '../../../../chat/index.ts';
 import { buildTurnoutReply } from '../../../daily/index.ts';
 import { cacheFocusForm } from '../../../interview/index.ts';
-import { renderQuizItem, startWeakDrill } from '../../../practice/index.ts';
+import { renderQuizItem, startWeakDrill, toQuizItemArgs } from '../../../practice/index.ts';
 import { progressActions } from '../../actions.ts';
 import type { ProgressApi } from '../../api.ts';
 import { recordReread, updateStudyState } from '../../flows/plan.ts';
-import { practiceProblem } from '../../flows/quizzes.ts';
+import { practiceLesson, practiceProblem } from '../../flows/quizzes.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
 import {
   buildMemberProgressReply,
@@ -24,7 +24,7 @@ import {
   loadProgress,
 } from '../../views/progress.ts';
 import { buildWeakSpotBlocks, hasFocusButton } from '../../views/weak-spot-pages.ts';
-import { loadPriorities, loadWeakSpots } from '../../views/weak-spots.ts';
+import { loadPriorities, loadWeakSpots, loadWeakSpotsOutline } from '../../views/weak-spots.ts';
 
 const progressCommand: Command<PlanServices> = defineCommandGroup({
   name: 'progress',
@@ -59,6 +59,16 @@ const progressCommand: Command<PlanServices> = defineCommandGroup({
       run: async ({ problem }, context) => ({
         sessionId: (await practiceProblem(problem, context)).sessionItem.session.id,
       }),
+    },
+    'progress/practice-lesson': {
+      input: z.object({ lesson: z.string().max(100) }),
+      policy: allowAll,
+      async run({ lesson }, context) {
+        const item = await practiceLesson(lesson, context);
+        return item
+          ? { item: toQuizItemArgs(item) }
+          : { message: 'You have no missed questions in this topic right now.' };
+      },
     },
   }),
   actions: bindActionHandlers(progressActions, {
@@ -128,7 +138,7 @@ export default progressCommand;
 
 async function recordAndShowWeakSpots(context: PlanContext, pageId?: string): Promise<Reply> {
   await recordReread(context);
-  const spots = await loadWeakSpots(context);
+  const spots = await loadWeakSpotsOutline(context);
   if (hasFocusButton(spots, context)) await cacheFocusForm(context.learner, context);
-  return privateReply(...buildWeakSpotBlocks(spots, pageId, context));
+  return privateReply(...(await buildWeakSpotBlocks(spots, pageId, context)));
 }

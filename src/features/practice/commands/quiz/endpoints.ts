@@ -180,7 +180,8 @@ async function startSession(
     return { item: toQuizItemArgs(await startQuizOrThrow(subject, rest, context)) };
   }
   if (mode === 'weak') {
-    const item = await startWeakDrill(context, options.topic && learning.bank.resolveTopic(options.topic).id);
+    const topicId = options.topic && learning.bank.resolveTopic(options.topic).id;
+    const item = await startWeakDrill(context, ({ topic }) => !topicId || topic === topicId);
     if (item) return { item: toQuizItemArgs(item) };
     return { message: `You have no missed questions${options.topic ? ' in this topic' : ''} right now.` };
   }
