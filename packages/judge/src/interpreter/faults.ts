@@ -45,7 +45,7 @@ function findWorkflowFault(machine: Machine, run: Run): RunFault | undefined {
 /** Without `on timeout`, a call that never arrives needs no move, because it is the same as a crash just before the call. */
 function addHandledTimeouts(machine: Machine, moves: Move[], state: State, run: InternedRun): void {
   machine.addMoves(moves, state, run, 'handle late call');
-  machine.addMoves(moves, state, run, 'handle lost call');
+  if (!machine.program.losesNoCalls) machine.addMoves(moves, state, run, 'handle lost call');
 }
 
 export function listRunFaults(machine: Machine, state: State, runs: readonly InternedRun[]): Move[] {
