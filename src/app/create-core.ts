@@ -217,11 +217,9 @@ function createLanguageModels(
   const logFailure = (why: string) =>
     log.warn({ model: endpoint.modelName, why }, 'the language model request failed');
   const createTurnModel = () => createInterviewerModel(turnEndpoint, budget, now, logFailure);
-  const translatorModel = createTurnModel();
-  const { destination } = translatorModel;
   return {
-    model: { ...createLanguageModelClient(endpoint, budget, now, logFailure), destination },
-    translatorModel,
+    model: createLanguageModelClient(endpoint, budget, now, logFailure),
+    translatorModel: createTurnModel(),
     ...(isInterviewer && { interviewerModel: createTurnModel() }),
   };
 }

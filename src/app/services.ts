@@ -25,6 +25,7 @@ import type { SetupServices } from '../features/setup/index.ts';
 import type { SimulateServices } from '../features/simulate/index.ts';
 import type { GradingService } from '../grader/index.ts';
 import type { EmbeddingModel } from '../infra/embeddings/index.ts';
+import type { LanguageModel } from '../infra/llm/index.ts';
 import type { InterviewerModel } from '../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../infra/workers/pool.ts';
 import type { BotServices } from '../pipeline/services.ts';
@@ -62,7 +63,7 @@ export interface AppServices extends ProcessServices {
   readonly reminders: BotServices['reminders'];
   readonly planAdvisor: StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource;
   /** An optional language model. Its judgments are always shown apart from verified results. */
-  readonly model?: PracticeServices['model'];
+  readonly model?: LanguageModel;
   /** The same model, with the time and tools to write down a design that a learner describes. */
   readonly translatorModel?: InterviewerModel;
   /** The language model that conducts solo interviews. It is absent unless the operator has turned that on. */

@@ -11,6 +11,7 @@ import type {
   LearnerRepository,
   SharingStopRepository,
 } from '../../infra/db/index.ts';
+import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { JobRunner } from '../../infra/workers/job.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerPolicyViewStore, CourseServices } from '../course/index.ts';
@@ -18,7 +19,6 @@ import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type {
   AnswerRepository,
   CardRepository,
-  FeedbackModel,
   LearningService,
   QuestionReportRepository,
   ReviewPuzzleSource,
@@ -75,7 +75,7 @@ export interface DailyServices extends ProcessServices {
   readonly workers: WorkerPool;
   readonly learning: LearningService;
   /** The language model, if one is configured. A written answer offers its feedback. */
-  readonly model?: FeedbackModel;
+  readonly model?: LanguageModel;
   readonly planAdvisor: ReminderPlanSource & UnitQuestionSource & ReviewPuzzleSource;
 }
 

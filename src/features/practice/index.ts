@@ -44,7 +44,6 @@ export {
   tallyReviews,
 } from './rules/workload.ts';
 export type {
-  FeedbackModel,
   LearningService,
   LessonQuiz,
   PracticeServices,

@@ -18,7 +18,6 @@ import type {
   TransactionalStore,
 } from '../../infra/db/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
-import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { LeaderboardRepository } from '../leaderboard/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
@@ -260,9 +259,6 @@ export interface QuestionGuide {
   ): Promise<string>;
 }
 
-/** A member is told its `destination` before their words are sent there. */
-export type FeedbackModel = LanguageModel & Pick<InterviewerModel, 'destination'>;
-
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface PracticeServices extends ProcessServices {
   readonly store: PracticeStore;
@@ -273,7 +269,7 @@ export interface PracticeServices extends ProcessServices {
   readonly questionGuide: QuestionGuide;
   readonly subjects: SubjectResolver;
   /** An optional language model. It gives opinions on written answers, but never grades them. */
-  readonly model?: FeedbackModel;
+  readonly model?: LanguageModel;
 }
 
 /** What this feature's handlers receive: the request and the services. */

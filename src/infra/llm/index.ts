@@ -9,13 +9,15 @@ import * as z from 'zod';
 import { type RetryPolicy, retry } from '../../lib/retry.ts';
 import { createCircuitBreaker } from './circuit-breaker.ts';
 import { createModelClient, type ModelRequest } from './client.ts';
-import type { LanguageModelEndpoint } from './providers.ts';
+import { describeHost, type LanguageModelEndpoint } from './providers.ts';
 import { isRequestRejected, ModelRequestError } from './request-error.ts';
 import { parseLlmJsonReply } from './response-parser.ts';
 import type { TokenBudget } from './token-budget.ts';
 
 export interface LanguageModel extends Pick<TokenBudget, 'claimLimitNotice'> {
   readonly name: string;
+  /** Where requests go, in words that can follow “sent to”. */
+  readonly destination: string;
   /**
    * Returns the model's answer, or `undefined` if it times out, is unavailable, declines or replies with
    * something invalid. It returns `over-budget` at a cap on tokens, and never throws.
@@ -62,6 +64,7 @@ export function createLanguageModelClient(
 
   return {
     name: modelName,
+    destination: describeHost(endpoint.url),
     claimLimitNotice: budget.claimLimitNotice,
     async ask(instructions, data, schema, learner) {
       if (breaker.isOpen()) return undefined;

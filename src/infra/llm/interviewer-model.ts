@@ -9,7 +9,7 @@ import * as z from 'zod';
 import { type RetryPolicy, retry } from '../../lib/retry.ts';
 import { createCircuitBreaker } from './circuit-breaker.ts';
 import { createModelClient, type ModelRequest } from './client.ts';
-import type { LanguageModelEndpoint } from './providers.ts';
+import { describeHost, type LanguageModelEndpoint } from './providers.ts';
 import { ModelRequestError } from './request-error.ts';
 import { type ModelReply, parseTurnText, type ToolCall } from './response-parser.ts';
 import type { TokenAccount, TokenBudget } from './token-budget.ts';
@@ -206,14 +206,6 @@ function chooseTurnText(textBesideCalls: string, lastText: string): string {
   if (lastText === '') return textBesideCalls;
   const wouldLoseQuestion = textBesideCalls.endsWith('?') && !lastText.includes('?');
   return wouldLoseQuestion ? truncateAtWord(`${textBesideCalls}\n\n${lastText}`, MAX_TURN_LENGTH) : lastText;
-}
-
-/** Names only the host, because the rest of a URL may hold a secret. */
-function describeHost(url: string): string {
-  const hostname = URL.parse(url)?.hostname ?? 'an unknown host';
-  return ['localhost', '127.0.0.1', '[::1]'].includes(hostname)
-    ? 'a model server on the machine that runs Quorum'
-    : `\`${hostname}\``;
 }
 
 /** Many chat templates reject a conversation that starts with the assistant or repeats a role. */

@@ -90,3 +90,11 @@ async function readLimitedBody({ body }: Response): Promise<string> {
   }
   return new TextDecoder().decode(Buffer.concat(chunks));
 }
+
+/** Names only the host, because the rest of a URL may hold a secret. */
+export function describeHost(url: string): string {
+  const hostname = URL.parse(url)?.hostname ?? 'an unknown host';
+  return ['localhost', '127.0.0.1', '[::1]'].includes(hostname)
+    ? 'a model server on the machine that runs Quorum'
+    : `\`${hostname}\``;
+}

@@ -76,15 +76,13 @@ export const createFakeLlmClient = (
   { url }: FakeLlmServer,
   behavior = 'ollama',
   budget = UNLIMITED_BUDGET,
-): LanguageModel & { destination: string } => ({
-  ...createLanguageModelClient(
+): LanguageModel =>
+  createLanguageModelClient(
     { url, modelName: behavior, apiKey: undefined, timeoutMs: behavior === 'silent' ? 100 : 60_000 },
     budget,
     () => 0,
     () => {},
-  ),
-  destination: 'a test server',
-});
+  );
 
 export interface FakeLlmServer {
   readonly url: string;

@@ -2,14 +2,15 @@
 
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { footnote, type MessageBlock, text } from '../../../chat/index.ts';
+import type { LanguageModel } from '../../../infra/llm/index.ts';
 import type { ModelTurnResult } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
-import type { FeedbackModel, PracticeViewContext } from '../services.ts';
+import type { PracticeViewContext } from '../services.ts';
 import { escapeMemberText } from './follow-up.ts';
 
 export const AI_FEEDBACK_LABEL = 'Get AI feedback';
 
-export type FeedbackModelInfo = Pick<FeedbackModel, 'name' | 'destination'>;
+export type FeedbackModelInfo = Pick<LanguageModel, 'name' | 'destination'>;
 
 /** Returns the model, if there is one and the requester may use it. */
 export const findFeedbackModel = <Model extends FeedbackModelInfo>(
