@@ -4,7 +4,11 @@ import { median, sumBy } from 'es-toolkit';
 import * as z from 'zod';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { requestOpinion, requestRun } from '../../src/features/design/flows/design-test/run.ts';
-import { type DesignRun, findFinding, getOutcome } from '../../src/features/design/rules/design-test/finding.ts';
+import {
+  type DesignRun,
+  findFinding,
+  getOutcome,
+} from '../../src/features/design/rules/design-test/finding.ts';
 import { createTestSubject } from '../../src/features/design/rules/design-test/prompts.ts';
 import type { DesignWords } from '../../src/features/design/rules/design-test/words.ts';
 import { requireBuiltInTarget } from '../../src/features/design/views/access.ts';
@@ -38,10 +42,15 @@ function printRun(label: string, run: DesignRun | string): void {
   const { title, question, words, paragraphs } = findFinding(run);
   const { untested, assumptions } = run.written;
   console.log(`${label}: ${title} (${untested.length} not tested, ${assumptions.length} assumed)`);
-  for (const line of [question, ...words.map((one) => `“${one}”`), ...paragraphs]) if (line) console.log(`  ${line}`);
+  for (const line of [question, ...words.map((one) => `“${one}”`), ...paragraphs])
+    if (line) console.log(`  ${line}`);
 }
 
-async function testNotes({ id, problem, kind, notes, flaw, repair }: Notes, folder: ModelFolder, workers: WorkerPool) {
+async function testNotes(
+  { id, problem, kind, notes, flaw, repair }: Notes,
+  folder: ModelFolder,
+  workers: WorkerPool,
+) {
   const target = await requireBuiltInTarget({ problem, followUp: 0 });
   const subject = createTestSubject(requireCaseProblem(problem, id), target);
   const connect = (name: string) => ({ model: folder.connect(name), account: DOCTOR_ACCOUNT });
@@ -50,14 +59,24 @@ async function testNotes({ id, problem, kind, notes, flaw, repair }: Notes, fold
   const run = await requestRun(connect(id), subject, { target, words }, { workers });
   printRun('Result', run);
   const points = await requestOpinion(connect(id), subject, words);
-  for (const point of typeof points === 'string' ? [] : points) console.log(`Opinion (${point.kind}): ${point.text}`);
+  for (const point of typeof points === 'string' ? [] : points)
+    console.log(`Opinion (${point.kind}): ${point.text}`);
   const requests = folder.requests.filter(({ conversation }) => conversation === id);
   const isProved = typeof run !== 'string' && getOutcome(run)?.kind === 'proved';
   if (!isProved || !repair) return { kind, requests, isProved };
-  const request = { target, words: { ...words, answers: [{ text: repair }] }, previousDesign: run.written.text };
+  const request = {
+    target,
+    words: { ...words, answers: [{ text: repair }] },
+    previousDesign: run.written.text,
+  };
   const repaired = await requestRun(connect(`${id}-repaired`), subject, request, { workers });
   printRun('After the repair', repaired);
-  return { kind, requests, isProved, isCleared: typeof repaired !== 'string' && getOutcome(repaired)?.kind === 'passed' };
+  return {
+    kind,
+    requests,
+    isProved,
+    isCleared: typeof repaired !== 'string' && getOutcome(repaired)?.kind === 'passed',
+  };
 }
 
 export async function evaluateDesignTests(file: string, replyFolder: string): Promise<void> {

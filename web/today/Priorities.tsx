@@ -1,27 +1,30 @@
 import { Link, useLocation } from 'wouter';
-import type { WeakSpots } from '../../src/features/plan/api.ts';
+import type { WeakSpot, WeakSpots } from '../../src/features/plan/api.ts';
 import { todayApi } from '../api/today.ts';
 import { RequestButton } from '../components/RequestButton.tsx';
 
 const PATHS = {
+  mistake: '/weak-spots',
   topics: '/quiz?mode=weak',
   questions: '/quiz?mode=weak',
   bugs: '/puzzles/next',
   stories: '/stories',
 };
 
+const LABELS: Partial<Record<WeakSpot['kind'], string>> = { mistake: 'Fix it', stories: 'Write one' };
+
 /** Lists the weak spots that matter most, each with the way to work on it. */
 export const Priorities = ({ priorities }: Pick<WeakSpots, 'priorities'>) => (
   <ol className="priorities">
-    {priorities.map(({ kind, problemId = '', title, text }) => (
+    {priorities.map(({ kind, problemId = '', path, title, text }) => (
       <li key={title}>
         <h3>{title}</h3>
         {kind === 'problem' ? (
           <PracticeButton problemId={problemId} title={title} />
         ) : (
           kind !== 'advice' && (
-            <Link className="button" href={PATHS[kind]}>
-              {kind === 'stories' ? 'Write one' : 'Practice'}
+            <Link className="button" href={path ?? PATHS[kind]}>
+              {LABELS[kind] ?? 'Practice'}
             </Link>
           )
         )}

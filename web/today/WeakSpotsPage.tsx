@@ -1,8 +1,10 @@
 import './today.css';
 import { Printer } from 'lucide-react';
 import { Link } from 'wouter';
+import type { ProvedMistake } from '../../src/features/design/api.ts';
 import type { WeakProblem, WeakSpots } from '../../src/features/plan/api.ts';
 import { todayApi } from '../api/today.ts';
+import { InlineCode } from '../components/InlineCode.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { FocusButton } from '../interviews/FocusButton.tsx';
@@ -71,10 +73,40 @@ const OwnWords = ({ title, words }: { readonly title: string; readonly words: st
   </div>
 );
 
-function ProblemPanel({ id, title, result, missedPoints, summary, hasSketch, notes }: WeakProblem) {
+function Mistake({ name, followUp, words, code, happened, fix, path }: ProvedMistake) {
+  return (
+    <div className="stack">
+      <h3>
+        Proved by a run{followUp > 0 && ' of your follow-up'}: {name}
+      </h3>
+      {words.length > 0 && <p className="own-words">You wrote: “{words.join(' … ')}”</p>}
+      {code && (
+        <p className="own-words">
+          You wrote: <code>{code}</code>
+        </p>
+      )}
+      <p>
+        <InlineCode text={happened} />
+      </p>
+      <p>
+        <strong>The fix:</strong> <InlineCode text={fix} />
+      </p>
+      <div className="entry-actions">
+        <Link className="button" href={path} aria-label={`Fix it: ${name}`}>
+          Fix it
+        </Link>
+      </div>
+    </div>
+  );
+}
+
+function ProblemPanel({ id, title, result, mistakes, missedPoints, summary, hasSketch, notes }: WeakProblem) {
   const sketchLabel = hasSketch ? 'Open my sketch' : 'Sketch it';
   return (
     <Panel title={title}>
+      {mistakes.map((mistake) => (
+        <Mistake key={`${mistake.followUp} ${mistake.name}`} {...mistake} />
+      ))}
       <p>{result}.</p>
       {missedPoints.map(({ term, text, advice }, index) => (
         <Markdown key={index} source={`**${term}:** ${text}\n> ${advice}`} />

@@ -120,6 +120,20 @@ export interface OpinionPoint {
   readonly text: string;
 }
 
+/** A mistake that a run has proved in a member's design. `happened` and `fix` have inline code in backticks. */
+export interface ProvedMistake extends JudgeTarget {
+  /** The kind of bug. */
+  readonly name: string;
+  /** What they said, in plain text. It is empty for a design in the notation, which may have the line of `code` instead. */
+  readonly words: readonly string[];
+  readonly code?: string;
+  readonly happened: string;
+  readonly fix: string;
+  /** The button and the app path that lead to where they can repair it. */
+  readonly action: string;
+  readonly path: string;
+}
+
 export interface DesignReadback {
   /** What is shown by default. */
   readonly summary: DesignSummary;

@@ -20,7 +20,7 @@
  *    verdict are in `submit.ts`, and `index.ts` gathers them all.
  */
 
-export type { DesignSubmission, TranslationReview } from './api.ts';
+export type { DesignSubmission, ProvedMistake, TranslationReview } from './api.ts';
 export { revealListedDesignInChat } from './flows/answers.ts';
 export { runTestInChat } from './flows/design-test/chat.ts';
 export { startTest } from './flows/design-test/tests.ts';
@@ -32,10 +32,12 @@ export { requestTranslation } from './flows/translator-model.ts';
 export { reviewTranslationJob } from './jobs.ts';
 export { formatChallenge } from './rules/challenge.ts';
 export { CORRECTION_PROMPT } from './rules/design-test/wording.ts';
+export { listProvedMistakes } from './rules/mistakes.ts';
 export { TRANSLATION_RULES, type Translation, translationSchema } from './rules/translation.ts';
 export type { ReviewedTranslation } from './rules/translation-review.ts';
 export { APPLY_SIZES_LABEL, breakLinks, ORIGIN_LABELS } from './rules/wording.ts';
 export type { DesignServices } from './services.ts';
+export type { DesignTestRepository } from './store/design-tests.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';
 export { assertNotInterviewedOn } from './views/access.ts';
@@ -47,7 +49,7 @@ export {
 } from './views/answers.ts';
 export { buildBriefBlocks, buildBriefSummaryBlocks } from './views/brief.ts';
 export { buildTestOffer } from './views/design-test/result.ts';
-export { buildJudgeText } from './views/judging.ts';
+export { buildJudgeText, formatInlineCode, formatOwnWords } from './views/judging.ts';
 export { findOwnProblemStatement } from './views/own-problems.ts';
 export {
   buildAssistantTranslationBlocks,

@@ -1,5 +1,6 @@
 /** The JSON API of the unit's card, progress and the study plan. See `src/chat/endpoints.ts`. */
 
+import type { ProvedMistake } from '../design/api.ts';
 import type { QuizApi } from '../practice/api.ts';
 
 export interface PlanTask {
@@ -83,7 +84,7 @@ export interface WholePlan {
   readonly footnote?: string;
 }
 
-export type MarkKind = 'simulation' | 'reading' | 'questions' | 'problem' | 'interview';
+export type MarkKind = 'simulation' | 'reading' | 'questions' | 'mistake' | 'problem' | 'interview';
 
 export interface UnitMark {
   readonly kind: MarkKind;
@@ -145,6 +146,8 @@ export interface ProgressOverview {
 export interface WeakSpot {
   readonly kind: 'advice' | 'problem' | 'topics' | 'questions' | 'bugs' | 'stories';
   readonly problemId?: string;
+  /** For a mistake, the app path at which to repair it. */
+  readonly path?: string;
   readonly title: string;
   readonly text: string;
 }
@@ -154,6 +157,8 @@ export interface WeakProblem {
   readonly title: string;
   /** A sentence without its period, such as `You still miss 3 of 9 points`. */
   readonly result: string;
+  /** They come first, and stay until a later run passes. */
+  readonly mistakes: readonly ProvedMistake[];
   /** `text` is a point's goal, and `advice` is how to meet it. They are Markdown, as is the `summary` of the model answer. */
   readonly missedPoints: readonly { readonly term: string; readonly text: string; readonly advice: string }[];
   readonly summary?: string;

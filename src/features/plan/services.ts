@@ -5,7 +5,7 @@ import type { ChannelRef } from '../../chat/index.ts';
 import type { Learner, TransactionalStore } from '../../infra/db/index.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
-import type { DesignSubmissionRepository } from '../design/index.ts';
+import type { DesignSubmissionRepository, DesignTestRepository } from '../design/index.ts';
 import type { ExamServices } from '../exam/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { LeaderboardStore } from '../leaderboard/index.ts';
@@ -24,6 +24,7 @@ export interface PlanSources {
       'attendance' | 'behavioralRounds' | 'drafts' | 'interviews' | 'lobbies' | 'savedStories' | 'sketches'
     > & {
       readonly designSubmissions: DesignSubmissionRepository;
+      readonly designTests: DesignTestRepository;
       readonly questionReports: QuestionReportRepository;
       readonly puzzlePlays: PuzzlePlayRepository;
     };

@@ -15,6 +15,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { adaptMarkdownForChat } from '../../../content/markdown.ts';
+import { formatInlineCode, formatOwnWords, type ProvedMistake } from '../../design/index.ts';
 import { createFocusButton, formatAdvice, formatFocus, MY_STORIES_BUTTON } from '../../interview/index.ts';
 import { escapeMemberText, formatBlockquote } from '../../practice/index.ts';
 import { progressActions } from '../actions.ts';
@@ -52,6 +53,8 @@ const createPracticeButton = (problemId: string, label: string): Button => ({
 });
 
 function createPriorityButton({ kind, problemId = '', title }: WeakSpot): Button | undefined {
+  if (kind === 'mistake')
+    return { action: progressActions.page.id({ pageId: `problem-${problemId}` }), label: 'See the mistake' };
   if (kind === 'problem')
     return createPracticeButton(
       problemId,
@@ -104,15 +107,35 @@ function buildAdvicePage(spots: WeakSpotsOutline, context: PlanViewContext): Pag
   };
 }
 
-/** The missed points come first. The summary and the notes then have a page of their own, so that each fits one message. */
+const buildMistakeBlocks = ({
+  name,
+  followUp,
+  words,
+  code: line,
+  happened,
+  fix,
+}: ProvedMistake): MessageBlock[] =>
+  compact([
+    text(`**Proved by a run${followUp > 0 ? ' of your follow-up' : ''}: ${name}**`),
+    words.length > 0 && text(`You wrote:\n> ${formatOwnWords(words.join(' … '))}`),
+    line && code(line),
+    text(`${formatInlineCode(happened)}\n\n**The fix:** ${formatInlineCode(fix)}`),
+  ]);
+
+/** Each proved mistake comes first, and then the missed points, the summary and the notes, so that each fits one message. */
 function buildProblemPages(problem: WeakProblem): Page[] {
-  const { id, title, result, missedPoints, summary, hasSketch, notes } = problem;
+  const { id, title, result, mistakes, missedPoints, summary, hasSketch, notes } = problem;
   const actions = compact([
     missedPoints.length > 0 && createPracticeButton(id, 'Practice these points'),
     { action: mock.sketch.id({ problemId: id }), label: hasSketch ? 'Open my sketch' : 'Sketch it' },
   ]);
+  const mistakeParts = mistakes.map((mistake) => ({
+    title: 'Another mistake',
+    blocks: buildMistakeBlocks(mistake),
+    actions: [{ action: mistake.action, label: 'Fix it' }],
+  }));
   const pointParts = chunk(missedPoints, POINTS_PER_PAGE).map((points, index) => ({
-    title: index === 0 ? title : 'More missed points',
+    title: index === 0 ? 'Missed points' : 'More missed points',
     blocks: points.map((point) =>
       text(`**${point.term}:** ${point.text}\n${formatBlockquote(point.advice)}`),
     ),
@@ -122,20 +145,29 @@ function buildProblemPages(problem: WeakProblem): Page[] {
     notes && text('**Your notes**'),
     notes && code(truncateAtWord(notes, MAX_LENGTHS.notes)),
   ]);
-  const [first, ...rest] = [
+  const [assessed, ...rest] = [
     ...pointParts,
     ...(reading.length > 0 ? [{ title: summary ? 'The model answer' : 'Your notes', blocks: reading }] : []),
   ];
-  return [
-    { id: `problem-${id}`, title, blocks: [text(`${result}.`), ...(first?.blocks ?? [])], actions },
-    ...rest.map((part, index) => ({
-      id: `problem-${id}-${index + 2}`,
-      title: part.title,
-      blocks: [footnote(title), ...part.blocks],
+  const parts = [
+    ...mistakeParts,
+    {
+      title: assessed?.title ?? 'Its points',
+      blocks: [text(`${result}.`), ...(assessed?.blocks ?? [])],
       actions,
-      isContinuation: true,
-    })),
+    },
+    ...rest.map((part) => ({ ...part, actions })),
   ];
+  return parts.map((part, index) =>
+    index === 0
+      ? { ...part, id: `problem-${id}`, title }
+      : {
+          ...part,
+          id: `problem-${id}-${index + 1}`,
+          blocks: [footnote(title), ...part.blocks],
+          isContinuation: true,
+        },
+  );
 }
 
 const buildQuestionPages = ({ misses }: WeakSpotsOutline): Page[] =>

@@ -18,7 +18,7 @@ import type { StudyHistory } from '../rules/history.ts';
 import { isWeak } from '../rules/last-week.ts';
 import type { PlanViewContext } from '../services.ts';
 import { loadStudyHistory } from './history.ts';
-import { describeResult, loadProblemEntry, loadTriedProblems } from './weak-problems.ts';
+import { describeResult, loadProblemEntry, loadTriedProblems, type TriedProblem } from './weak-problems.ts';
 import { loadMissedQuestions, loadQuestionSpots, type Miss } from './weak-questions.ts';
 
 /** Weak spots with each missed question only named, because generating one again takes a simulation. */
@@ -38,7 +38,7 @@ function formatNames(names: readonly string[]): string {
   return shown.some((name) => /,| and /.test(name)) ? shown.join(' · ') : joinWithAnd(shown);
 }
 
-/** A person's advice comes first. A problem with only a few missed points matters less than a weak topic. */
+/** A person's advice comes first, and then what a run has proved. A problem with only a few missed points matters less than a weak topic. */
 function choosePriorities(
   {
     focus,
@@ -48,10 +48,10 @@ function choosePriorities(
     bugs,
     principles,
   }: Omit<WeakSpotsOutline, 'priorities' | 'problems'>,
-  results: readonly ProblemResult[],
+  results: readonly TriedProblem[],
 ): WeakSpot[] {
   const [weak, others] = partition(
-    results.filter(({ missed }) => missed.length > 0),
+    results.filter(({ missed, mistakes }) => missed.length > 0 && mistakes.length === 0),
     isWeak,
   );
   const describe = (result: ProblemResult): WeakSpot => ({
@@ -70,6 +70,16 @@ function choosePriorities(
       title: focus ? 'Your focus' : 'Your latest advice',
       text: toExcerpt(advice, MAX_ADVICE_LENGTH),
     },
+    ...results.map(
+      ({ problem, mistakes }): WeakSpot | false =>
+        mistakes.length > 0 && {
+          kind: 'mistake',
+          problemId: problem.id,
+          path: mistakes[0]?.path,
+          title: problem.title,
+          text: `A run broke your design: ${formatNames(uniq(mistakes.map(({ name }) => name)))}.`,
+        },
+    ),
     ...weak.map(describe),
     describeList('topics', 'Weak topics', listNames(topics)),
     describeList('bugs', 'Bugs to watch for', listNames(bugs)),

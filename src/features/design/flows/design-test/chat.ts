@@ -67,8 +67,9 @@ export async function runTestInChat(
   context: DesignTestContext,
 ): Promise<Reply> {
   const saved = await loadTest(id, context);
-  if (saved.isComplete) return offerTest(saved, context);
-  if (!context.translatorModel || noticeId !== getNoticeId(context)) return buildNoticeReply(id, context);
+  const canAsk = context.translatorModel !== undefined && noticeId === getNoticeId(context);
+  if (saved.isComplete || (!canAsk && (saved.run || saved.challenge))) return offerTest(saved, context);
+  if (!canAsk) return buildNoticeReply(id, context);
   const { onProgress } = getCurrentRequester();
   return offerTest(await runTest(id, context, (stage) => onProgress?.(buildStageBlocks(stage))), context);
 }

@@ -43,6 +43,8 @@ export interface LineSource {
   readonly words?: string;
   /** An index into `assumptions`. */
   readonly assumption?: number;
+  /** The line without its assumed clause, if the member stated the rest. */
+  readonly asSaid?: string;
   /** An index into `untested`, if the line does something other than its words say. */
   readonly alteration?: number;
 }
@@ -90,6 +92,7 @@ interface QuotedLine {
   readonly code: string;
   readonly quote: string;
   readonly assumption: number | undefined;
+  readonly asSaid: string | undefined;
   /** The indexes of the sentences that state it. */
   readonly stated: readonly number[];
 }
@@ -151,11 +154,12 @@ export function attributeTranslation({
   translation,
 }: AttributionInput): Attribution {
   const entries = translation.lines
-    .flatMap(({ code, quote, assumption }) =>
+    .flatMap(({ code, quote, assumption, asSaid }) =>
       code.split(/\r\n?|\n/).map((one) => ({
         code: one,
         quote: quote?.trim() ?? '',
         assumption: assumption ? assumption - 1 : undefined,
+        asSaid: asSaid && one === code && !/[\r\n]/.test(asSaid) ? asSaid.trim() : undefined,
       })),
     )
     .map((entry, i) => ({ ...entry, line: i + 1 }));
@@ -176,7 +180,7 @@ export function attributeTranslation({
   const skipped = others.filter((i) => !translation.remarks.includes(i + 1));
 
   const baseLines = new Set(baseDesign?.split('\n').map((line) => line.trim()));
-  const sources = lines.map(({ line, code, quote, assumption, stated }) => {
+  const sources = lines.map(({ line, code, quote, assumption, asSaid, stated }) => {
     const isCopied = code.trim() !== '' && baseLines.has(code.trim());
     const words =
       stated.length > 0 ? formatQuotedWords(pick(stated), quote) : isCopied ? code.trim() : undefined;
@@ -189,6 +193,7 @@ export function attributeTranslation({
       // A line that cites an assumption which isn't listed is still not the member's.
       ...(words !== undefined && (isKnown || assumption === undefined) && { words }),
       ...(isKnown && { assumption }),
+      ...(isKnown && words !== undefined && asSaid && { asSaid }),
       ...(alteration >= 0 && { alteration }),
     };
   });

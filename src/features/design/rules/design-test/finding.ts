@@ -4,7 +4,7 @@ import type { NotationError } from '@quorum/judge/notation';
 import { findRaceAdvice } from '@quorum/judge/race-advice';
 import type { Verdict } from '@quorum/judge/verdict';
 import { getElementOrThrow } from '@quorum/util';
-import { compact, uniq } from 'es-toolkit';
+import { compact, isEqual, uniq } from 'es-toolkit';
 import type { Assumption, TestFinding, UntestedSentence } from '../../api.ts';
 import { LOAD_REQUIREMENT, mayProtect } from '../untested.ts';
 import type { LineSource, WrittenDesign } from './attribution.ts';
@@ -15,6 +15,8 @@ const MAX_QUOTED_LENGTH = 280;
 export interface DesignRun {
   readonly written: WrittenDesign;
   readonly verdict: Verdict;
+  /** The blamed lines fail in the same way without their assumed clauses, so those are not the cause. */
+  readonly failsAsSaid?: boolean;
 }
 
 /** What Weak spots needs of a run. It is stored apart, so that the page doesn't load every trace. */
@@ -39,15 +41,44 @@ export function listTranslatorMistakes(verdict: Verdict): readonly NotationError
   return counterexample.map(({ line = 1, text }) => ({ line, column: 1, message: `${headline} ${text}` }));
 }
 
-const isRace = ({ verdict, test }: Verdict): boolean => verdict === 'rejected' && test === 'Races';
+export const isRace = ({ verdict, test }: Verdict): boolean => verdict === 'rejected' && test === 'Races';
 
-/** Lists the sources of the lines that the judge blames, the likeliest mistake first. */
-function listBlamedSources({ written, verdict }: DesignRun): LineSource[] {
-  const step = verdict.counterexample.find(({ cause }) => cause);
-  return compact([...(step?.citedLines ?? []), step?.line]).flatMap(
-    (line) => written.sources.find((source) => source.line === line) ?? [],
-  );
+/** Lists the lines that the judge blames: the likeliest mistake, where it does its harm, and then any others. */
+export function listBlamedLines({ counterexample }: Verdict): number[] {
+  const step = counterexample.find(({ cause }) => cause);
+  const [likeliest, ...others] = step?.citedLines ?? [];
+  return compact([likeliest, step?.line, ...others]);
 }
+
+const listBlamedSources = ({ written, verdict }: DesignRun): LineSource[] =>
+  listBlamedLines(verdict).flatMap((line) => written.sources.find((source) => source.line === line) ?? []);
+
+/**
+ * Returns the design with only what the member said on the lines that a race blames, if assumed clauses on those lines
+ * are all that could keep it from being a proof. Running that shows whether the clauses matter.
+ */
+export function removeBlamedClauses(run: DesignRun): string | undefined {
+  const assumed = listBlamedSources(run).filter(({ assumption }) => assumption !== undefined);
+  if (!isRace(run.verdict) || assumed.length === 0 || !assumed.every(({ asSaid }) => asSaid))
+    return undefined;
+  return run.written.text
+    .split('\n')
+    .map((code, i) => {
+      const asSaid = assumed.find(({ line }) => line === i + 1)?.asSaid;
+      return asSaid ? code.replace(/\S.*/, () => asSaid) : code;
+    })
+    .join('\n');
+}
+
+const identifyFailure = ({ test, requirement, causeKind, counterexample }: Verdict) => [
+  test,
+  requirement,
+  causeKind,
+  counterexample.find(({ cause }) => cause)?.line,
+];
+
+export const isSameFailure = (a: Verdict, b: Verdict): boolean =>
+  isEqual(identifyFailure(a), identifyFailure(b));
 
 /** Why a failing run proves nothing about what the member said. */
 type Doubt = { readonly assumption: Assumption } | { readonly sentence: UntestedSentence } | 'no cause';
@@ -56,7 +87,8 @@ function findDoubt(run: DesignRun): Doubt | undefined {
   const { assumptions, untested } = run.written;
   const blamed = listBlamedSources(run);
   for (const { assumption, alteration } of blamed) {
-    if (assumption !== undefined) return { assumption: getElementOrThrow(assumptions, assumption) };
+    if (assumption !== undefined && !run.failsAsSaid)
+      return { assumption: getElementOrThrow(assumptions, assumption) };
     if (alteration !== undefined) return { sentence: getElementOrThrow(untested, alteration) };
   }
   const sentence = untested.find(({ protects }) => mayProtect(protects, run.verdict.requirement));
@@ -74,19 +106,19 @@ const describeRun = ({ summary, headline }: Verdict): string =>
     ? compact([summary.clients, summary.story, summary.conditions, summary.happened]).join(' ')
     : headline;
 
+export const describeProvedRace = (verdict: Verdict, words: readonly string[]): TestOutcome => ({
+  kind: 'proved',
+  words,
+  requirement: verdict.requirement,
+  happened: describeRun(verdict),
+  causeKind: verdict.causeKind,
+});
+
 export function getOutcome(run: DesignRun): TestOutcome | undefined {
   const { written, verdict } = run;
   if (verdict.passedTests.includes('Races'))
     return { kind: 'passed', assumed: written.assumptions.map(({ protects }) => protects) };
-  if (!isRace(verdict) || findDoubt(run)) return undefined;
-  const { requirement, causeKind } = verdict;
-  return {
-    kind: 'proved',
-    words: listBlamedWords(run),
-    requirement,
-    happened: describeRun(verdict),
-    causeKind,
-  };
+  return isRace(verdict) && !findDoubt(run) ? describeProvedRace(verdict, listBlamedWords(run)) : undefined;
 }
 
 const QUESTION_TITLE = 'A question for you';
@@ -108,7 +140,9 @@ function describeProof(run: DesignRun): TestFinding {
 
 function askAboutRace({ verdict }: DesignRun, doubt: Doubt): TestFinding {
   const common = { kind: 'question', title: QUESTION_TITLE, words: [] } as const;
-  const question = 'What prevents this in your design?';
+  const question = verdict.requirement
+    ? `How does your design keep this promise? ${verdict.requirement}`
+    : 'How does your design prevent the run below?';
   if (doubt === 'no cause')
     return {
       ...common,

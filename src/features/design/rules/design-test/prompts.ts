@@ -35,24 +35,24 @@ const TRANSLATOR_RULES = `Write down, in the notation below, the system design t
 What they said
 - Write what they said or plainly implied, bugs included. Never repair, reorder or improve it. Keep their steps in their order, in the stores and replicas that they name. A read followed by a write stays two statements, and steps that they describe separately share no transaction. What they do when a call times out is its \`on timeout\`.
 - Where they walk through a step, take their account of it as complete. Add no condition, transaction, lock, deduplication or idempotency key that it lacks.
-- Give each line a \`quote\`: three to twelve of their exact words that state it, from one place in their notes. A line that only starts an operation or replies needs none, and neither does a line that you copy from \`baseDesign\`, their solution to an earlier version of the problem.
+- Give each line that they stated a \`quote\`: two to twelve of their exact words that state it, from one place in their notes. A line that only starts an operation or replies needs none, and neither does a line that you copy from \`baseDesign\`, their solution to an earlier version of the problem.
 - A goal, such as "it's idempotent", "I make sure that it can't oversell" or "just fix it", states no line and changes none. If a goal is all that they give, how it is met is an assumption.
 
 What they didn't say
 - Fill in whatever is needed for every operation to have a complete flow. Where their words leave a choice open, take the one that is most likely to meet the requirements within their steps, so that no failure is your doing. That includes keys, strongly consistent reads, a standby, how long rows are kept, and what a refused call or a repeated insert does.
-- Each such choice that could change what the design does is an assumption. Give its number to every line that rests on it. Names, syntax, indexes, passing fields along and loading the problem's existing data are not assumptions. Neither is a choice that their words leave only one way to make.
-- Write no size and no shard count that they didn't say, because Quorum fits those to the load. Start the keys of the tables in one transaction with the same column.
+- Each such choice that could change what the design does is an assumption. Give its number to every line that rests on it. If you only added a clause to a line that they stated, give that line its quote too, and \`asSaid\`. Its question names the operation, and asks how they do it. Names, syntax, indexes, the number of replicas or partitions, passing fields along and loading the problem's existing data are not assumptions. Neither is a choice that their words leave only one way to make.
+- Write no size and no shard count that they didn't say, because those are fitted to the load afterward. If they shard, start the keys of the tables in one transaction with the same column. \`on replica\` and \`for update\` go only on a read of a table, and never on a cache.
 
 What you couldn't write
 - List in \`untested\` every statement about the design that you left out, or wrote as something that behaves differently. Under \`protects\`, name each requirement that your version could break although theirs wouldn't. Spelling an outbox relay as \`on change\`, or a product as its kind of component, alters nothing.
-- Account for every numbered sentence: quote it on a line, list it in \`untested\`, or put its number in \`remarks\`. A remark is a heading, a reason, an estimate, a question, a claim about the result, something that your lines already do, or words that a later answer replaced.
+- Account for every numbered sentence: quote it on a line, list it in \`untested\`, or put its number in \`remarks\`. A remark is a heading, a reason, an estimate, a question, a claim about the result, something that your lines or the problem's own simplifications already cover, or words that a later answer replaced.
 
 \`previousDesign\` is your translation from before their latest answer. Keep its names, and the lines that the answer doesn't change. ${DATA_RULE}`;
 
 const OPINION_RULES = `You are an experienced interviewer who reads a candidate's notes on a system design problem. Give at most ${MAX_OPINION_POINTS} points, the most important first.
 - First check the design against each requirement. Trace concurrent requests, a crash between any two steps, retries, duplicate and reordered messages, timeouts, pauses, failovers and lagging reads. If their steps, as stated or as plainly implied, break a requirement, that is a \`flaw\`. Quote the words at fault, and give the order of events and the harm.
 - A \`gap\` is something essential that the notes don't cover. Name it. Notes are short, so leave out routine details, and anything that they already handle in another way.
-- A \`strength\` is a decision that matters and is right. Quote it. If you find no flaw, lead with the best strength.
+- A \`strength\` is a decision that matters and is right. Quote it. If you find no flaw, lead with the best strength, if there is one.
 - Claim a flaw only if you can give the events that cause it, and no other sentence of theirs prevents them. One true point is better than three doubtful ones.
 - A quote is three to twenty of their exact words, from one place. Write plain sentences without Markdown. Give no score, level or verdict.
 

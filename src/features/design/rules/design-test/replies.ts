@@ -15,6 +15,11 @@ export const sourcedTranslationSchema = z.object({
           .int()
           .nullish()
           .describe('The number of the assumption that it rests on, counting from 1'),
+        asSaid: z
+          .string()
+          .max(MAX_DESIGN_LENGTH)
+          .nullish()
+          .describe('If you only added a clause to a line that they stated, the line without that clause'),
       }),
     )
     .min(1)
@@ -50,7 +55,6 @@ export const opinionSchema = z.object({
         text: modelLineSchema.describe('At most 45 words, to the candidate'),
       }),
     )
-    .max(20)
     .describe(`At most ${MAX_OPINION_POINTS}, the most important first`),
 });
 export type OpinionReply = z.infer<typeof opinionSchema>;
