@@ -546,6 +546,8 @@ export interface Debrief {
   readonly problemId?: string;
   /** Says what a question about the interview sends to the model. Without it, there is no model to ask. */
   readonly askNotice?: string;
+  /** It is set if Test my design is offered. The `notice` says where the words go, and is absent without a model. */
+  readonly designTest?: { readonly notice?: string };
 }
 
 /** What one interviewer said to change. Both fields are plain text. */

@@ -34,6 +34,7 @@ export async function loadDebrief(ref: DebriefRef, context: InterviewContext): P
   const {
     nextStep,
     problemId,
+    designTest,
     verified = [],
     rows = [],
     background = [],
@@ -56,6 +57,7 @@ export async function loadDebrief(ref: DebriefRef, context: InterviewContext): P
     notes: compact([lacksStories && 'This round has no written stories.', ...notes]),
     problemId,
     askNotice: findAskNotice(parts, context),
+    designTest,
   };
 }
 
@@ -112,6 +114,7 @@ async function describeDesign(
     ]),
     notes: listNotes(state, problem, hasCounted),
     problemId: problem.general ? undefined : problem.id,
+    designTest: { notice: context.translatorModel?.translationNotice },
   };
 }
 
