@@ -13,6 +13,7 @@ import { describeHost, type LanguageModelEndpoint } from './providers.ts';
 import { ModelRequestError } from './request-error.ts';
 import { type ModelReply, parseTurnText, type ToolCall } from './response-parser.ts';
 import type { TokenAccount, TokenBudget } from './token-budget.ts';
+import { MAX_TURN_LENGTH, sanitizeTurnText } from './turn-text.ts';
 
 interface ModelTool<Input = unknown> {
   readonly name: string;
@@ -68,7 +69,6 @@ const MAX_REQUESTS_PER_TURN = 6;
 const MAX_TOOL_CALLS_PER_REQUEST = 8;
 /** The longest replies are a debrief and a design with its quotes. */
 export const MAX_OUTPUT_TOKENS = 4000;
-const MAX_TURN_LENGTH = 3000;
 
 /** These follow the conversation when a request is repeated, because the same request tends to get the same reply. */
 const EMPTY_REPLY_NOTE =
@@ -259,12 +259,3 @@ async function runToolCall(
     throw error;
   }
 }
-
-/** Removes the links, mentions, headings and bold type from what a model wrote, and limits its length. */
-export const sanitizeTurnText = (text: string): string =>
-  truncateAtWord(text.trim(), MAX_TURN_LENGTH)
-    .replace(/\*{2,}|_{2,}|^(?:-?#+ +)+/gm, '')
-    .replace(/[<@]*(?:<(?=[@#!])|@(?=\w))/g, '')
-    .replace(/\]\(/g, '] (')
-    .replace(/(?:\b[a-z]{2,10}:\/\/|\bwww\.)\S+/gi, '(link removed)')
-    .trim();

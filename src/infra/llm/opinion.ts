@@ -5,7 +5,8 @@
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
 import type { LanguageModel } from './index.ts';
-import { type ModelTurnResult, sanitizeTurnText } from './interviewer-model.ts';
+import type { ModelTurnResult } from './interviewer-model.ts';
+import { sanitizeTurnText } from './turn-text.ts';
 
 /** The input is limited because small models lose track of the beginning anyway. */
 const MAX_MESSAGES = 12;

@@ -1,7 +1,7 @@
 /** The schemas that every translator shares. What a model writes becomes one plain line before anything else reads it. */
 import { truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
-import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
+import { sanitizeTurnText } from '../../../infra/llm/turn-text.ts';
 import { LOAD_KEYWORD } from './untested.ts';
 
 const MAX_LINE_LENGTH = 400;

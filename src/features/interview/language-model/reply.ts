@@ -7,12 +7,9 @@ import { InvalidInputError } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
-import {
-  type InterviewerModel,
-  type ModelTurnRequest,
-  sanitizeTurnText,
-} from '../../../infra/llm/interviewer-model.ts';
+import type { InterviewerModel, ModelTurnRequest } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
+import { sanitizeTurnText } from '../../../infra/llm/turn-text.ts';
 import { requestTranslation } from '../../design/index.ts';
 import { getTopic } from '../rules/agenda.ts';
 import { addTime } from '../rules/clock.ts';

@@ -8,7 +8,7 @@ import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
 import { countWords } from '../../../content/questions/index.ts';
-import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
+import { sanitizeTurnText } from '../../../infra/llm/turn-text.ts';
 import { containsQuote } from '../../../lib/quotes.ts';
 import { getTopic, listAllTopicIds, listTopicIds, OPENING_TOPIC_IDS } from '../rules/agenda.ts';
 import {

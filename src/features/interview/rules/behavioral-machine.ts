@@ -3,8 +3,8 @@
 import { formatThousands, MINUTE_MS } from '@quorum/util';
 import { UserError } from '../../../chat/user-error.ts';
 import { countWords } from '../../../content/questions/index.ts';
-import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
+import { sanitizeTurnText } from '../../../infra/llm/turn-text.ts';
 import {
   AMAZON_ROUND,
   type BehavioralRoundState,

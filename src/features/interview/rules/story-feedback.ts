@@ -3,7 +3,7 @@
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
+import { sanitizeTurnText } from '../../../infra/llm/turn-text.ts';
 import { containsQuote } from '../../../lib/quotes.ts';
 
 export const FEEDBACK_INSTRUCTIONS =
