@@ -154,7 +154,20 @@ export type TranslationReview =
       readonly decisions: readonly { readonly question: string; readonly quotes: readonly string[] }[];
       readonly areQuotesVerified: boolean;
       readonly untested?: readonly UntestedSentence[];
+      /** The sentences that the translator says need no line, such as reasons. */
+      readonly remarks?: readonly string[];
+      /** It is not shown, but kept with the submission. */
+      readonly sources?: readonly QuotedDecision[];
     });
+
+/** A member's words for one decision, with the statements of the design that make it. */
+export interface QuotedDecision {
+  /** Such as `buy.retry`. */
+  readonly id: string;
+  readonly quotes: readonly string[];
+  /** These are keys from `listStatementKeys`, which outlast an edit elsewhere in the design. */
+  readonly statements: readonly string[];
+}
 
 export interface PendingTranslation {
   readonly id: number;
@@ -373,6 +386,8 @@ export interface DesignSubmission extends JudgeTarget {
     readonly untested: readonly UntestedSentence[];
     /** The learner's words for the step that a rejection blames. */
     readonly blamedWords: readonly string[];
+    /** A later version of the design finds its own `blamedWords` in these. */
+    readonly sources?: readonly QuotedDecision[];
   };
   readonly isDisputed: boolean;
 }

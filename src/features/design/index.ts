@@ -26,13 +26,21 @@ export { runTestInChat } from './flows/design-test/chat.ts';
 export { startTest } from './flows/design-test/tests.ts';
 export { importDrawingIntoDraft, saveDesign } from './flows/drafts.ts';
 export { judgeSubmission } from './flows/submissions.ts';
-export { refreshUnlockedTarget } from './flows/targets.ts';
+export { refreshTarget, refreshUnlockedTarget } from './flows/targets.ts';
 export { receiveTranslation } from './flows/translation.ts';
+export { checkAssistantTranslation } from './flows/translation-check.ts';
 export { requestTranslation } from './flows/translator-model.ts';
-export { reviewTranslationJob } from './jobs.ts';
 export { formatChallenge } from './rules/challenge.ts';
 export { CORRECTION_PROMPT } from './rules/design-test/wording.ts';
 export { listProvedMistakes } from './rules/mistakes.ts';
+export {
+  formatVerdictDoubt,
+  getTranslatedWords,
+  isPartlyTested,
+  listDoubts,
+  PARTLY_TESTED_TITLE,
+  type TranslatedWords,
+} from './rules/translated-words.ts';
 export { TRANSLATION_RULES, type Translation, translationSchema } from './rules/translation.ts';
 export type { ReviewedTranslation } from './rules/translation-review.ts';
 export { APPLY_SIZES_LABEL, breakLinks, ORIGIN_LABELS } from './rules/wording.ts';
@@ -58,4 +66,5 @@ export {
   buildTranslationBlocks,
   formatTranslationQuestions,
 } from './views/translation.ts';
+export { buildVerdictCaveatBlocks } from './views/untested.ts';
 export { buildCounterexampleBlocks, buildVerdictBlocks, encodeCounterexample } from './views/verdict.ts';

@@ -4,6 +4,7 @@ import type { Brief } from '@quorum/judge/notation';
 import type { Verdict } from '@quorum/judge/verdict';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { Drawing } from '../../lib/drawing.ts';
+import type { DesignSubmission } from '../design/api.ts';
 import type { QuizItemRef } from '../practice/api.ts';
 
 /** 3 is SDE II, 4 is Senior SDE and 5 is Principal. */
@@ -116,6 +117,7 @@ export interface RoomSubmission {
   readonly text: string;
   readonly verdict: Verdict;
   readonly origin?: 'translated' | 'assistant';
+  readonly translation?: DesignSubmission['translation'];
   readonly isDisputed: boolean;
 }
 

@@ -251,7 +251,8 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
       const warning = isTranslated
         ? []
         : (await saveAsDraft(target, resizedDesign, context, hashDraftText(submission.text))).warning;
-      const result = await submitDesign(target, resizedDesign, context, { isTranslated });
+      const translatedFrom = isTranslated ? { ...submission.translation } : undefined;
+      const result = await submitDesign(target, resizedDesign, context, { translatedFrom });
       return appendBlocks(await offerNewVerdict(result, context), warning);
     },
   },

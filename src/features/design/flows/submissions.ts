@@ -10,13 +10,15 @@ import type { DesignSubmission, JudgeTarget } from '../api.ts';
 import { isOwnProblemId } from '../rules/own-problems.ts';
 import { getRecheckState, normalizeDesignText } from '../rules/submissions.ts';
 import { isSameTarget, type ResolvedTarget } from '../rules/targets.ts';
+import { describeTranslation, type TranslatedWords } from '../rules/translated-words.ts';
 import type { JudgeContext } from '../services.ts';
 import { assertFound, requireSubmission } from '../views/access.ts';
 import { fitRejectedDesign, judgeInWorker } from '../views/judging.ts';
 import { refreshTarget } from './targets.ts';
 
 interface SubmissionOptions {
-  readonly isTranslated?: boolean;
+  /** Set if the design is a translation, or builds on one. */
+  readonly translatedFrom?: TranslatedWords | undefined;
   readonly isInInterview?: boolean;
   readonly onProgress?: JobProgressListener;
 }
@@ -47,14 +49,19 @@ export async function judgeSubmission(
   request: JudgeTarget,
   text: string,
   context: JudgeContext,
-  { isTranslated = false, isInInterview = false, onProgress }: SubmissionOptions = {},
+  { translatedFrom, isInInterview = false, onProgress }: SubmissionOptions = {},
 ) {
   const { store, learner, eventKey, now } = context;
   const target = await refreshTarget(request, context);
   const written = { text, verdict: await judgeInWorker(target, text, context, { onProgress }) };
-  const judged = isTranslated || isInInterview ? await fitRejectedDesign(target, written, context) : written;
+  const judged =
+    translatedFrom || isInInterview ? await fitRejectedDesign(target, written, context) : written;
   // An interview has its own agenda, which the question would give away, and the listed designs are its answers.
   const verdict = isInInterview ? omit(judged.verdict, ['nextQuestion', 'lowestListedCost']) : judged.verdict;
+  const { origin, words } = translatedFrom
+    ? { origin: 'translated' as const, words: translatedFrom }
+    : // Earlier submissions were stored with their fitted sizes, so a repeat may match only once it has them too.
+      await findOrigin(target, [text, judged.text], context);
   const unsaved: Omit<DesignSubmission, 'id' | 'recheck' | 'isDisputed'> = {
     problem: target.problem,
     followUp: target.followUp,
@@ -63,8 +70,8 @@ export async function judgeSubmission(
     text: judged.text,
     verdict,
     problemVersion: target.own?.version,
-    // Earlier submissions were stored with their fitted sizes, so a repeat may match only once it has them too.
-    origin: isTranslated ? 'translated' : await findOrigin(target, [text, judged.text], context),
+    origin,
+    translation: words && describeTranslation(words, judged),
   };
   const save = () =>
     store.transaction(async () => {
@@ -75,17 +82,25 @@ export async function judgeSubmission(
   return { unsaved, save };
 }
 
-/** A design keeps its origin if it is submitted again, such as from the draft that an assistant left. */
+/**
+ * A design keeps its origin if it is submitted again, such as from the draft that an assistant left. A translation also
+ * keeps it with the sizes that its verdict advised, which the browser applies in the editor.
+ */
 async function findOrigin(
   target: JudgeTarget,
   texts: readonly string[],
   context: JudgeContext,
-): Promise<DesignSubmission['origin']> {
+): Promise<{ origin: DesignSubmission['origin']; words?: TranslatedWords }> {
   const { store, learner } = context;
   const earlier = await store.designSubmissions.listTexts(learner.id, target);
   const normalized = texts.map(normalizeDesignText);
-  const original = earlier.find((one) => one.origin && normalized.includes(normalizeDesignText(one.text)));
-  return original?.origin ?? (canSender('compete', context) ? undefined : 'assistant');
+  const isSame = (text?: string) => text !== undefined && normalized.includes(normalizeDesignText(text));
+  const original = earlier.find((one) => one.origin && isSame(one.text));
+  const match = original ?? earlier.find((one) => one.origin === 'translated');
+  const related = match?.origin === 'translated' && (await store.designSubmissions.get(learner.id, match.id));
+  if (related && (original || isSame(related.verdict.resizedDesign)))
+    return { origin: 'translated', words: related.translation };
+  return { origin: original?.origin ?? (canSender('compete', context) ? undefined : 'assistant') };
 }
 
 /**

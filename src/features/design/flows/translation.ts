@@ -2,14 +2,15 @@
 import { HOUR_MS } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import type { JudgeTarget, PendingTranslation, TranslationReview } from '../api.ts';
-import { reviewTranslationJob } from '../jobs.ts';
 import { isSameTarget, type TargetRequest } from '../rules/targets.ts';
+import { getTranslatedWords } from '../rules/translated-words.ts';
 import type { Translation } from '../rules/translation.ts';
 import type { ReviewedTranslation } from '../rules/translation-review.ts';
 import type { JudgeContext } from '../services.ts';
 import type { TranslationContent } from '../store/translations.ts';
 import { submitDesign } from './submissions.ts';
 import { refreshUnlockedTarget } from './targets.ts';
+import { checkAssistantTranslation } from './translation-check.ts';
 
 /** Quorum can't see where an assistant's conversation ends. After this long, the user gets the whole design again. */
 const ASSISTANT_CONVERSATION_MS = HOUR_MS;
@@ -73,7 +74,7 @@ export async function receiveTranslation(
     previousDesign: await findStartingDesign(target, context),
     shownDesign,
   };
-  const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
+  const reviewed = await checkAssistantTranslation(target, translation, source, context);
   return {
     ...(await saveTranslation(target, reviewed, { shownDesign, receivedAt }, context)),
     notes: reviewed.notes,
@@ -105,7 +106,7 @@ export async function confirmTranslation(id: number, context: JudgeContext) {
     target,
     stored.design,
     { ...context, eventKey: getConfirmationKey(id) },
-    { isTranslated: true },
+    { translatedFrom: getTranslatedWords(stored.content.review) },
   );
 }
 

@@ -3,29 +3,38 @@ import { createStarter, formatJudgeNotationHelp, listBriefSections } from '@quor
 import { InvalidInputError } from '@quorum/util';
 import type { InterviewerModel } from '../../../infra/llm/interviewer-model.ts';
 import type { TokenAccount } from '../../../infra/llm/token-budget.ts';
-import { reviewTranslationJob } from '../jobs.ts';
+import type { ResolvedTarget } from '../rules/targets.ts';
 import { TRANSLATION_RULES, type Translation, translationSchema } from '../rules/translation.ts';
 import type { ReviewedTranslation, TranslationSource } from '../rules/translation-review.ts';
 import type { DesignServices } from '../services.ts';
+import { checkTranslation } from './translation-check.ts';
 
 const TASK =
-  'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. `shownDesign` is the translation that they are correcting. Keep its names, and the lines that they don’t correct, but quote for those as usual.';
+  'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. `shownDesign` is the translation that they are correcting. Keep its names, and the lines that they don’t correct, but quote for those as usual. `previouslyUntested` has the sentences that `previousDesign` doesn’t test.';
 
 /** Returns undefined if the model fails or writes nothing that can be read. */
 export async function requestTranslation(
   model: InterviewerModel,
   account: TokenAccount,
+  target: ResolvedTarget,
   source: TranslationSource & { readonly messages: readonly string[] },
-  { workers }: Pick<DesignServices, 'workers'>,
+  services: Pick<DesignServices, 'workers'>,
 ): Promise<ReviewedTranslation | 'over-budget' | undefined> {
-  const { brief, messages, previousDesign, shownDesign } = source;
+  const { brief, messages, previousDesign, previousWords, shownDesign } = source;
   let result: ReviewedTranslation | undefined;
+  let refusedDesign: string | undefined;
   let isFinished = false;
   async function run(translation: Translation) {
     const isFirstTry = result === undefined;
-    result = await workers.run(reviewTranslationJob, { ...translation, ...source });
-    // The candidate shouldn't have to repeat themselves because the model miscopied their words.
-    if (isFirstTry && result.hasRefusedQuotes)
+    const { reviewed, correction } = await checkTranslation(target, translation, source, services);
+    // The mistake may be the candidate's, such as a call that they never make, and then only a verdict can tell them.
+    if (correction && reviewed.design !== refusedDesign) {
+      refusedDesign = reviewed.design;
+      throw new InvalidInputError(`${correction} If the mistake is theirs, send the same design again.`);
+    }
+    result = reviewed;
+    // The candidate shouldn't have to repeat themselves because the model miscopied or overlooked their words.
+    if (isFirstTry && result.canImprove)
       throw new InvalidInputError(
         `${result.notes.join(' ')} Send it again, and leave out what no words settle.`,
       );
@@ -36,6 +45,7 @@ export async function requestTranslation(
     brief: listBriefSections(brief),
     starter: createStarter(brief),
     previousDesign,
+    previouslyUntested: previousWords?.untested?.map(({ words }) => words),
     shownDesign,
     candidateMessages: messages,
   };

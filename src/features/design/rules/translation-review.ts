@@ -4,7 +4,7 @@
  *
  * Decisions need quotes because the same description can be written as a rejected design or an accepted one.
  */
-import { type Brief, extractDesign, readFlowDesign } from '@quorum/judge/notation';
+import { extractDesign, readFlowDesign } from '@quorum/judge/notation';
 import {
   askAboutRetry,
   createReadback,
@@ -17,7 +17,8 @@ import { formatNotationErrors } from '@quorum/judge/report';
 import { InvalidInputError } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
 import { normalizeQuote } from '../../../lib/quotes.ts';
-import type { TranslationReview } from '../api.ts';
+import type { QuotedDecision, TranslationReview } from '../api.ts';
+import { listStatementKeys } from './translated-words.ts';
 import {
   isDeferral,
   MAX_DECISIONS_PER_QUOTE,
@@ -25,12 +26,10 @@ import {
   MIN_QUOTE_WORDS,
   type Translation,
 } from './translation.ts';
+import { type CoverageSource, checkCoverage } from './translation-coverage.ts';
 
 /** What a translation is checked against. */
-export interface TranslationSource {
-  readonly brief: Brief;
-  /** The candidate's own messages. They are absent if Quorum can't see the conversation. */
-  readonly messages?: readonly string[];
+export interface TranslationSource extends CoverageSource {
   /** The design that the candidate last typed or confirmed. What it already decides needs no quote. */
   readonly previousDesign?: string;
   /** How many of the messages led to that design, if it has been judged. A change must quote a later one. */
@@ -42,10 +41,10 @@ export interface TranslationSource {
 export interface ReviewedTranslation {
   readonly design: string;
   readonly review: TranslationReview;
-  /** Tells the translator which quotes are missing or were refused. It is empty for a readback. */
+  /** Tells the translator which quotes are missing or were refused, or for a readback, which sentences it passed over. */
   readonly notes: readonly string[];
   /** True if the translator may be able to do better without asking the candidate. */
-  readonly hasRefusedQuotes: boolean;
+  readonly canImprove: boolean;
 }
 
 /** A question about a flow that the candidate never mentioned would give the translator's guess away. */
@@ -60,6 +59,8 @@ const normalize = (text: string): string => ` ${normalizeQuote(text)} `;
 export function reviewTranslation({
   design: source,
   quotes = [],
+  untested,
+  remarks,
   ...known
 }: Translation & TranslationSource): ReviewedTranslation {
   const { brief, messages, judgedMessageCount, previousDesign, shownDesign = previousDesign } = known;
@@ -94,7 +95,7 @@ export function reviewTranslation({
     design: text,
     review: { kind: 'questions', questions: asked },
     notes: [...notes, ...refusals],
-    hasRefusedQuotes: refusals.length > 0,
+    canImprove: refusals.length > 0,
   });
 
   const laterMessages = judgedMessageCount === undefined ? undefined : messages?.slice(judgedMessageCount);
@@ -112,6 +113,23 @@ export function reviewTranslation({
       unsettled.map(({ id }) => `${id} needs a quote.`),
     );
   const shown = shownDesign ? readFlowDesign(brief, shownDesign) : undefined;
+  const { complaints, ...coverage } = checkCoverage(
+    { untested, remarks },
+    decisions.flatMap(listQuotes),
+    known,
+  );
+  const keys = listStatementKeys(text);
+  function toSource(decision: DesignDecision): QuotedDecision {
+    const { id, lines } = decision;
+    const earlier = changed.includes(decision)
+      ? undefined
+      : known.previousWords?.sources?.find((one) => one.id === id);
+    return {
+      id,
+      quotes: uniq([...listQuotes(decision), ...(earlier?.quotes ?? [])]),
+      statements: lines.flatMap((line) => keys[line - 1] ?? []),
+    };
+  }
   return {
     design: text,
     review: {
@@ -123,9 +141,11 @@ export function reviewTranslation({
         quotes: uniq(group.flatMap(listQuotes)),
       })),
       areQuotesVerified: messages !== undefined,
+      ...coverage,
+      sources: decisions.map(toSource),
     },
-    notes: [],
-    hasRefusedQuotes: false,
+    notes: complaints,
+    canImprove: complaints.length > 0,
   };
 }
 

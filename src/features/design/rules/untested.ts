@@ -2,7 +2,7 @@
 import type { Brief } from '@quorum/judge/notation';
 import { truncateAtWord } from '@quorum/util';
 import { uniq } from 'es-toolkit';
-import { containsQuote } from '../../../lib/quotes.ts';
+import { containsQuote, normalizeQuote } from '../../../lib/quotes.ts';
 import type { UntestedSentence } from '../api.ts';
 
 /** What a translator names to say that a sentence is about capacity, cost, latency or losing a server. */
@@ -46,7 +46,34 @@ export function resolveRequirements(
   return found.some((matches) => matches.length === 0) ? 'unknown' : uniq(found.flat());
 }
 
+/** A heading states nothing, so a translator need not account for it. */
+export const isHeading = (text: string): boolean => text.endsWith(':') || !normalizeQuote(text).includes(' ');
+
+/** @param sentences The member's sentences in which the claim's quote was found. */
+export const describeClaim = (
+  { kind, quote, note, protects }: UntestedClaim,
+  sentences: readonly string[],
+  brief: Brief,
+): UntestedSentence => ({
+  kind,
+  words: formatQuotedWords(sentences, quote),
+  note,
+  protects: resolveRequirements(protects, brief),
+});
+
+/** Describes a sentence that the translator didn't mention at all. */
+export const describeSkippedSentence = (words: string): UntestedSentence => ({
+  kind: 'left-out',
+  words: formatQuotedWords([words], words),
+  note: 'The model didn’t say what became of this sentence.',
+  protects: 'unknown',
+});
+
 /** Without a `requirement`, anything that protects a requirement may be what the failing run lacks. */
 export const mayProtect = (protects: UntestedSentence['protects'], requirement: string | null): boolean =>
   protects === 'unknown' ||
   (requirement === null ? protects.some((one) => one !== LOAD_REQUIREMENT) : protects.includes(requirement));
+
+/** Checks whether any requirement, including the load, may depend on a sentence. */
+export const mayProtectAnything = ({ protects }: UntestedSentence): boolean =>
+  protects === 'unknown' || protects.length > 0;

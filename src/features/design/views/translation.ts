@@ -16,6 +16,7 @@ import {
 import { translationActions } from '../actions.ts';
 import type { PendingTranslation, TranslationReview } from '../api.ts';
 import { readbackJob, toJobInput } from '../jobs.ts';
+import { TEST_SECTION_TITLES } from '../rules/design-test/wording.ts';
 import type { ResolvedTarget } from '../rules/targets.ts';
 import {
   breakLinks,
@@ -25,7 +26,10 @@ import {
 } from '../rules/wording.ts';
 import type { DesignViewContext } from '../services.ts';
 import { createBriefButton } from './buttons.ts';
-import { buildJudgeText, buildOverflowBlocks, MAX_INLINE_LENGTH } from './judging.ts';
+import { buildJudgeText, buildOverflowBlocks, formatOwnWords, MAX_INLINE_LENGTH } from './judging.ts';
+import { buildUntestedBlocks } from './untested.ts';
+
+const FULL_READBACK_LABEL = 'Full readback';
 
 export const formatTranslationQuestions = (questions: readonly string[]): string =>
   breakLinks([`**${TRANSLATION_QUESTIONS_TITLE}**`, ...questions.map((one) => `- ${one}`)].join('\n'));
@@ -37,6 +41,7 @@ export function buildTranslationBlocks(review: TranslationReview, platform: Plat
   return [
     heading(READBACK_TITLES[scope]),
     ...buildReadbackBlocks(sections, platform),
+    ...buildUntestedBlocks(review.untested, FULL_READBACK_LABEL),
     footnote(READBACK_EXPLANATION),
   ];
 }
@@ -44,7 +49,7 @@ export function buildTranslationBlocks(review: TranslationReview, platform: Plat
 /** Shows the whole design with its guarantees, and the words that the translator quoted. Questions have no longer form. */
 export function buildFullReadbackBlocks(review: TranslationReview, platform: Platform): MessageBlock[] {
   if (review.kind === 'questions') return buildTranslationBlocks(review, platform);
-  const { sections, decisions, areQuotesVerified } = review;
+  const { sections, decisions, areQuotesVerified, untested, remarks = [] } = review;
   const quoted = {
     kind: 'notes',
     title: areQuotesVerified ? 'Your words' : 'Your words, according to your assistant (unverified)',
@@ -53,9 +58,16 @@ export function buildFullReadbackBlocks(review: TranslationReview, platform: Pla
       text: `${question} ${quotes.map((quote) => `“${escapeDisplayName(quote)}”`).join(' ')}`,
     })),
   } as const;
+  const remarked = {
+    kind: 'notes',
+    title: TEST_SECTION_TITLES.remarks,
+    sentences: remarks.map((words) => ({ line: 0, text: `“${formatOwnWords(words)}”` })),
+  } as const;
+  const notes = [quoted, remarked].filter(({ sentences }) => sentences.length > 0);
   return [
     heading('Your design in full'),
-    ...buildReadbackBlocks(decisions.length > 0 ? [...sections, quoted] : sections, platform),
+    ...buildReadbackBlocks([...sections, ...notes], platform),
+    ...buildUntestedBlocks(untested),
     footnote(READBACK_EXPLANATION),
   ];
 }
@@ -69,7 +81,7 @@ export const buildConfirmationButtons = (
   buttons(
     { action: confirmAction, label: 'Confirm', style: 'primary' },
     { action: correctAction, label: 'Correct it' },
-    ...(fullAction ? [{ action: fullAction, label: 'Full readback' }] : []),
+    ...(fullAction ? [{ action: fullAction, label: FULL_READBACK_LABEL }] : []),
   );
 
 /** Builds the buttons below a readback outside an interview. */

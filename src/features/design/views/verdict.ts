@@ -28,10 +28,11 @@ import { findFlawedDesign } from '../../../content/problems/judged-targets.ts';
 import { encodeImage, type ImageWithAltText } from '../../../infra/render/index.ts';
 import { buildSequenceView } from '../../../infra/render/judge/sequence.ts';
 import { attackActions, judgeActions, stressActions, toActionArgs } from '../actions.ts';
-import type { DesignSubmission, JudgeTarget, SubmissionDetails } from '../api.ts';
+import type { DesignSubmission, JudgeTarget, SubmissionDetails, UntestedSentence } from '../api.ts';
 import { sequenceRenderJob } from '../jobs.ts';
 import { getShownVerdict, isColleaguesDesign, isNoLongerPassing } from '../rules/submissions.ts';
 import { formatTargetTitle, getTargetPath, type ResolvedTarget } from '../rules/targets.ts';
+import { isPartlyTested, PARTLY_TESTED_TITLE } from '../rules/translated-words.ts';
 import {
   APPLY_SIZES_LABEL,
   BLANK_PAGE_TASK,
@@ -58,6 +59,7 @@ import {
 } from './buttons.ts';
 import { createHintButtons } from './hints.ts';
 import { buildJudgeText, type WorkerViewServices } from './judging.ts';
+import { buildVerdictCaveatBlocks } from './untested.ts';
 
 /** With **Details**, these make the five controls that fit an everyday message. */
 const MAX_NEXT_STEPS = 4;
@@ -86,6 +88,8 @@ export async function buildShownVerdictBlocks(
       decisiveSteps: isBrief && canAbridge(verdict) ? 'only' : 'first',
       omitsScope: isBrief && verdict.verdict === 'accepted',
       omitsWarningSteps: isBrief,
+      untested: submission.translation?.untested,
+      restLabel: isBrief ? 'Details' : undefined,
     })),
     ...(bug ? [text(`**${bug.name}.** The lesson explains it under “${bug.sectionTitle}.”`)] : []),
     ...(!isReadByModel && verdict.errors.length > 0 && hasLostLineBreaks(submission.text)
@@ -303,17 +307,25 @@ export async function encodeCounterexample(verdict: Verdict, context: WorkerView
   return image && { ...encodeImage(image.picture), alt: image.alt };
 }
 
+interface VerdictBlockOptions extends VerdictTextOptions {
+  /** What a translation left out or altered. */
+  readonly untested?: readonly UntestedSentence[] | undefined;
+  /** The button that shows all of `untested`, if only the first are to be shown here. */
+  readonly restLabel?: string | undefined;
+}
+
 /** Presents a verdict in chat, with its sequence diagram if it has one. The caller adds the buttons. */
 export async function buildVerdictBlocks(
   verdict: Verdict,
   services: WorkerViewServices,
-  options: VerdictTextOptions = {},
+  { untested, restLabel, ...options }: VerdictBlockOptions = {},
 ): Promise<MessageBlock[]> {
   const { title, paragraphs, note } = describeVerdict(verdict, { decisiveSteps: 'first', ...options });
   const isAbridged = options.decisiveSteps === 'only' && canAbridge(verdict);
   return [
-    heading(title),
+    heading(isPartlyTested(verdict, untested) ? PARTLY_TESTED_TITLE : title),
     ...paragraphs.map(buildJudgeText),
+    ...buildVerdictCaveatBlocks(verdict, untested, restLabel),
     ...(await buildCounterexampleBlocks(verdict, services, isAbridged)),
     ...(note === undefined ? [] : [footnote(note)]),
   ];

@@ -249,7 +249,7 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
   const isFirst = section === 'clarify' && leftSections.length === 0 && !isTimeUp(state);
   const latest = submissions.at(-1);
   const isNews = latest && getSectionId({ ...state, topic: latest.topic }) === section;
-  const { verdict } = (isNews && (await findLatestSubmission(team, services))) || {};
+  const submission = isNews && (await findLatestSubmission(team, services));
   const topicIds = listTopicIds(state);
   const notes = [
     // The note belongs to the design's question, and would read as part of a pushback or a hint.
@@ -268,8 +268,8 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
     section: `verdict ${submissions.length}${isVerdictHeld(state) ? ' held' : ''}`,
     topic,
     alert: isTimeUp(state) ? clock.announcedLimit : downtimeMs > 0 ? String(downtimeMs) : undefined,
-    summary: verdict
-      ? [buildJudgeText(awaiting.kind === 'prediction' ? awaiting.question : summarizeVerdict(verdict))]
+    summary: submission
+      ? [buildJudgeText(awaiting.kind === 'prediction' ? awaiting.question : summarizeVerdict(submission))]
       : [],
     cues: listCardCues(team),
     status: [

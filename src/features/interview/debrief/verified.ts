@@ -2,10 +2,16 @@
 
 import { findBug } from '@quorum/judge/bugs';
 import { formatHeadline } from '@quorum/judge/report';
-import { joinWithOr } from '@quorum/util';
-import { uniqBy } from 'es-toolkit';
+import { formatCountWithNoun, joinWithOr } from '@quorum/util';
+import { compact, uniqBy } from 'es-toolkit';
 import type { Problem } from '../../../content/problems/index.ts';
-import { breakLinks, type DesignSubmission } from '../../design/index.ts';
+import {
+  breakLinks,
+  type DesignSubmission,
+  formatOwnWords,
+  formatVerdictDoubt,
+  listDoubts,
+} from '../../design/index.ts';
 import { listEstimates } from '../rules/agenda.ts';
 import type { EstimateResult, InterviewState } from '../rules/design.ts';
 import { summarizeVerdict } from '../whiteboard/submission.ts';
@@ -26,6 +32,16 @@ export function describeEstimates({ estimates }: InterviewState, problem: Proble
   ];
 }
 
+/** Quotes the untested sentence that matters most, and counts the others. */
+function describeUntested({ verdict, translation }: DesignSubmission): string | undefined {
+  const untested = translation?.untested ?? [];
+  const first = listDoubts(verdict, untested)[0] ?? untested[0];
+  if (!first) return undefined;
+  const others =
+    untested.length > 1 ? ` and ${formatCountWithNoun(untested.length - 1, 'more sentence')}.` : '';
+  return `Not tested: “${formatOwnWords(first.words)}”${others}`;
+}
+
 /** Names the first bugs even if they were repaired, because the candidate brought those to the interview. */
 export function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
   const last = submissions.at(-1);
@@ -38,18 +54,23 @@ export function describeVerdicts(submissions: readonly DesignSubmission[]): stri
     ({ verdict }) => verdict.verdict === 'rejected' && verdict.headline !== last.verdict.headline,
   );
   return [...earlier.slice(0, MAX_EARLIER_BUGS), last].map((submission) => {
-    const { verdict, isDisputed, origin } = submission;
+    const { verdict, isDisputed, origin, translation } = submission;
     const name =
       submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
     const subject = origin === 'translated' ? `${name}, as it was read back,` : name;
     const bug = findBug(verdict);
     const untested =
       verdict.notJudged.length > 0 ? ` The judge didn’t test ${joinWithOr(verdict.notJudged)}.` : '';
+    const doubt = formatVerdictDoubt(verdict, translation?.untested);
     const line = {
-      accepted: `✓ ${subject} was accepted.${untested}`,
+      accepted: doubt
+        ? `? ${subject} was accepted, but that doesn’t verify it.${untested}`
+        : `✓ ${subject} was accepted.${untested}`,
       rejected: `✗ ${subject} was rejected${bug ? ` for this bug: **${bug.name}**` : ''}. ${formatHeadline(verdict)}`,
-      'not-judged': verdict.headroom ? summarizeVerdict(verdict) : `${subject} got no verdict.`,
+      'not-judged': verdict.headroom ? summarizeVerdict(submission) : `${subject} got no verdict.`,
     }[verdict.verdict];
-    return breakLinks(isDisputed ? `${line} You disputed this.` : line);
+    return breakLinks(
+      compact([line, describeUntested(submission), doubt, isDisputed && 'You disputed this.']).join(' '),
+    );
   });
 }

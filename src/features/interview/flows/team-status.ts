@@ -99,12 +99,12 @@ export async function showLatestVerdict(record: InterviewRecord, context: Interv
     throw new UserError('The verdict comes after the question about the design.');
   const submission = await findLatestSubmission(record, context);
   if (!submission) throw new UserError('There is no submitted design to show.');
-  const { id, text: designText, verdict, origin } = submission;
+  const { id, text: designText, verdict, origin, translation } = submission;
   const resizeButtons = isInterviewOver(record.state) ? [] : createResizeButtons(record.id, submission);
   const dispute = { action: crossFeatureActions.judge.dispute.id({ submissionId: id }), label: 'Dispute' };
   return privateReply(
     code(designText),
-    ...(await buildVerdictBlocks(verdict, context)),
+    ...(await buildVerdictBlocks(verdict, context, { untested: translation?.untested })),
     ...(origin ? [footnote(ORIGIN_LABELS[origin])] : []),
     ...(record.learner === context.learner.id ? [buttons(...resizeButtons, dispute)] : []),
   );

@@ -109,10 +109,12 @@ export function formatStatus(interview: InterviewState, now: number): string {
 export async function describeDesign(record: InterviewRecord, context: InterviewContext) {
   const submission = await findLatestSubmission(record, context);
   const { awaiting, latest } = record.state.design;
+  const untested = submission?.translation?.untested ?? [];
   return {
     ...(await describeDrawingForModel(record, context)),
     design: awaiting.kind === 'confirmation' ? awaiting.text : latest?.text,
     verdict: submission && formatVerdict(submission.verdict),
+    notTestedByJudge: untested.length > 0 ? untested.map(({ words }) => words) : undefined,
   };
 }
 

@@ -180,8 +180,8 @@ async function translate(
   context: InterviewContext,
 ): Promise<Transition | 'over-budget'> {
   const { state } = record;
-  const source = await loadTranslationSource(record, problem, context);
-  const reviewed = await requestTranslation(model, getAccount(record), source, context);
+  const { source, target } = await loadTranslationSource(record, problem, context);
+  const reviewed = await requestTranslation(model, getAccount(record), target, source, context);
   if (reviewed === 'over-budget') return reviewed;
   const move: InterviewMove = reviewed
     ? createTranslationMove(reviewed, context.eventKey)

@@ -39,7 +39,13 @@ export async function exportInterviews(
     ),
     designSubmissions: submissions.map((row) =>
       held.some(({ id }) => id === row.id)
-        ? { ...row, verdict: 'hidden until the interview shows it', recheck: null, isAccepted: null }
+        ? {
+            ...row,
+            verdict: 'hidden until the interview shows it',
+            recheck: null,
+            translation: null,
+            isAccepted: null,
+          }
         : row,
     ),
     behavioralRounds: roundRows

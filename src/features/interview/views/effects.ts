@@ -8,6 +8,7 @@ import {
   buildJudgeText,
   buildTranslationBlocks,
   buildVerdictBlocks,
+  buildVerdictCaveatBlocks,
   type DesignSubmission,
 } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
@@ -27,6 +28,7 @@ import { createButtonFactory, createResizeButtons } from './design.ts';
 const MAX_OWN_ANSWER_LENGTH = 1400;
 const MAX_AFTERTHOUGHT_LENGTH = 400;
 const MAX_LISTED_STEPS = 10;
+const VERDICT_LABEL = 'Design and verdict';
 
 export async function buildEffectBlocks(
   { record, effects }: TurnResult,
@@ -70,14 +72,15 @@ async function buildBlocksForEffect(
     case 'show-verdict': {
       const submission = await context.store.designSubmissions.get(learner, effect.submissionId);
       if (!submission) return [];
-      const { verdict } = submission;
+      const { verdict, translation } = submission;
       const result =
         verdict.verdict === 'rejected'
           ? await buildRejectionBlocks(submission, context)
-          : [buildJudgeText(summarizeVerdict(verdict))];
+          : [buildJudgeText(summarizeVerdict(submission))];
       return [
         ...result,
-        buttons(...createResizeButtons(id, submission), create('verdict', 'Design and verdict')),
+        ...buildVerdictCaveatBlocks(verdict, translation?.untested, VERDICT_LABEL),
+        buttons(...createResizeButtons(id, submission), create('verdict', VERDICT_LABEL)),
       ];
     }
     case 'show-review-trace':
@@ -94,12 +97,13 @@ async function buildBlocksForEffect(
 }
 
 /** The steps quote the notation, so the diagram tells the trace alone if they are many or the candidate only talked. */
-async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, context: InterviewViewContext) {
+async function buildRejectionBlocks(submission: DesignSubmission, context: InterviewViewContext) {
+  const { verdict, origin } = submission;
   const blocks = await buildVerdictBlocks(verdict, context, { decisiveSteps: 'only' });
   const diagram = blocks.find(({ kind }) => kind === 'image');
   const isLong = !canAbridge(verdict) && verdict.counterexample.length > MAX_LISTED_STEPS;
   return diagram && (isLong || origin === 'translated')
-    ? [buildJudgeText(summarizeVerdict(verdict)), diagram]
+    ? [buildJudgeText(summarizeVerdict(submission)), diagram]
     : blocks.filter(({ kind }) => kind !== 'footnote');
 }
 

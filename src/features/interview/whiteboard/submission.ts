@@ -14,14 +14,22 @@ import {
   formatWarningLine,
   listShownWarnings,
 } from '@quorum/judge/report';
-import type { Verdict } from '@quorum/judge/verdict';
 import { formatThousands } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import type { Button } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
-import { breakLinks, type DesignSubmission, formatChallenge, judgeSubmission } from '../../design/index.ts';
+import {
+  breakLinks,
+  type DesignSubmission,
+  formatChallenge,
+  getTranslatedWords,
+  isPartlyTested,
+  judgeSubmission,
+  PARTLY_TESTED_TITLE,
+  type TranslatedWords,
+} from '../../design/index.ts';
 import { findMistakesJob } from '../jobs.ts';
 import { type InterviewState, isInterviewOver } from '../rules/design.ts';
 import { assertCanEnterDesign, type EnterDesignMove } from '../rules/design-machine.ts';
@@ -115,12 +123,12 @@ export async function saveAndJudgeDesign(
   if (mistakes.length > 0)
     return async () => toMove({ kind: 'mistakes', text: formatNotationErrors(mistakes, text) });
   if (!shouldSubmit) return async () => toMove({ kind: 'saved' });
-  const isTranslated = readbackId !== undefined || interview.design.latest?.isTranslated;
+  const translatedFrom = await findTranslatedWords(interview, readbackId, context);
   const { unsaved, save } = await judgeSubmission({ problem: problem.id, followUp: 0 }, text, context, {
-    isTranslated,
+    translatedFrom,
     isInInterview: true,
   });
-  const challenge = formatChallenge(unsaved.verdict, isTranslated ? '' : text);
+  const challenge = formatChallenge(unsaved.verdict, translatedFrom ? '' : text);
   return async () => {
     const { submission } = await save();
     return toMove({
@@ -131,8 +139,21 @@ export async function saveAndJudgeDesign(
   };
 }
 
+/** A design that builds on a translation keeps its untested sentences, because code can't tell that an edit covers them. */
+async function findTranslatedWords(
+  state: InterviewState,
+  readbackId: string | undefined,
+  context: InterviewContext,
+): Promise<TranslatedWords | undefined> {
+  const { awaiting, latest } = state.design;
+  if (readbackId !== undefined && awaiting.kind === 'confirmation')
+    return getTranslatedWords(awaiting.review);
+  if (!latest?.isTranslated) return undefined;
+  return (await findLatestSubmission({ learner: context.learner.id, state }, context))?.translation ?? {};
+}
+
 export async function findLatestSubmission(
-  { learner, state }: InterviewRecord,
+  { learner, state }: Pick<InterviewRecord, 'learner' | 'state'>,
   { store }: Pick<InterviewViewContext, 'store'>,
 ): Promise<DesignSubmission | undefined> {
   const latest = state.design.submissions.at(-1);
@@ -143,8 +164,8 @@ export async function findLatestSubmission(
 export const isVerdictHeld = (interview: InterviewState): boolean =>
   interview.design.awaiting.kind === 'prediction' && !isInterviewOver(interview);
 
-export const summarizeVerdict = (verdict: Verdict): string =>
+export const summarizeVerdict = ({ verdict, translation }: DesignSubmission): string =>
   [
-    `**${formatVerdictTitle(verdict)}.**${verdict.requirement ? '\n' : ' '}${formatOpening(verdict)}`,
+    `**${isPartlyTested(verdict, translation?.untested) ? PARTLY_TESTED_TITLE : formatVerdictTitle(verdict)}.**${verdict.requirement ? '\n' : ' '}${formatOpening(verdict)}`,
     ...listShownWarnings(verdict).map(formatWarningLine),
   ].join('\n');

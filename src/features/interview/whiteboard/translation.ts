@@ -3,13 +3,13 @@
 import { InvalidInputError } from '@quorum/util';
 import { hashDraftText } from '../../../bot/form-drafts.ts';
 import type { Problem } from '../../../content/problems/index.ts';
-import { formatTranslationQuestions, type ReviewedTranslation } from '../../design/index.ts';
+import { formatTranslationQuestions, type ReviewedTranslation, refreshTarget } from '../../design/index.ts';
 import { isTeamInterview } from '../rules/design.ts';
 import { assertCanEnterDesign, type InterviewMove } from '../rules/design-machine.ts';
 import type { InterviewContext } from '../services.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
 import { describeDrawingForModel } from './drawing.ts';
-import { loadDesignTask } from './submission.ts';
+import { findLatestSubmission, loadDesignTask } from './submission.ts';
 
 /** @throws InvalidInputError if the interview takes no translation now. */
 export async function loadTranslationSource(
@@ -25,13 +25,16 @@ export async function loadTranslationSource(
   const { drawing } = await describeDrawingForModel(record, context);
   // The drawing comes first, because nothing says when it was drawn. It therefore can't pass for a repair after a verdict.
   const drawn = drawing ? [`My whiteboard:\n${drawing}`] : [];
-  return {
+  const source = {
     brief: (await loadDesignTask(problem)).brief,
     messages: [...drawn, ...listCandidateMessages(await context.store.interviews.getTranscript(id))],
+    startsWithDrawing: drawn.length > 0,
     previousDesign: latest?.text,
+    previousWords: (await findLatestSubmission(record, context))?.translation,
     shownDesign: awaiting.kind === 'confirmation' ? awaiting.text : undefined,
     judgedMessageCount: latest && submissions.length > 0 ? drawn.length + latest.messageCount : undefined,
   };
+  return { source, target: await refreshTarget({ problem: problem.id, followUp: 0 }, context) };
 }
 
 /** Until every decision has a quote, the move carries only the questions, so the translator's guess is never stored. */

@@ -18,7 +18,13 @@ import { countWords } from '../../../../content/questions/index.ts';
 import { createQuoteFinder, normalizeQuote } from '../../../../lib/quotes.ts';
 import type { Assumption, DesignReadback, UntestedSentence } from '../../api.ts';
 import { isDeferral } from '../translation.ts';
-import { formatQuotedWords, resolveRequirements } from '../untested.ts';
+import {
+  describeClaim,
+  describeSkippedSentence,
+  formatQuotedWords,
+  isHeading,
+  resolveRequirements,
+} from '../untested.ts';
 import type { SourcedTranslation } from './replies.ts';
 import type { Sentence } from './words.ts';
 
@@ -84,8 +90,6 @@ const listStepLines = (design: FlowDesign): number[] =>
   listStatements(design)
     .filter((one) => isTableStatement(one) || one.verb === 'call' || one.verb === 'send')
     .map(({ line }) => line);
-
-const isHeading = (text: string): boolean => text.endsWith(':') || !normalizeQuote(text).includes(' ');
 
 interface QuotedLine {
   readonly line: number;
@@ -226,20 +230,8 @@ export function attributeTranslation({
         ...unsourced.map(({ assumption }) => assumption),
       ],
       untested: [
-        ...admitted.map(({ kind, quote, note, protects, stated }) => ({
-          kind,
-          words: formatQuotedWords(pick(stated), quote),
-          note,
-          protects: resolveRequirements(protects, brief),
-        })),
-        ...pick(skipped).map(
-          (words): UntestedSentence => ({
-            kind: 'left-out',
-            words: formatQuotedWords([words], words),
-            note: 'The model didn’t say what became of this sentence.',
-            protects: 'unknown',
-          }),
-        ),
+        ...admitted.map((claim) => describeClaim(claim, pick(claim.stated), brief)),
+        ...pick(skipped).map(describeSkippedSentence),
       ],
       remarks: pick(others.filter((i) => !skipped.includes(i))),
       readback,

@@ -95,7 +95,7 @@ async function describeSubmission(
   context: InterviewContext,
 ): Promise<RoomSubmission | undefined> {
   const kept = !isVerdictHeld(record.state) && (await findLatestSubmission(record, context));
-  return kept ? pick(kept, ['id', 'text', 'verdict', 'origin', 'isDisputed']) : undefined;
+  return kept ? pick(kept, ['id', 'text', 'verdict', 'origin', 'translation', 'isDisputed']) : undefined;
 }
 
 async function describeVenue(part: RoundPart, context: InterviewContext): Promise<InterviewVenue> {

@@ -8,8 +8,9 @@ import { getProblemCatalog } from '../../../../content/problems/index.ts';
 import { parseTargetName } from '../../../../content/problems/judged-targets.ts';
 import {
   buildAssistantTranslationBlocks,
+  checkAssistantTranslation,
+  formatInlineCode,
   receiveTranslation,
-  reviewTranslationJob,
   type Translation,
   type TranslationReview,
   translationSchema,
@@ -38,8 +39,14 @@ const NEXT_STEPS: Readonly<Record<TranslationReview['kind'], string>> = {
     'Show the user this readback unchanged. Press Confirm only once they say that it is what they meant.',
 };
 
-const buildAssistantNote = ({ review, notes }: { review: TranslationReview; notes: readonly string[] }) =>
-  footnote(['For the assistant only:', ...notes, NEXT_STEPS[review.kind]].join(' '));
+const IMPROVEMENT_STEP = 'If you can do better, send the whole translation again first.';
+
+function buildAssistantNote({ review, notes }: { review: TranslationReview; notes: readonly string[] }) {
+  const improvement = review.kind === 'readback' && notes.length > 0 ? [IMPROVEMENT_STEP] : [];
+  // A note may quote the candidate.
+  const lines = [...notes.map(formatInlineCode), ...improvement, NEXT_STEPS[review.kind]];
+  return footnote(['For the assistant only:', ...lines].join(' '));
+}
 
 async function translateInInterview(
   record: InterviewRecord,
@@ -48,8 +55,8 @@ async function translateInInterview(
 ): Promise<MessageBlock[]> {
   const { id } = record;
   const problem = requireInterviewProblem(record);
-  const source = await loadTranslationSource(record, problem, context);
-  const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
+  const { source, target } = await loadTranslationSource(record, problem, context);
+  const reviewed = await checkAssistantTranslation(target, translation, source, context);
   const result = await saveMove(id, createTranslationMove(reviewed, context.eventKey), context);
   const blocks = await buildEffectBlocks(result, context);
   return [...blocks, ...buildReadbackButtons(result.record), buildAssistantNote(reviewed)];
@@ -61,7 +68,7 @@ export const translateEndpoint: Endpoint<InterviewServices> = {
   assistantTool: {
     name: 'design_translate',
     description:
-      'Write down a design that the user described in words or drew, bugs included, and quote their words for each decision. Read the translation rules that come with the brief first. Returns either questions for the user or a readback for them to confirm. Nothing is judged until they do. In an interview, record their messages first.',
+      'Write down a design that the user described in words or drew, bugs included, quote their words for each decision, and list what you left out. Read the translation rules that come with the brief first. Returns either questions for the user or a readback for them to confirm. Nothing is judged until they do. In an interview, record their messages first.',
   },
   async run({ problem, ...translation }: z.infer<typeof input>, context) {
     const request = problem ? parseTargetName(problem) : undefined;
