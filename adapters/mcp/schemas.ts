@@ -7,6 +7,12 @@ type JsonSchema = z.core.JSONSchema.JSONSchema;
 
 const toJsonSchema = (schema: z.ZodType): JsonSchema => z.toJSONSchema(schema, { io: 'input' });
 
+/** Null already stands for an absent argument, so a nullable one is treated as its other type. */
+function omitNull({ anyOf, ...schema }: JsonSchema): JsonSchema {
+  const types = anyOf?.filter(({ type }) => type !== 'null');
+  return types?.length === 1 ? { ...types[0], ...schema } : schema;
+}
+
 /**
  * Returns a JSON Schema with only the keywords that OpenAI, Anthropic and Google all support. The zod schema still
  * enforces the rest.
@@ -23,7 +29,7 @@ function simplify(schema: JsonSchema): JsonSchema {
     ...(schema.enum && { enum: schema.enum }),
     ...(items && { items: simplify(items as JsonSchema) }),
     ...(properties && {
-      properties: mapValues(properties, (property) => simplify(property as JsonSchema)),
+      properties: mapValues(properties, (property) => simplify(omitNull(property as JsonSchema))),
       required: required ?? [],
       additionalProperties: false,
     }),
@@ -67,7 +73,7 @@ function coerceObject(object: object, { properties, required = [] }: JsonSchema)
       // In a form, an empty value clears a prefilled field.
       if (!properties) return value === null ? [] : [[name, coerce(value, {})]];
       if (VERBATIM_ARGUMENTS.has(name) && typeof value === 'string' && value !== '') return [[name, value]];
-      const schema = (properties[name] ?? {}) as JsonSchema;
+      const schema = omitNull((properties[name] ?? {}) as JsonSchema);
       const coerced = coerce(value, schema);
       return !required.includes(name) && isPlaceholder(coerced, schema) ? [] : [[name, coerced]];
     }),
