@@ -38,7 +38,10 @@ function parseNotes({ text, where }: CaseLine): Notes {
 }
 
 function printRun(label: string, run: DesignRun | string): void {
-  if (typeof run === 'string') return console.log(`${label}: no run`);
+  if (typeof run === 'string') {
+    console.log(`${label}: no run`);
+    return;
+  }
   const { title, question, words, paragraphs } = findFinding(run);
   const { untested, assumptions } = run.written;
   console.log(`${label}: ${title} (${untested.length} not tested, ${assumptions.length} assumed)`);
