@@ -170,6 +170,14 @@ const ADVICE: Readonly<Partial<Record<CauseKind, readonly [mechanism: string, fi
     'A row is missing from an index, because it lacks one of the index’s attributes.',
     'Write every attribute of the index on each row that it must find.',
   ],
+  retention: [
+    'A record expires or is cleaned up while something still depends on it.',
+    'Keep the record for longer than the last request or retry that can need it.',
+  ],
+  'long-interval': [
+    'The work waits for the next tick or batch, which comes after its deadline.',
+    'Shorten the interval, or give the urgent change a path of its own.',
+  ],
   'id-collision': [
     'Two items get the same generated ID.',
     'Insert only if the ID is free, and otherwise generate another.',

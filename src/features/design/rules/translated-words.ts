@@ -3,6 +3,7 @@ import type { DesignMistake, Verdict } from '@quorum/judge/verdict';
 import { compact, intersection, maxBy } from 'es-toolkit';
 import { normalizeQuote } from '../../../lib/quotes.ts';
 import type { DesignSubmission, QuotedDecision, TranslationReview, UntestedSentence } from '../api.ts';
+import { listBlamedLines } from './design-test/finding.ts';
 import { LOAD_REQUIREMENT, mayProtect, mayProtectAnything } from './untested.ts';
 
 /** What a translation passes on to its submission, and to each later version of the design. */
@@ -37,7 +38,7 @@ function findBlamedQuote(verdict: Verdict, designText: string, sources: readonly
   if (verdict.verdict !== 'rejected' || !step) return undefined;
   const keys = listStatementKeys(designText);
   const topic = (verdict.mistake && TOPIC_OF_MISTAKE[verdict.mistake]) ?? 'order';
-  for (const line of compact([...(step.citedLines ?? []), step.line])) {
+  for (const line of listBlamedLines(verdict)) {
     const key = keys[line - 1] ?? '';
     const decisions = sources.filter(({ statements }) => statements.includes(key));
     const onTopic = decisions.filter(({ id }) => id.split('.').at(-1) === topic);

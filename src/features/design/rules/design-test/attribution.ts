@@ -47,6 +47,8 @@ export interface LineSource {
   readonly line: number;
   /** The member's words that state it. */
   readonly words?: string;
+  /** The part of them that the translator quoted. */
+  readonly quote?: string;
   /** An index into `assumptions`. */
   readonly assumption?: number;
   /** The line without its assumed clause, if the member stated the rest. */
@@ -195,7 +197,8 @@ export function attributeTranslation({
     return {
       line,
       // A line that cites an assumption which isn't listed is still not the member's.
-      ...(words !== undefined && (isKnown || assumption === undefined) && { words }),
+      ...(words !== undefined &&
+        (isKnown || assumption === undefined) && { words, quote: stated.length > 0 ? quote : words }),
       ...(isKnown && { assumption }),
       ...(isKnown && words !== undefined && asSaid && { asSaid }),
       ...(alteration >= 0 && { alteration }),

@@ -3,14 +3,15 @@ import { type CauseKind, findBug } from '@quorum/judge/bugs';
 import type { NotationError } from '@quorum/judge/notation';
 import { findRaceAdvice } from '@quorum/judge/race-advice';
 import type { Verdict } from '@quorum/judge/verdict';
-import { getElementOrThrow } from '@quorum/util';
-import { compact, isEqual, uniq } from 'es-toolkit';
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { compact, isEqual, uniqBy } from 'es-toolkit';
 import type { Assumption, TestFinding, UntestedSentence } from '../../api.ts';
 import { LOAD_REQUIREMENT, mayProtect } from '../untested.ts';
 import type { LineSource, WrittenDesign } from './attribution.ts';
 
-/** A second sentence is quoted only if both then fit a phone's first screen. */
-const MAX_QUOTED_LENGTH = 280;
+/** A second sentence is quoted in full only if both then fit a phone's first screen. */
+const MAX_QUOTED_LENGTH = 220;
+const MAX_SHORT_QUOTE_LENGTH = 80;
 
 export interface DesignRun {
   readonly written: WrittenDesign;
@@ -97,8 +98,13 @@ function findDoubt(run: DesignRun): Doubt | undefined {
 }
 
 function listBlamedWords(run: DesignRun): string[] {
-  const words = uniq(compact(listBlamedSources(run).map((source) => source.words))).slice(0, 2);
-  return words.join('').length <= MAX_QUOTED_LENGTH ? words : words.slice(0, 1);
+  const stated = listBlamedSources(run).filter(({ words }) => words);
+  const [first, second] = uniqBy(stated, ({ words }) => words);
+  const fits = `${first?.words}${second?.words}`.length <= MAX_QUOTED_LENGTH;
+  return compact([
+    first?.words,
+    fits ? second?.words : second?.quote && truncateAtWord(second.quote, MAX_SHORT_QUOTE_LENGTH),
+  ]);
 }
 
 const describeRun = ({ summary, headline }: Verdict): string =>
