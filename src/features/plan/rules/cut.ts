@@ -202,8 +202,8 @@ function takePrefix(
     minutes += getWholeMinutes(task);
     return index <= lastRequired || minutes <= Math.round(budget);
   }).map(([, task]) => task);
-  // The notation is no use without the design that follows it.
-  return dropRightWhile(prefix, isNotationTask);
+  // The notation is no use without a design.
+  return prefix.some(({ kind }) => kind === 'design') ? prefix : dropRightWhile(prefix, isNotationTask);
 }
 
 function buildDays({ startedOn, interviewDate, hoursPerWeek }: ActiveGoal, { learner }: StudyHistory) {
