@@ -26,7 +26,7 @@ export { runTestInChat } from './flows/design-test/chat.ts';
 export { startTest } from './flows/design-test/tests.ts';
 export { importDrawingIntoDraft, saveDesign } from './flows/drafts.ts';
 export { judgeSubmission } from './flows/submissions.ts';
-export { refreshTarget, refreshUnlockedTarget } from './flows/targets.ts';
+export { refreshUnlockedTarget } from './flows/targets.ts';
 export { receiveTranslation } from './flows/translation.ts';
 export { checkAssistantTranslation } from './flows/translation-check.ts';
 export { requestTranslation } from './flows/translator-model.ts';
@@ -48,7 +48,7 @@ export type { DesignServices } from './services.ts';
 export type { DesignTestRepository } from './store/design-tests.ts';
 export type { DesignRepository } from './store/designs.ts';
 export type { DesignSubmissionRepository } from './store/submissions.ts';
-export { assertNotInterviewedOn } from './views/access.ts';
+export { assertNotInterviewedOn, requireBuiltInTarget } from './views/access.ts';
 export {
   askAboutReservedAnswer,
   describeFixVerdict,

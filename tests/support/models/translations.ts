@@ -83,7 +83,7 @@ export async function startStrictModelServer() {
     if (data.messages.at(-1)?.role === 'tool') return 'I see.';
     return { [translations.length > 0 ? 'translate_design' : 'next_question']: {} };
   });
-  const willWrite = (design: string, quotes: readonly object[]) =>
-    void translations.push({ write_design: { design, quotes } });
+  const willWrite = (design: string, quotes: readonly object[], rest = {}) =>
+    void translations.push({ write_design: { design, quotes, ...rest } });
   return { ...server, translations, willWrite };
 }

@@ -3,7 +3,11 @@
 import { InvalidInputError } from '@quorum/util';
 import { hashDraftText } from '../../../bot/form-drafts.ts';
 import type { Problem } from '../../../content/problems/index.ts';
-import { formatTranslationQuestions, type ReviewedTranslation, refreshTarget } from '../../design/index.ts';
+import {
+  formatTranslationQuestions,
+  type ReviewedTranslation,
+  requireBuiltInTarget,
+} from '../../design/index.ts';
 import { isTeamInterview } from '../rules/design.ts';
 import { assertCanEnterDesign, type InterviewMove } from '../rules/design-machine.ts';
 import type { InterviewContext } from '../services.ts';
@@ -34,7 +38,7 @@ export async function loadTranslationSource(
     shownDesign: awaiting.kind === 'confirmation' ? awaiting.text : undefined,
     judgedMessageCount: latest && submissions.length > 0 ? drawn.length + latest.messageCount : undefined,
   };
-  return { source, target: await refreshTarget({ problem: problem.id, followUp: 0 }, context) };
+  return { source, target: await requireBuiltInTarget({ problem: problem.id, followUp: 0 }) };
 }
 
 /** Until every decision has a quote, the move carries only the questions, so the translator's guess is never stored. */

@@ -1,7 +1,13 @@
+import { readFileSync } from 'node:fs';
+import { judgeDesign } from '@quorum/judge';
 import { createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { listDecisions } from '@quorum/judge/readback';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { listJudgedTitles, requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
+import {
+  describeTranslation,
+  getTranslatedWords,
+} from '../../../../src/features/design/rules/translated-words.ts';
 import { reviewTranslation } from '../../../../src/features/design/rules/translation-review.ts';
 import { PAYMENTS_CASE } from '../../../support/models/translations.ts';
 
@@ -76,4 +82,60 @@ it('can read back every listed answer', { tags: 'slow' }, async () => {
       expect(reviewTranslation({ brief, design, quotes }).review, id).toMatchObject({ kind: 'readback' });
     }
   }
+});
+
+describe('what a translation doesn’t test', () => {
+  const dropped = 'If the charge times out, I mark it as failed.';
+  const messages = [
+    'We have 100 million readers.',
+    `The plan:\n${description} ${dropped} That keeps it simple.`,
+  ];
+  const claim = { kind: 'altered', quote: 'I mark it as failed', note: 'A timeout is retried.' } as const;
+  function listUntested(changes: Parameters<typeof review>[0]) {
+    const result = review({ messages, remarks: ['keeps it simple'], ...changes }).review;
+    return result.kind === 'readback' ? result.untested?.map(({ words }) => words) : undefined;
+  }
+
+  it('has each sentence of a quoted message that is no quote, heading or remark', () => {
+    expect(listUntested({})).toEqual([dropped]);
+    expect(listUntested({ remarks: [] })).toEqual([dropped, 'That keeps it simple.']);
+    expect(listUntested({ messages: [`${description} ${description}`] })).toEqual([]);
+    expect(listUntested({ messages: messages.slice(1), startsWithDrawing: true })).toEqual([]);
+  });
+
+  it('has no words that the candidate never said, and tells the translator so', () => {
+    const untested = [{ ...claim, quote: 'I never retry anything' }];
+    expect(listUntested({ untested })).toEqual([dropped]);
+    expect(review({ untested })).toMatchObject({
+      canImprove: true,
+      notes: [expect.stringContaining('never retry')],
+    });
+  });
+
+  it('keeps an earlier sentence until it is quoted for the first time or replaced', () => {
+    const first = review({ messages, remarks: ['keeps it simple'], untested: [claim] }).review;
+    const later = { previousDesign: asSaid, previousWords: getTranslatedWords(first), remarks: [] };
+    expect(listUntested({ ...later, quotes: quotes.slice(0, 1) })).toEqual([dropped]);
+    expect(listUntested({ ...later, quotes: [{ decision: 'jobs.order', quote: dropped }] })).toEqual([]);
+    expect(listUntested({ ...later, remarks: [claim.quote] })).toEqual([]);
+  });
+});
+
+it('blames the words for the read that a seat’s sale trusted, even after the lines have moved', async () => {
+  const { specification } = await requireJudgedTarget('ticket-sales');
+  const design = readFileSync(
+    new URL('../../../../content/problems/ticket-sales/rejected/1-check-then-write.design', import.meta.url),
+    'utf8',
+  );
+  const seatBrief = createBrief(specification);
+  const blamed = 'I check that it is free, and then I mark it.';
+  const said = listDecisions(readFlowDesign(seatBrief, design).design).map(({ id }) => ({
+    decision: id,
+    quote: id === 'hold.atomicity' ? blamed : `This settles ${id} as follows.`,
+  }));
+  const words = getTranslatedWords(reviewTranslation({ brief: seatBrief, design, quotes: said }).review);
+  const text = `# One more line\n\n\n\n\n${design}`;
+  const judged = { text, verdict: judgeDesign(specification, text) };
+  expect(describeTranslation(words, judged).blamedWords).toEqual([blamed]);
+  expect(describeTranslation({}, judged).blamedWords).toEqual([]);
 });
