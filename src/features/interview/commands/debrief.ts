@@ -2,7 +2,7 @@
 
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { type ActionHandler, type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
-import { buildBrowserBlocks, createContinueButton } from '../../../bot/links.ts';
+import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
@@ -26,6 +26,7 @@ import {
   buildDetailBlocks,
   buildRowBlocks,
   createAskButton,
+  listSecondaryButtons,
   toButton,
 } from '../debrief/view.ts';
 import { cacheFocusForm } from '../flows/focus.ts';
@@ -36,12 +37,14 @@ import { createButtonFactory } from '../views/design.ts';
 import { buildDebriefDrawingBlocks } from '../views/drawing.ts';
 import { createFocusButton } from '../views/focus.ts';
 import { buildReviewTrace, loadReviewedProblem } from '../whiteboard/colleague-design.ts';
+import { buildDebriefTestOffer } from './design-test.ts';
 
 async function offerDebrief(ref: DebriefRef, context: InterviewContext): Promise<MessageBlock[]> {
   const debrief = await loadDebrief(ref, context);
-  if (!canSender('use-focus', context)) return buildDebriefBlocks(ref, debrief);
+  const testOffer = buildDebriefTestOffer(ref, debrief, context);
+  if (!canSender('use-focus', context)) return buildDebriefBlocks(ref, debrief, undefined, testOffer);
   await cacheFocusForm(context.learner, context, ref);
-  return buildDebriefBlocks(ref, debrief, createFocusButton(context.learner, ref));
+  return buildDebriefBlocks(ref, debrief, createFocusButton(context.learner, ref), testOffer);
 }
 
 export async function reviewAndOfferDebrief(ref: DebriefRef, context: InterviewContext): Promise<Reply> {
@@ -65,7 +68,7 @@ export async function showDebriefDetails(
       ...(resource ? [toButton(resource)] : []),
       ...(debrief.problemId ? [create('quiz', 'Optional quiz'), create('reference', 'Model answer')] : []),
       create('transcript', 'Download transcript'),
-      ...(debrief.askNotice ? [createContinueButton()] : []),
+      ...(buildDebriefTestOffer(args, debrief, context) ? listSecondaryButtons(args, debrief) : []),
     ),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );

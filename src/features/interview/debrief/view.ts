@@ -5,7 +5,7 @@ import { compact, uniq } from 'es-toolkit';
 import { createContinueButton } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { buildJudgeText } from '../../design/index.ts';
+import { buildJudgeText, type buildTestOffer } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { createSaveStoryButton, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
 import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from '../api.ts';
@@ -31,8 +31,19 @@ export const createAskButton = (ref: DebriefRef): Button => ({
 const buildSection = (title: string, lines: readonly string[]): MessageBlock[] =>
   lines.length > 0 ? [buildJudgeText([`**${title}**`, ...lines].join('\n'))] : [];
 
-export function buildDebriefBlocks(ref: DebriefRef, debrief: Debrief, focusButton?: Button): MessageBlock[] {
-  const { title, opinions, focus, awaiting, nextStep, verified, rows, askNotice } = debrief;
+/** A phone has room for five controls, so beside Test my design, these move to Details. */
+export const listSecondaryButtons = (ref: DebriefRef, { askNotice }: Debrief): Button[] => [
+  ...(askNotice ? [createAskButton(ref)] : []),
+  createContinueButton(),
+];
+
+export function buildDebriefBlocks(
+  ref: DebriefRef,
+  debrief: Debrief,
+  focusButton?: Button,
+  testOffer?: ReturnType<typeof buildTestOffer>,
+): MessageBlock[] {
+  const { title, opinions, focus, awaiting, nextStep, verified, rows } = debrief;
   const notes = compact([
     awaiting === 'people' && 'Feedback is still to come. I’ll mention you in the thread when it arrives.',
     ...debrief.notes,
@@ -47,12 +58,12 @@ export function buildDebriefBlocks(ref: DebriefRef, debrief: Debrief, focusButto
     ...(rows.length > 0 ? [buildRowMenu(ref, rows)] : []),
     buttons(
       toButton(nextStep.link),
+      ...(testOffer?.buttons ?? []),
       ...compact([focusButton]),
-      ...(askNotice ? [createAskButton(ref)] : []),
       ...('interviewId' in ref ? [{ action: mockInterviewActions.details.id(ref), label: 'Details' }] : []),
-      // A phone has room for five controls, so beside a model's button, this one moves to Details.
-      ...(askNotice && 'interviewId' in ref ? [] : [createContinueButton()]),
+      ...(testOffer ? [] : listSecondaryButtons(ref, debrief)),
     ),
+    ...(testOffer?.notice ?? []),
   ];
 }
 

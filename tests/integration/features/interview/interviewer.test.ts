@@ -109,7 +109,7 @@ describe('a question about a finished interview', () => {
 
     it('is refused during an exam', async () => {
       const { ana } = await finishInterview();
-      await play(ana, '/assess start', 'Start exam');
+      await play(ana, 'Details', '/assess start', 'Start exam');
       await expect(ana.fill('Ask about this interview', { question })).rejects.toThrow('during an exam');
     });
 

@@ -1,0 +1,48 @@
+/** Test my design in a debrief in chat. The tests of its result are in the design feature's folder. */
+
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { listControls } from '../../../support/group/chat.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { play, startInterview } from '../../../support/group/steps.ts';
+import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+
+const WORDS = 'I keep every order in one Postgres table.';
+const OPINION = { points: [{ kind: 'strength', quote: 'one Postgres table', text: 'That is simple.' }] };
+
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
+let server: Awaited<ReturnType<typeof startScriptedModelServer>>;
+beforeEach(async () => {
+  group = await openSampleGroup();
+  ana = group.join('Ana');
+  ben = group.join('Ben');
+  server = await startScriptedModelServer(() => ({ give_opinion: OPINION }));
+  onTestFinished(server.close);
+  const model = createFakeInterviewerModel(server);
+  Object.assign(group.services, { translatorModel: model, interviewerModel: model });
+});
+
+it('offers the test with its notice among five controls, and sends only the candidate’s words', async () => {
+  await startInterview(ana, 'past-project', ben);
+  await ana.say(WORDS);
+  await ben.say('My team had that outage.');
+  expect(await play(ana, '/mock end', 'My debrief')).toContain('your words and drawing are sent to');
+  const test = ana.findControl('Test my design');
+  expect(listControls(test.message).length).toBeLessThanOrEqual(5);
+  expect(await ana.press('Details')).toMatch(/\[Ask about this interview\].*\[Continue\]/s);
+  expect(await ben.forgePress(test.action)).toContain('someone else’s');
+  expect(server.requests).toEqual([]);
+
+  expect(await ana.press(test)).toContain('That is simple.');
+  expect(JSON.stringify(server.requests)).toContain(WORDS);
+  expect(JSON.stringify(server.requests)).not.toContain('My team had');
+});
+
+it('offers the problem’s own test to a candidate who wrote and drew nothing', async () => {
+  await startInterview(ana, 'payments', ben);
+  expect(await play(ana, '/mock end', 'My debrief', 'Test my design')).toContain('wrote and drew nothing');
+  await ana.press('Test my design');
+  expect(ana.form.about).toContain('are sent to a model server');
+  expect(server.requests).toEqual([]);
+});
