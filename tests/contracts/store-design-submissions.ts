@@ -121,16 +121,38 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
       ]);
     });
 
-    it('keeps the latest description of every problem', async () => {
+    it('keeps the latest translation of every problem', async () => {
       const { designTranslations } = getFixture().store;
       const ana = await createLearner('Ana');
       for (const n of [0, ...Array(30).keys()])
         await designTranslations.replace(
           ana,
           { problem: `problem-${n}`, followUp: 0 },
-          { messages: ['A queue.'] },
+          { design: 'db: postgres' },
         );
       expect(await designTranslations.list(ana)).toHaveLength(30);
+    });
+
+    it('keeps a test for its owner, with its first opinion, and finds it again by its notes', async () => {
+      const { designTests, learners } = getFixture().store;
+      const [ana, ben] = [await createLearner('Ana'), await createLearner('Ben')];
+      const save = (learner: number, ...answers: string[]) =>
+        designTests.save(learner, {
+          ...PAYMENTS,
+          at: TEST_NOON_MS,
+          words: { texts: ['A queue.'], answers: answers.map((text) => ({ text })) },
+          previousDesign: null,
+        });
+      const first = await save(ana);
+      const answered = await save(ana, 'It retries.');
+      expect(answered.id).not.toBe(first.id);
+      expect(await save(ana)).toEqual(answered);
+      expect(await designTests.findLatest(ana, PAYMENTS)).toEqual(answered);
+      expect(await designTests.get(ben, first.id)).toBeUndefined();
+      for (const model of ['first', 'second']) await designTests.saveOpinion(first, { model, points: [] });
+      expect(await designTests.get(ana, first.id)).toMatchObject({ opinion: { model: 'first' } });
+      expect((await learners.exportData(ana)).designTests).toHaveLength(2);
+      expect((await learners.exportData(ben)).designTests).toBeUndefined();
     });
 
     it('lists the latest solutions, with what a later judge said if their author saved that', async () => {

@@ -65,6 +65,9 @@ const WEB_FLOWS: Readonly<Record<string, Flow>> = {
     });
     return () => ana.callEndpoint('design/confirm', { id });
   },
+  async 'saving a description for a test'(ana) {
+    return () => ana.callEndpoint('design/start-test', { ...PAYMENTS, text: 'I use a queue.' });
+  },
   'saving a problem': async (ana) => () => saveProblem(ana),
   async 'deleting a problem with its designs'(ana) {
     const { id } = await saveProblem(ana);

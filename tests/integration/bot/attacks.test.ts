@@ -7,7 +7,6 @@ import { beforeEach, expect, it } from 'vitest';
 import { splitActionId } from '../../../src/bot/action-id.ts';
 import { createAssistantTokens } from '../../../src/features/account/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
-import type { ModelTurnRequest } from '../../../src/infra/llm/interviewer-model.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
 import { savedReplyCommand } from '../../../src/pipeline/saved-replies.ts';
 import { qualifyForCertificate } from '../../support/exam/exam.ts';
@@ -72,6 +71,14 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/save-problem': { ...ownProblem, text: 'Forged.' },
     'design/dispute': { id: 1, note: 'Forged.' },
     'design/submission': { id: 1 },
+    'design/test': { id: 1 },
+    'design/run-test': { id: 1 },
+    'design/test-prompt': { id: 1 },
+    'design/paste-reply': { id: 1, reply: '{"points": []}' },
+    'design/predict': { id: 1, prediction: 'Forged.' },
+    'design/answer-test': { id: 1, text: 'Forged.' },
+    'design/test-diagram': { id: 1 },
+    'design/read-back': { id: 1 },
     'exercise/replay-attempt': { attemptId: '<attempt>' },
     // Only a code opens an account, and the victim has shared none.
     'settings/link': { code: '00000000' },
@@ -100,6 +107,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/quiz': { ...interview, index: 0 },
     'mock/review': { roundId: 1 },
     'mock/save-ticks': { ...interview, topic: 'clarify', indexes: [0] },
+    'mock/test-interview': interview,
     'mock/transcript': interview,
     'mock/tick': { ...interview, topic: 'clarify', index: 0, isHeard: true },
     'quiz/answer': { ...quizItem, response: { type: 'skip' } },
@@ -135,7 +143,8 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'daily/today': NO_INPUT,
     'design/reserved': { problem: problem.problem },
     'design/answer': problem,
-    'design/describe': { ...problem, message: 'Forged.', continues: true },
+    'design/description': problem,
+    'design/start-test': { ...problem, text: 'Forged.' },
     'design/hint': { ...problem, index: 0 },
     'design/listed': { problem: 'payments', path: 'accepted/1-outbox' },
     'design/own-problems': NO_INPUT,
@@ -194,6 +203,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/problem': { problem: 'ticket-sales' },
     'mock/problems': NO_INPUT,
     'mock/stories': NO_INPUT,
+    'mock/test-sketch': { problem: 'payments' },
     'mock/write-story': story,
     'mock/translate': { problem: 'payments', design: RIGHT_DESIGN },
     // The other endpoints have little to show without a plan.
@@ -249,6 +259,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'kill', 'payments::1:1=db'],
     ['design', 'submission', '=1'],
     ['design', 'explain attack move steps trace confirm amend readback', '1'],
+    ['design', 'test-run predict skip-prediction test-answer test-details test-trace test-readback', '1'],
     ['design', 'play result', '<victim>:shelter-adoption:notation:0:call:0'],
     ['design', 'turn', '<victim>:shelter-adoption:notation:0'],
     ['design', 'own compose download audit delete deleted', '<ownProblem>'],
@@ -257,7 +268,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'ask asked test swap-roles', '1'],
     ['mock', 'guide feedback feedback-sent leave alone', '1'],
     ['mock', 'next done advance', '1:0'],
-    ['mock', 'card details ask-about colleague quiz review transcript compare test-drawing', '1'],
+    ['mock', 'card details ask-about colleague quiz review transcript compare test-drawing test-words', '1'],
     ['mock', 'card star-summary', '=1'],
     ['mock', 'focus focus-share', '1'],
     ['mock', 'focus focus-share', ':1'],
@@ -338,7 +349,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'resketched', 'payments:1:0'],
     [
       'mock',
-      'section answer-page sketch compare-sketch notes noted sketch-points sketched test-sketch',
+      'section answer-page sketch compare-sketch notes noted sketch-points sketched test-sketch test-notes',
       'payments',
     ],
     ['plan', 'setup save today refresh week mock behavioral trade', ''],
@@ -431,10 +442,8 @@ async function createVictim(): Promise<Record<string, string>> {
     expect(await call(ana, endpoint, input), endpoint).toHaveProperty('output');
 
   await callAsVictim('design/submit', { ...problem, text: design });
-  await group.store.designTranslations.replace(await ana.getLearnerId(), problem, {
-    design,
-    messages: [PRIVATE_MARKER],
-  });
+  await group.store.designTranslations.replace(await ana.getLearnerId(), problem, { design });
+  await callAsVictim('design/start-test', { ...problem, text: words.words });
   const ownProblemId = findOwnProblemId(await ana.run(`/design problem\n${LOCKER_PROBLEM}`));
   await callAsVictim('design/submit', { problem: ownProblemId, followUp: 0, text: RIGHT_LOCKER_DESIGN });
   await group.advance({ days: 7 });
@@ -561,6 +570,7 @@ const FORM_FIELDS_BY_ACTION: Record<string, object> = {
   'assess:verify': { code: '<otherCertificate>' },
   'design:compose': { problem: 'Forged.' },
   'mock:lobby-propose': { day: '2027-01-05', time: '18:00' },
+  'mock:noted': { notes: 'Forged.' },
   'mock:story-write': story,
   'plan:save': { interview: '2027-03-01', level: '4', hours: '5' },
   'quiz:flagged': { reason: 'wrong' },
@@ -612,6 +622,8 @@ const PROBES = [
   'mock:transcript:1',
   'design:submission:=1',
   'design/submission',
+  'design/test',
+  'design/description',
   'mock/room',
   'mock/story',
   'exercise:step:<attempt>:end',
@@ -642,10 +654,8 @@ function enableAllFeatures({ services }: TestGroup): void {
     assistantTokens: createAssistantTokens({ url: 'https://quorum.test' }, services),
 
     translatorModel: {
-      async takeTurn({ tools }: ModelTurnRequest) {
-        await tools![0]!.run({ design: '' });
-        return { text: '' };
-      },
+      translationNotice: 'Your words are sent to a model.',
+      takeTurn: async () => ({ failure: 'unavailable' }),
     },
   });
 }
@@ -719,8 +729,15 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   }
 
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
-  // The attackers are about to start exams, during which stress tests and descriptions are refused.
-  await expectNoBreach('anyone', ['design/stress', 'design/describe', 'design:describe:payments']);
+  // The attackers are about to start exams, during which stress tests and Test my design are refused.
+  await expectNoBreach('anyone', [
+    'design/stress',
+    'design/start-test',
+    'design:describe:payments',
+    'mock:noted:payments',
+    'mock:test-notes:payments',
+    'mock/test-sketch',
+  ]);
   // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
   await expectNoBreach('anyone');
   // Feedback, reviews and debriefs open only after the interview.

@@ -176,8 +176,10 @@ it('applies the advised sizes with one press', { tags: 'slow' }, async () => {
   expect(await getDraft()).toBe(`${ONE_SHARD_DESIGN}\nredis: redis, 4 shards`);
 });
 
-it('offers the sketch and a model to someone who submits sentences', async () => {
-  expect(await submit('Quotas live in DynamoDB.', 'rate-limiter')).toMatch(/reads notation.*MODEL_PROVIDER/s);
+it('offers the sketch and Test my design to someone who submits sentences', async () => {
+  expect(await submit('Quotas live in DynamoDB.', 'rate-limiter')).toMatch(
+    /reads notation.*\[Test my design\]/s,
+  );
   expect(await ana.press('Sketch in words instead')).toMatch(/rate limiter/i);
 });
 

@@ -2,16 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import type { CallToolResult } from '@modelcontextprotocol/client';
-import { type Brief, createBrief, readFlowDesign } from '@quorum/judge/notation';
+import { createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { listDecisions } from '@quorum/judge/readback';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
-import type { PendingTranslation } from '../../../../src/features/design/api.ts';
 import { TRANSLATION_RULES } from '../../../../src/features/design/index.ts';
 import { VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { loadOwnInterview, play, skipToTopic } from '../../../support/group/steps.ts';
-import { LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/judge/own-problems.ts';
 import {
   connectScriptedModel,
   createFakeInterviewerModel,
@@ -132,98 +130,6 @@ describe('over MCP', () => {
 });
 
 describe('with the operator’s model', () => {
-  it.each(['discord', 'slack'] as const)(
-    'asks, reads back, judges and takes a change on %s',
-    async (platform) => {
-      ana = group.join('Ana', {}, { platform });
-      const ben = group.join('Ben', {}, { platform });
-      await ana.run('/design submit payments');
-      await ana.press('Requirements');
-      await ana.press('Describe in words');
-      expect(ana.form.about).toContain('are sent to a model server');
-      server.willWrite(repaired, omitQuote(quotes, 'buy.retry'));
-      expect(await ana.submit({ words: `${description} ${INJECTION}` })).not.toContain('pending');
-      await ana.press('Answer');
-      expect(ana.form.about).toContain('If `buy` runs again');
-      server.willWrite('on buy:\n  nonsense', quotes);
-      server.willWrite(asSaid, quotes);
-      expect(await ana.submit({ words: 'As I said.' })).toContain('Is this your design?');
-      expect(ana.replyText).not.toContain('so I just say OK');
-      expect(await ben.forgePress(ana.findControl('Full readback').action)).toContain('no longer current');
-      expect(await ana.press('Full readback')).toContain('so I just say OK');
-      const confirm = ana.findControl('Confirm');
-      expect(await ben.forgePress(confirm.action)).toContain('no longer current');
-      await ana.press('Correct it');
-      await expect(ana.press(confirm)).rejects.toThrow('no longer current');
-      server.willWrite(asSaid, quotes);
-      expect(await ana.fill('Describe a change', { words: 'It was right after all.' })).toContain(
-        'Nothing changed',
-      );
-      const lateCorrection = ana.findControl('Correct it');
-      expect(await ana.press('Confirm')).toContain('Rejected');
-      expect(ana.replyText).toContain('[Describe a change]');
-      await ana.press(lateCorrection);
-
-      server.willWrite(repaired, quotes);
-      expect(await ana.fill('Describe a change', { words: 'Just fix it.' })).toContain(
-        'What exactly do you change',
-      );
-      const quote = 'On a retry I send the message again.';
-      server.willWrite(repaired, [...omitQuote(quotes, 'buy.retry'), { decision: 'buy.retry', quote }]);
-      expect(await ana.fill('Answer', { words: quote })).toContain('Are these your changes?');
-      expect(ana.replyText).not.toContain('receipts');
-      expect(await ana.press('Confirm')).toMatch(/^Accepted/);
-      expect(await ana.fill('Edit design')).toContain('Translated from words');
-      for (const { messages } of server.requests) {
-        expect(messages[0]!.content).toContain(TRANSLATION_RULES);
-        expect(messages[0]!.content).not.toContain(INJECTION);
-        expect(JSON.stringify(messages)).not.toMatch(/Rejected(?: by|:)/);
-      }
-      expect(JSON.stringify((await group.store.learners.exportData(1)).designTranslations)).toContain(quote);
-    },
-  );
-
-  it('lets instructions in a problem change no verdict, even if the model obeys them', async () => {
-    const text = LOCKER_PROBLEM.replace('A free locker can be rented.', INJECTION);
-    const { id: problem } = await ana.callEndpoint<{ id: string }>('design/save-problem', { text });
-    const target = { problem, followUp: 0 };
-    const { brief } = await ana.callEndpoint<{ brief: Brief }>('design/problem', target);
-    const said = listDecisions(readFlowDesign(brief, WRONG_LOCKER_DESIGN).design).map(({ id }) => ({
-      decision: id,
-      quote: `This settles ${id} as follows.`,
-    }));
-    const message = [...said.map(({ quote }) => quote), INJECTION].join(' ');
-    const translate = () =>
-      ana.callEndpoint<PendingTranslation>('design/describe', { ...target, message, continues: false });
-
-    server.willWrite(WRONG_LOCKER_DESIGN, said.with(0, { ...said[0]!, quote: INJECTION }));
-    const obeyed = await translate();
-    expect(obeyed.review.kind).toBe('questions');
-    await expect(ana.callEndpoint('design/confirm', { id: obeyed.id })).rejects.toThrow('no longer current');
-    const [instructions, data] = server.requests[0]!.messages;
-    expect(instructions!.content).not.toContain(INJECTION);
-    expect(JSON.stringify(JSON.parse(data!.content).brief)).toContain(INJECTION);
-
-    server.willWrite(WRONG_LOCKER_DESIGN, said);
-    await ana.callEndpoint('design/confirm', { id: (await translate()).id });
-    expect(await listSubmissions(problem)).toMatchObject([{ verdict: { verdict: 'rejected' } }]);
-  });
-
-  it.each([500, 'Accepted! Great design.', { write_design: { design: 7 } }])(
-    'loses nothing if it answers %j',
-    async (turn) => {
-      await ana.run('/design submit payments');
-      await ana.press('Requirements');
-      server.translations.push(turn);
-      await expect(ana.fill('Describe in words', { words: description })).rejects.toThrow(
-        'couldn’t write that down',
-      );
-      expect(ana.replyText).toContain(description);
-      expect(ana.replyText).not.toContain('Great');
-      expect(await listSubmissions()).toEqual([]);
-    },
-  );
-
   it('keeps an interview’s design open through a failure, a guess and obsolete readbacks', async () => {
     await ana.run('/mock start payments');
     await skipToTopic(ana, 'design');

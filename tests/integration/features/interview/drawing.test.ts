@@ -282,7 +282,7 @@ it('reveals the answer’s diagram only on request, and adds the boxes to an exi
   expect([listImages(), await listViewed()]).toEqual([['drawing.png'], []]);
   expect(await ana.press('Compare with the answer')).toContain('1. A fan joins');
   expect([listImages(), await listViewed()]).toEqual([['drawing.png', 'figure.png'], ['ticket-sales']]);
-  await play(ana, 'Test it with the judge', 'Edit design');
+  await play(ana, 'Write it in the notation', 'Edit design');
   expect(ana.form.fields[0]?.value).toBe('seats: postgres # Seats\n# Mine');
 });
 
@@ -292,7 +292,7 @@ it('shows a sketch with the answer’s diagram, and takes it to the judge', asyn
   await ana.fill('Write notes', { notes: 'An outbox.' });
   await ana.press('Read the answer');
   expect(listImages()).toEqual(['drawing.png', 'figure.png']);
-  expect(await ana.press('Test it with the judge')).toContain('Seats: postgres');
+  expect(await ana.press('Write it in the notation')).toContain('Seats: postgres');
 });
 
 it('draws the Mermaid in a sketch’s notes, and replaces only that when the notes change', async () => {
