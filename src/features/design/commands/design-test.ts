@@ -13,10 +13,10 @@ import {
   offerTest,
   runTestInChat,
 } from '../flows/design-test/chat.ts';
-import { loadChatbotPrompt, receiveChatbotReply } from '../flows/design-test/chatbot.ts';
+import { prepareChatbotPrompt, receiveChatbotReply } from '../flows/design-test/chatbot.ts';
 import {
   answerTest,
-  loadTest,
+  presentTest,
   runTest,
   savePrediction,
   startReadback,
@@ -36,8 +36,8 @@ import { buildPracticeButtons, buildTranslationBlocks } from '../views/translati
 import { encodeCounterexample } from '../views/verdict.ts';
 import { targetSchema } from './submit-endpoints.ts';
 
-async function requireRun(id: number, context: DesignContext): Promise<[DesignTest, TestRun]> {
-  const test = await loadTest(id, context);
+async function presentRun(id: number, context: DesignContext): Promise<[DesignTest, TestRun]> {
+  const test = await presentTest(id, context);
   if (!test.run) throw new UserError('That test has no result to show yet.');
   return [test, test.run];
 }
@@ -118,12 +118,12 @@ export const designTestActionHandlers: ActionHandlers<typeof designTestActions, 
   'test-details': {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildTestDetailsReply(...(await requireRun(args.id, context))),
+    run: async ({ args }, context) => buildTestDetailsReply(...(await presentRun(args.id, context))),
   },
   'test-trace': {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildTestTraceReply(...(await requireRun(args.id, context)), context),
+    run: async ({ args }, context) => buildTestTraceReply(...(await presentRun(args.id, context)), context),
   },
   'test-readback': {
     policy: allowAll,
@@ -157,7 +157,7 @@ export const designTestEndpoints = defineEndpoints<DesignTestApi, DesignServices
       id: await startTest(target, { texts: [words] }, context),
     }),
   },
-  'design/test': { input: idSchema, policy: allowAll, run: ({ id }, context) => loadTest(id, context) },
+  'design/test': { input: idSchema, policy: allowAll, run: ({ id }, context) => presentTest(id, context) },
   'design/run-test': {
     input: idSchema,
     policy: allowAll,
@@ -166,7 +166,7 @@ export const designTestEndpoints = defineEndpoints<DesignTestApi, DesignServices
   'design/test-prompt': {
     input: idSchema,
     policy: allowAll,
-    run: async ({ id }, context) => ({ prompt: await loadChatbotPrompt(id, context) }),
+    run: async ({ id }, context) => ({ prompt: await prepareChatbotPrompt(id, context) }),
   },
   'design/paste-reply': {
     input: idSchema.extend({ reply: z.string().max(MAX_PASTED_REPLY_LENGTH) }),
@@ -188,7 +188,7 @@ export const designTestEndpoints = defineEndpoints<DesignTestApi, DesignServices
     input: idSchema,
     policy: allowAll,
     async run({ id }, context) {
-      const [, { failedVerdict }] = await requireRun(id, context);
+      const [, { failedVerdict }] = await presentRun(id, context);
       return { diagram: failedVerdict && (await encodeCounterexample(failedVerdict, context)) };
     },
   },

@@ -21,7 +21,7 @@ export interface UntestedClaim {
   readonly protects?: readonly string[] | null | undefined;
 }
 
-export const listRequirements = ({ always, withoutFaults, normally }: Brief): string[] => [
+const listRequirements = ({ always, withoutFaults, normally }: Brief): string[] => [
   ...always,
   ...withoutFaults,
   ...normally,

@@ -16,7 +16,7 @@ import {
   buildTestReply,
   getNoticeId,
 } from '../../views/design-test/result.ts';
-import { loadTest, runTest } from './tests.ts';
+import { presentTest, runTest } from './tests.ts';
 
 /** Returns the words in which the member last described a problem's design: in a test, a sketch or a submission. */
 export async function findLatestDescription(
@@ -66,7 +66,7 @@ export async function runTestInChat(
   noticeId: string | undefined,
   context: DesignTestContext,
 ): Promise<Reply> {
-  const saved = await loadTest(id, context);
+  const saved = await presentTest(id, context);
   const canAsk = context.translatorModel !== undefined && noticeId === getNoticeId(context);
   if (saved.isComplete || (!canAsk && (saved.run || saved.challenge))) return offerTest(saved, context);
   if (!canAsk) return buildNoticeReply(id, context);

@@ -10,12 +10,12 @@ import { opinionSchema, sourcedTranslationSchema } from '../../rules/design-test
 import { type DesignWords, listSentences } from '../../rules/design-test/words.ts';
 import type { DesignTestContext } from '../../services.ts';
 import { runTranslation } from './run.ts';
-import { loadTest, openTest, saveRun } from './tests.ts';
+import { openTest, presentTest, saveRun } from './tests.ts';
 
 const RESEND = 'Reply with the whole JSON object again, in one code block.';
 
 /** @throws UserError like `openTest`. */
-export async function loadChatbotPrompt(id: number, context: DesignTestContext): Promise<string> {
+export async function prepareChatbotPrompt(id: number, context: DesignTestContext): Promise<string> {
   const { stored, subject } = await openTest(id, context);
   return formatChatbotPrompt(subject, stored.words, stored.previousDesign ?? undefined);
 }
@@ -86,5 +86,5 @@ export async function receiveChatbotReply(
     failure = await saveRun(stored, result, context);
   }
   await context.store.designTests.saveOpinion(stored, { points: checkOpinion(opinion.data, stored.words) });
-  return { test: await loadTest(id, context, failure) };
+  return { test: await presentTest(id, context, failure) };
 }

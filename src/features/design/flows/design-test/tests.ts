@@ -179,11 +179,11 @@ export async function runTest(
   const parts = [addRun(), addOpinion()];
   // Neither may outlive the request if the other throws.
   await Promise.allSettled(parts);
-  return loadTest(id, context, (await Promise.all(parts)).find(Boolean));
+  return presentTest(id, context, (await Promise.all(parts)).find(Boolean));
 }
 
 /** @throws UserError like `openTest`. */
-export const loadTest = async (
+export const presentTest = async (
   id: number,
   context: DesignTestContext,
   failure?: string,
@@ -199,7 +199,7 @@ export async function savePrediction(
   // An old Skip button must not erase what the member wrote.
   if (stored.run && !stored.prediction)
     await context.store.designTests.savePrediction(stored, prediction.trim());
-  return loadTest(id, context);
+  return presentTest(id, context);
 }
 
 /**
