@@ -189,7 +189,10 @@ export const designTestEndpoints = defineEndpoints<DesignTestApi, DesignServices
     policy: allowAll,
     async run({ id }, context) {
       const [, { failedVerdict }] = await presentRun(id, context);
-      return { diagram: failedVerdict && (await encodeCounterexample(failedVerdict, context)) };
+      return {
+        diagram:
+          failedVerdict && (await encodeCounterexample(failedVerdict, context, { isUnconfirmed: true })),
+      };
     },
   },
   'design/read-back': {

@@ -26,7 +26,7 @@ import { getAnswerSectionIndex, getProblemCatalog } from '../../../content/probl
 import { listTutorialIds } from '../../../content/problems/judged.ts';
 import { findFlawedDesign } from '../../../content/problems/judged-targets.ts';
 import { encodeImage, type ImageWithAltText } from '../../../infra/render/index.ts';
-import { buildSequenceView } from '../../../infra/render/judge/sequence.ts';
+import { buildSequenceView, type SequenceOptions } from '../../../infra/render/judge/sequence.ts';
 import { attackActions, judgeActions, stressActions, toActionArgs } from '../actions.ts';
 import type { DesignSubmission, JudgeTarget, SubmissionDetails, UntestedSentence } from '../api.ts';
 import { sequenceRenderJob } from '../jobs.ts';
@@ -284,26 +284,30 @@ export async function buildSubmissionReply(
 async function renderCounterexample(
   verdict: Verdict,
   { workers }: WorkerViewServices,
-  isAbridged = false,
+  options?: SequenceOptions,
 ): Promise<ImageWithAltText | undefined> {
-  const view = buildSequenceView(verdict, { isAbridged });
+  const view = buildSequenceView(verdict, options);
   return view && { picture: await workers.run(sequenceRenderJob, view), alt: view.alt };
 }
 
 export async function buildCounterexampleBlocks(
   verdict: Verdict,
   services: WorkerViewServices,
-  isAbridged = false,
+  options?: SequenceOptions,
 ): Promise<MessageBlock[]> {
-  const diagram = await renderCounterexample(verdict, services, isAbridged);
+  const diagram = await renderCounterexample(verdict, services, options);
   if (!diagram) return [];
   const { bytes, mime } = diagram.picture;
   return [{ kind: 'image', name: 'counterexample.png', bytes, mime, alt: diagram.alt }];
 }
 
 /** Returns the same diagram for the browser, as a data URL with its size in pixels. */
-export async function encodeCounterexample(verdict: Verdict, context: WorkerViewServices) {
-  const image = await renderCounterexample(verdict, context);
+export async function encodeCounterexample(
+  verdict: Verdict,
+  context: WorkerViewServices,
+  options?: SequenceOptions,
+) {
+  const image = await renderCounterexample(verdict, context, options);
   return image && { ...encodeImage(image.picture), alt: image.alt };
 }
 
@@ -326,7 +330,7 @@ export async function buildVerdictBlocks(
     heading(isPartlyTested(verdict, untested) ? PARTLY_TESTED_TITLE : title),
     ...paragraphs.map(buildJudgeText),
     ...buildVerdictCaveatBlocks(verdict, untested, restLabel),
-    ...(await buildCounterexampleBlocks(verdict, services, isAbridged)),
+    ...(await buildCounterexampleBlocks(verdict, services, { isAbridged })),
     ...(note === undefined ? [] : [footnote(note)]),
   ];
 }

@@ -36,7 +36,13 @@ const CLIENT_COLORS: Readonly<Record<string, ColorRole>> = {
 
 type GetLifelineX = (participant: string) => number;
 
-export function layoutSequence({ headline, participants, rows, isPartial }: SequenceView): DiagramLayout {
+export function layoutSequence({
+  headline,
+  participants,
+  rows,
+  isPartial,
+  isUnconfirmed,
+}: SequenceView): DiagramLayout {
   const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
   const columnWidth = (RIGHT - LEFT) / participants.length;
   const getX: GetLifelineX = (name) => roundPx(LEFT + (participants.indexOf(name) + 0.5) * columnWidth);
@@ -44,7 +50,7 @@ export function layoutSequence({ headline, participants, rows, isPartial }: Sequ
     headline: sanitizeLabel(headline, MAX_TEXT_LENGTH),
     maxLines: Infinity,
     subtitle: `Each number is a step of the counterexample.${isPartial ? ' Some are left out.' : ''}`,
-    badge: { text: '✗ Rejected', tone: 'bad' },
+    badge: { text: isUnconfirmed ? '✗ Failing run' : '✗ Rejected', tone: 'bad' },
   });
   const top = layoutParticipants(draft, participants, getX, columnWidth, headerBottom + 24);
   let bottom = top + 8;

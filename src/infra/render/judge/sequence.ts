@@ -11,7 +11,13 @@ export interface SequenceView {
   readonly rows: readonly SequenceRow[];
   /** Some steps are left out. */
   readonly isPartial: boolean;
+  /** The run is of a translation that nobody has confirmed, so it rejects nothing. */
+  readonly isUnconfirmed?: boolean;
   readonly alt: string;
+}
+
+export interface SequenceOptions extends Pick<SequenceView, 'isUnconfirmed'> {
+  readonly isAbridged?: boolean;
 }
 
 /** `number` is that of the step in the verdict's list, starting at 1. */
@@ -35,7 +41,7 @@ const removeBackticks = (text: string): string => text.replaceAll('`', '');
  */
 export function buildSequenceView(
   { headline, summary, counterexample }: Verdict,
-  { isAbridged = false } = {},
+  { isAbridged = false, isUnconfirmed }: SequenceOptions = {},
 ): SequenceView | undefined {
   const clients = uniq(counterexample.flatMap(({ event }) => event?.client ?? []));
   const allRows = counterexample
@@ -55,6 +61,7 @@ export function buildSequenceView(
     participants,
     rows,
     isPartial: rows.length < allRows.length,
+    ...(isUnconfirmed && { isUnconfirmed }),
     alt: `Sequence diagram of steps ${rows[0]?.number} to ${rows.at(-1)?.number}, between ${joinWithAnd(participants)}. ${plainHeadline}${marked ? ` It goes wrong at step ${marked.number}.` : ''}`,
   };
 }

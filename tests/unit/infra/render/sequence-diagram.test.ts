@@ -86,3 +86,16 @@ it('keeps an early decisive step, and shows its values', () => {
   const view = buildSequenceView({ headline: 'It fails.', counterexample } as unknown as Verdict)!;
   expect(view.rows[0]).toMatchObject({ number: 1, label: 'select doors (door = 1)' });
 });
+
+it('doesn’t call an unconfirmed translation rejected', () => {
+  const event = { kind: 'request', from: 'client A', to: 'api', label: 'hold', client: 'A' };
+  const verdict = {
+    headline: 'It fails.',
+    counterexample: [{ text: 'A step.', event }],
+  } as unknown as Verdict;
+  const readBadge = (isUnconfirmed: boolean) =>
+    layoutSequence(buildSequenceView(verdict, { isUnconfirmed })!).texts.find(({ text }) =>
+      text.startsWith('✗'),
+    )?.text;
+  expect([readBadge(false), readBadge(true)]).toEqual(['✗ Rejected', '✗ Failing run']);
+});

@@ -64,7 +64,7 @@ export async function buildTestTraceReply(
   const trace: MessageBlock[] = verdict
     ? [
         ...describeVerdict(verdict).paragraphs.map(buildJudgeText),
-        ...(await buildCounterexampleBlocks(verdict, context)),
+        ...(await buildCounterexampleBlocks(verdict, context, { isUnconfirmed: true })),
       ]
     : [];
   return privateReply(

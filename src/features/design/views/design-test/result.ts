@@ -143,7 +143,12 @@ export async function buildTestReply(test: DesignTest, context: DesignTestViewCo
   const notes = compact([countTestDetails(test), retry && notice]);
   return privateReply(
     ...(run ? buildFindingBlocks(run.finding) : [heading(test.title)]),
-    ...(proof ? await buildCounterexampleBlocks(proof, context, canAbridge(proof)) : []),
+    ...(proof
+      ? await buildCounterexampleBlocks(proof, context, {
+          isAbridged: canAbridge(proof),
+          isUnconfirmed: true,
+        })
+      : []),
     ...(failure ? [text(`${failure} ${WORDS_SAVED_TEXT}`)] : []),
     ...(opinion && (points.length > 0 || !run)
       ? [buildOpinionBlock(opinion, points, run && MAX_LEADING_QUOTE_LENGTH)]
