@@ -205,6 +205,12 @@ export const createBrowserButtons = (path: string, context: BrowserContext): But
     ? [{ action: crossFeatureActions.settings.browser.id({ path }), label: 'Open in browser' }]
     : [];
 
+/** Like `createBrowserButtons`, for a step that only a page offers. In the web app's own chat, it is a link with `label`. */
+export const createPageButtons = (path: string, label: string, context: BrowserContext): Button[] =>
+  context.user.platform === 'page'
+    ? [{ action: crossFeatureActions.settings.browser.id({ path }), label, path }]
+    : createBrowserButtons(path, context);
+
 /** Like `createBrowserButtons`, for a reply in which the button needs a row of its own. */
 export const buildBrowserBlocks = (path: string, context: BrowserContext): MessageBlock[] =>
   createBrowserButtons(path, context).map((button) => buttons(button));

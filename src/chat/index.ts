@@ -346,6 +346,8 @@ export interface Button {
   readonly role?: ButtonRole;
   /** Set if the message only asks to confirm this button. The web app shows this plain text in a dialog instead. */
   readonly confirmation?: { readonly question: string; readonly consequence: string };
+  /** A page of the web app, relative to its root. In the web app's own chat, the button is a link to it. */
+  readonly path?: string;
 }
 
 export interface SelectOption {

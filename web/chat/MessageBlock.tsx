@@ -9,6 +9,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { Link } from 'wouter';
 import type {
   RichTextElement,
   RichTextNode,
@@ -102,16 +103,22 @@ export function MessageBlock({ block, message }: BlockProps) {
     case 'buttons':
       return (
         <div className="toolbar buttons" data-moves={block.buttons.every(({ role }) => role === 'move')}>
-          {block.buttons.map(({ action, label, style, disabled, role }, i) => (
-            <ActionButton
-              key={getButtonKey(block, i)}
-              className={style}
-              disabled={disabled}
-              onActivate={() => actions && pressButton(message, { action, role }, actions)}
-            >
-              {label}
-            </ActionButton>
-          ))}
+          {block.buttons.map(({ action, label, style, disabled, role, path }, i) =>
+            path ? (
+              <Link key={path} className={`button ${style ?? ''}`} href={`/${path}`}>
+                {label}
+              </Link>
+            ) : (
+              <ActionButton
+                key={getButtonKey(block, i)}
+                className={style}
+                disabled={disabled}
+                onActivate={() => actions && pressButton(message, { action, role }, actions)}
+              >
+                {label}
+              </ActionButton>
+            ),
+          )}
         </div>
       );
     case 'select':

@@ -4,7 +4,7 @@ import { truncateAtWord } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { canSender } from '../../../../bot/assistant-policy.ts';
 import { hashDraftText } from '../../../../bot/form-drafts.ts';
-import { createBrowserButtons } from '../../../../bot/links.ts';
+import { createPageButtons } from '../../../../bot/links.ts';
 import {
   type Button,
   buttons,
@@ -65,6 +65,10 @@ const createRunButton = (id: number, label: string, context: NoticeViewContext):
   label,
 });
 
+/** Only the test's page can take a chatbot's reply. */
+const createChatbotButtons = (id: number, context: DesignTestViewContext): Button[] =>
+  createPageButtons(getTestPath(id), 'Use a chatbot', context);
+
 /** Says where saved words would be sent, or what to do without a model. */
 export function buildNoticeReply(id: number, context: DesignTestViewContext): Reply {
   const { translatorModel } = context;
@@ -73,7 +77,7 @@ export function buildNoticeReply(id: number, context: DesignTestViewContext): Re
       text(translatorModel.translationNotice),
       buttons({ ...createRunButton(id, TEST_DESIGN_LABEL, context), style: 'primary' }),
     );
-  const links = createBrowserButtons(getTestPath(id), context);
+  const links = createChatbotButtons(id, context);
   return privateReply(
     text(`${WORDS_SAVED_TEXT} ${NO_MODEL_TEXT}`),
     ...links.map((link) => buttons({ ...link, style: 'primary' })),
@@ -138,7 +142,7 @@ export async function buildTestReply(test: DesignTest, context: DesignTestViewCo
     run?.failedVerdict?.test === 'Races' && createTraceButton(test),
     run && { action: designTestActions['test-details'].id({ id }), label: 'Details' },
     run && retry,
-    ...(run || test.isComplete ? [] : createBrowserButtons(getTestPath(id), context)),
+    ...(run || test.isComplete ? [] : createChatbotButtons(id, context)),
   ]);
   const notes = compact([countTestDetails(test), retry && notice]);
   return privateReply(
