@@ -221,7 +221,7 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
       notices={<DraftNotices draft={draft} />}
       board={<DraftBoard draft={draft} />}
       workspace={draft.isLoaded && workspace}
-      openLabel="Test it with the judge"
+      openLabel="Write it in the notation"
       onOpen={offerNewBoxes}
     />
   );

@@ -111,7 +111,7 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
       {judged && !author && drawing.boxes.length > 0 && (
         <p className="toolbar">
           <Link className="button" href={`/problems/${problemId}?tab=design`} state={{ drawing }}>
-            Test it with the judge
+            Write it in the notation
           </Link>
           <span className="hint">Your boxes become components, and you write what each request does.</span>
         </p>

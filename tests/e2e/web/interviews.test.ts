@@ -365,7 +365,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getDiagramNode(page, 'Never charge twice').waitFor();
   expect(await getEditor(page).count()).toBe(0);
   expect(await auditView(page, 'solo-room-whiteboard')).toEqual([]);
-  await getButton(page, 'Test it with the judge').click();
+  await getButton(page, 'Write it in the notation').click();
   await openTab(page, 'Requirements');
   await getPanel(page, 'Requirements').getByRole('heading', { name: 'Operations' }).waitFor();
   await replaceDesign(page, readListedDesign('rejected/3-save-then-send'));
@@ -494,7 +494,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   expect(await interviewer.getByText('Tick what you hear').count()).toBe(1);
   await getButton(candidate, 'Add a note').click();
   await candidate.keyboard.insertText('Ask about refunds');
-  await getButton(candidate, 'Test it with the judge').click();
+  await getButton(candidate, 'Write it in the notation').click();
   await getDiagramNode(interviewer, 'Ask about refunds').waitFor();
   await appendToDesign(candidate, 'receipts: queue');
   await getButton(interviewer, 'See the written design').click();

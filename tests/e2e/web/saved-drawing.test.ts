@@ -92,7 +92,7 @@ it('keeps a sketch through a reload, a restart and a conflict with a second devi
   expect(await auditView(laptop, 'sketch-comparison')).toEqual([]);
   const drawnCache = await readShape(getNode(laptop, 'Hot links'));
   expect(drawnCache).toEqual(['cache', 'rgb(160, 74, 126)']);
-  await laptop.getByRole('link', { name: 'Test it with the judge' }).click();
+  await laptop.getByRole('link', { name: 'Write it in the notation' }).click();
   await click(laptop, 'Add components');
   await expect.poll(() => getEditor(laptop).innerText()).toMatch(/hot.links: redis/);
   expect(await getEditor(laptop).innerText()).toContain('earlier: s3');
@@ -141,7 +141,7 @@ it('follows the plan from a sketch through its answer to Solved, with no repeat 
   await page.locator('a[href$="/url-shortener/sketch"]').first().click();
   await addBox(page, 'cache', 'Hot links');
   await page.getByRole('link', { name: 'Read the model answer' }).click();
-  await page.getByRole('link', { name: 'Test it with the judge' }).click();
+  await page.getByRole('link', { name: 'Write it in the notation' }).click();
   await click(page, 'Add components');
   await expect.poll(() => getEditor(page).innerText()).toMatch(/hot.links: redis/);
   expect(await getEditor(page).innerText()).not.toContain('insert into links');
@@ -209,7 +209,7 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
     .getByRole('dialog')
     .getByRole('button', { name: /Design/ })
     .click();
-  await click(candidate, 'Test it with the judge');
+  await click(candidate, 'Write it in the notation');
   await click(candidate, 'Add components');
   await getEditor(candidate)
     .getByText(/: queue.*# Receipts/)
