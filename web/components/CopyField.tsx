@@ -1,19 +1,15 @@
 import { Copy } from 'lucide-react';
 import { useId, useRef, useState } from 'react';
+import { copyText } from '../lib/clipboard.ts';
 
 export function CopyField({ label, text }: { readonly label: string; readonly text: string }) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const [result, setResult] = useState<string>();
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setResult('Copied');
-    } catch {
-      // Browsers offer no clipboard to a page that is served over plain HTTP.
-      input.current?.select();
-      setResult('Press Ctrl+C');
-    }
+    const isCopied = await copyText(text);
+    if (!isCopied) input.current?.select();
+    setResult(isCopied ? 'Copied' : 'Press Ctrl+C');
   };
   return (
     <>

@@ -9,6 +9,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { LoadingOrError } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
+import { TestDesignButton } from '../design-test/TestDesignButton.tsx';
 import { ALWAYS_RELOAD, LOAD_ONCE, pollEvery } from '../lib/api.ts';
 import { downloadFile } from '../lib/download.ts';
 import { DebriefQuiz } from './DebriefQuiz.tsx';
@@ -40,6 +41,13 @@ export function Debrief({ round, children }: DebriefProps) {
             </PendingReview>
           ) : (
             <DebriefSummary round={round} debrief={data} />
+          )}
+          {data.designTest && 'interviewId' in round && (
+            <TestDesignButton
+              notice={data.designTest.notice}
+              origin={`interview-${round.interviewId}`}
+              onStart={() => interviewApi.call('mock/test-interview', round)}
+            />
           )}
           <Rows round={round} debrief={data} />
           {children}

@@ -1,7 +1,8 @@
 import { formatUtilization } from '@quorum/judge/rounding';
-import { ORIGIN_LABELS } from '../../src/features/design/browser.ts';
+import { ORIGIN_LABELS, TEST_SECTION_TITLES } from '../../src/features/design/browser.ts';
 import { BugLink } from './BugLink.tsx';
 import { Opening } from './Opening.tsx';
+import { UntestedList } from './UntestedList.tsx';
 import './verdict.css';
 import {
   CAUSE_LABEL,
@@ -57,6 +58,7 @@ const TEST_QUESTIONS: Readonly<Record<TestName, string>> = {
 export interface VerdictViewProps {
   readonly verdict: Verdict;
   readonly origin?: DesignSubmission['origin'];
+  readonly translation?: DesignSubmission['translation'];
   readonly diagram?: SubmissionDetails['diagram'];
   /** The design as it was judged. With it, the cause quotes its line. */
   readonly text?: string;
@@ -82,9 +84,9 @@ export interface EditorBinding {
 
 interface VerdictPanelProps extends VerdictViewProps, EditorBinding {
   /** Called to show a rejection on the whole page. */
-  onExpand(): void;
+  onExpand?(): void;
   /** Called to open the stress test at a multiple of the peak. */
-  onStress(traffic: number): void;
+  onStress?(traffic: number): void;
   readonly children?: ReactNode;
 }
 
@@ -92,6 +94,7 @@ export function VerdictView({
   dispute,
   otherSteps,
   origin,
+  translation,
   onExpand,
   onStress,
   children,
@@ -99,7 +102,7 @@ export function VerdictView({
 }: VerdictPanelProps) {
   const { verdict, nextSteps, hasLineNumbers, onHighlightLine } = finding;
   const { errors, headline, counterexample, judgeVersion, nextQuestion } = verdict;
-  const traffic = nextQuestion?.traffic;
+  const traffic = onStress && nextQuestion?.traffic;
   const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
   const isAccepted = verdict.verdict === 'accepted';
   return (
@@ -108,7 +111,7 @@ export function VerdictView({
         <h2>
           <Icon /> {formatVerdictTitle(verdict)}
         </h2>
-        {counterexample.length > 0 && (
+        {onExpand && counterexample.length > 0 && (
           <IconButton icon={Maximize2} label="Show on the whole page" onClick={onExpand} />
         )}
         {isAccepted && (
@@ -119,6 +122,12 @@ export function VerdictView({
       </header>
       {!isAccepted && <Finding {...finding} />}
       {verdict.verdict !== 'rejected' && <Figures verdict={verdict} />}
+      {translation && translation.untested.length > 0 && (
+        <section>
+          <h3>{TEST_SECTION_TITLES.untested}</h3>
+          <UntestedList sentences={translation.untested} />
+        </section>
+      )}
       {nextQuestion && (
         <div className="callout info">
           <MessageCircleQuestionMark />

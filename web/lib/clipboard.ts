@@ -1,5 +1,15 @@
-/** Copies part of a diagram through the system clipboard, so that it can be pasted into another page or tab. */
+/** Copies text, or part of a diagram, through the system clipboard, so that it can be pasted into another page or tab. */
 import { type RefObject, useEffect, useEffectEvent } from 'react';
+
+/** Resolves to whether it was copied. A page on plain HTTP has no clipboard, and Safari allows it only during a press. */
+export async function copyText(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
 
 export interface ClipboardFormat<Clipping> {
   /** The MIME type under which a clipping is stored as JSON. */

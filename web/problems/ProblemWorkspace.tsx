@@ -35,6 +35,7 @@ import { SplitPanes } from '../components/SplitPanes.tsx';
 import { Tabs } from '../components/Tabs.tsx';
 import { HelpTopics } from '../design/HelpTopics.tsx';
 import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
+import { DescribeButton } from '../design-test/DescribeButton.tsx';
 import { LazyImportDialog } from '../import/ImportButton.tsx';
 import { DisputeButton } from '../judge/DisputeButton.tsx';
 import { type JudgedDesign, JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
@@ -45,7 +46,6 @@ import { useSession } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Answer, toHeadingId } from './Answer.tsx';
 import { AttackOffer } from './AttackOffer.tsx';
-import { DescribeDesignButton } from './DescribeDesignButton.tsx';
 import { FlawedDesignTask } from './FlawedDesignTask.tsx';
 import { Hints } from './Hints.tsx';
 import { ProseOptions } from './ProseOptions.tsx';
@@ -100,7 +100,7 @@ export function ProblemWorkspace({
   const [params, setParams] = useSearchParams();
   // A link from a model answer or a shared design's page brings a design along.
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
-  // Test it with the judge brings a drawing, whose boxes the user can add to the draft.
+  // Write it in the notation brings a drawing, whose boxes the user can add to the draft.
   const [drawing, setDrawing] = useState<Drawing | undefined>(history.state?.drawing);
   const selectTab = (tab: string) =>
     setParams(
@@ -145,14 +145,8 @@ export function ProblemWorkspace({
     );
   useRecheck(!own && getRecheckState(solution) === 'pending' ? 1 : 0, update, target);
 
-  const submit = async (onProgress: (progress: JudgingProgress) => void) =>
-    showResult(await designApi.callSlow('design/submit', { ...target, text }, { onProgress }));
-  /** A translation opens in front of the draft, so that it replaces nothing that the learner typed. */
-  async function showTranslation(result: SubmissionDetails) {
-    await showResult(result);
-    openSubmission(result.submission);
-  }
-  async function showResult(result: SubmissionDetails) {
+  async function submit(onProgress: (progress: JudgingProgress) => void) {
+    const result = await designApi.callSlow('design/submit', { ...target, text }, { onProgress });
     setLatestResult(result);
     await update({
       ...judged,
@@ -181,6 +175,7 @@ export function ProblemWorkspace({
   const judgedDesign: JudgedDesign | undefined = shown && {
     text: shown.text,
     origin: shown.origin,
+    translation: shown.translation,
     verdict: getShownVerdict(shown),
     diagram,
     isForEarlierProblem: !isCurrent(shown),
@@ -249,7 +244,7 @@ export function ProblemWorkspace({
           onChange={draft.setText}
           arrangement={draft.arrangement}
           onSubmit={submit}
-          proseOptions={<ProseOptions judged={judged} />}
+          proseOptions={<ProseOptions judged={judged} prose={text} />}
           stressTarget={target}
           judged={opened ? undefined : judgedDesign}
           verdictPane={getVerdictPane(!opened)}
@@ -262,7 +257,7 @@ export function ProblemWorkspace({
                   isWide && <span className="typing-hint">Press Ctrl+Space for suggestions.</span>
                 )}
               </span>
-              <DescribeDesignButton judged={judged} onJudged={showTranslation} />
+              <DescribeButton judged={judged} isCompact={!isWide} />
               <ShareDesignButton judged={judged} text={text} />
               <ResetDesignButton
                 description={`This replaces your draft with ${flawedDesign ? 'the colleague’s design' : 'the starter'}. Your submissions are kept.`}

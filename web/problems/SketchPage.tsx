@@ -7,6 +7,7 @@ import { interviewApi } from '../api/interviews.ts';
 import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
+import { TestDesignButton } from '../design-test/TestDesignButton.tsx';
 import { DraftBoard } from '../drawing/DraftBoard.tsx';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Prose } from './Prose.tsx';
@@ -18,9 +19,15 @@ export default function SketchPage() {
   return task.data ? <Sketch {...task.data} /> : <PendingPage query={task} />;
 }
 
-function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
+function Sketch({ id, title, prompt, requirements, instructions, translationNotice }: SketchTask) {
   const draft = useSyncedDraft(getSketchDraftName(id));
   const notesId = useId();
+  async function startTest() {
+    // The server tests its own copy, which would otherwise lack the latest edits.
+    if (!(await draft.save()))
+      throw new Error('Your sketch couldn’t be saved to your account, so it wasn’t tested. Try again.');
+    return interviewApi.call('mock/test-sketch', { problem: id });
+  }
   return (
     <Page title={title} description="Sketch, then read" className="sketch">
       <div className="stack">
@@ -46,14 +53,14 @@ function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
           value={draft.text ?? ''}
           onChange={({ target }) => draft.setText(target.value)}
         />
-        <div className="toolbar">
-          <Link className="button primary" href={`/problems/${id}/comparison`}>
+        <TestDesignButton notice={translationNotice} origin="sketch" isPrimary onStart={startTest}>
+          <Link className="button" href={`/problems/${id}/comparison`}>
             Read the model answer
           </Link>
           <span className="hint">
             <DraftStatus draft={draft} />
           </span>
-        </div>
+        </TestDesignButton>
       </div>
     </Page>
   );

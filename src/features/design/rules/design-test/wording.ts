@@ -9,6 +9,9 @@ export const TEST_DESIGN_LABEL = 'Test my design';
 export const MAX_WORDS_LENGTH = 30_000;
 export const MAX_PASTED_REPLY_LENGTH = 100_000;
 
+/** A point beside a finding quotes less, so that both fit a phone's screen. */
+export const MAX_LEADING_QUOTE_LENGTH = 90;
+
 export const DESCRIPTION_PROMPT = 'Say where the data is kept and what each operation does, step by step.';
 export const CORRECTION_PROMPT = 'What should be different? Say it in your own words.';
 export const PREDICTION_TITLE = 'Before you see the result';
@@ -70,6 +73,9 @@ export function getAnswerLabel({ run }: DesignTest): string {
   if (run?.finding.kind === 'proof') return 'Say how you’d fix it';
   return run?.finding.question ? 'Answer' : 'Add to it';
 }
+
+export const getTraceLabel = ({ run }: DesignTest): string =>
+  run?.failedVerdict?.test === 'Races' ? 'Show the run' : 'Show the notation';
 
 /** Returns what an answer is to, with inline code in backticks. */
 export function getAnswerPrompt({ run }: DesignTest): string {

@@ -22,7 +22,9 @@ import {
   formatOpinionTitle,
   getAnswerLabel,
   getTestPath,
+  getTraceLabel,
   listLeadingPoints,
+  MAX_LEADING_QUOTE_LENGTH,
   NO_MODEL_TEXT,
   NO_OPINION_TEXT,
   OPINION_KIND_LABELS,
@@ -34,9 +36,6 @@ import {
 import type { DesignTestViewContext } from '../../services.ts';
 import { buildJudgeText, formatInlineCode, formatOwnWords } from '../judging.ts';
 import { buildCounterexampleBlocks } from '../verdict.ts';
-
-/** A point beside a finding quotes less, so that both fit a phone's screen. */
-const MAX_LEADING_QUOTE_LENGTH = 90;
 
 type NoticeViewContext = Pick<DesignTestViewContext, 'translatorModel'>;
 
@@ -116,9 +115,9 @@ export const createAnswerButton = (test: DesignTest): Button => ({
   label: getAnswerLabel(test),
 });
 
-export const createTraceButton = ({ id, run }: DesignTest): Button => ({
-  action: designTestActions['test-trace'].id({ id }),
-  label: run?.failedVerdict?.test === 'Races' ? 'Show the run' : 'Show the notation',
+export const createTraceButton = (test: DesignTest): Button => ({
+  action: designTestActions['test-trace'].id({ id: test.id }),
+  label: getTraceLabel(test),
 });
 
 export async function buildTestReply(test: DesignTest, context: DesignTestViewContext): Promise<Reply> {

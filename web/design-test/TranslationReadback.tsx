@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
 import type { TranslationReview } from '../../src/features/design/api.ts';
-import { READBACK_EXPLANATION } from '../../src/features/design/browser.ts';
+import { READBACK_EXPLANATION, TEST_SECTION_TITLES } from '../../src/features/design/browser.ts';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { ReadbackSections } from '../judge/ReadbackView.tsx';
+import { UntestedList } from '../judge/UntestedList.tsx';
 
 interface TranslationReadbackProps {
   readonly review: Extract<TranslationReview, { kind: 'readback' }>;
@@ -10,13 +11,19 @@ interface TranslationReadbackProps {
 
 const renderSentence = (_sentence: unknown, content: ReactNode) => <div>{content}</div>;
 
-export default function TranslationReadback({
-  review: { summary, sections, decisions },
+export function TranslationReadback({
+  review: { summary, sections, decisions, untested = [] },
 }: TranslationReadbackProps) {
   return (
     <div className="readback stack">
       <p className="hint">{READBACK_EXPLANATION}</p>
       <ReadbackSections sections={summary.sections} renderSentence={renderSentence} />
+      {untested.length > 0 && (
+        <section>
+          <h2>{TEST_SECTION_TITLES.untested}</h2>
+          <UntestedList sentences={untested} />
+        </section>
+      )}
       <details>
         <summary>Full readback</summary>
         <div className="stack">
