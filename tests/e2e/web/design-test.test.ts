@@ -256,6 +256,12 @@ describe('without a model', () => {
     expect(await page.locator('main :is(img[src=x], b, a[href*="example.com"])').count()).toBe(0);
   });
 
+  it('keeps the workspace’s buttons in one row on a narrow phone', async () => {
+    const page = await workspace.openPage('Hal', '/problems/checkout?tab=design', { viewport: NARROW_PHONE });
+    const readTop = async (name: string) => (await getButton(page, name).boundingBox())?.y ?? Number.NaN;
+    expect(await readTop('Submit')).toBeCloseTo(await readTop('Test my design'), -1);
+  });
+
   it('leads from the web app’s chat to the test’s page', async () => {
     const page = await workspace.openPage('Eli', '/chat/@');
     await sendComposerMessage(page, '/design submit checkout');
