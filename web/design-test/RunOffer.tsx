@@ -1,6 +1,7 @@
 import type { DesignTest } from '../../src/features/design/api.ts';
 import { TEST_DESIGN_LABEL, TEST_STAGE_LABELS, WORDS_SAVED_TEXT } from '../../src/features/design/browser.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { InlineCode } from '../components/InlineCode.tsx';
 import { runTest, useTestActivity } from './activity.ts';
 import { ChatbotSteps } from './ChatbotSteps.tsx';
 import { useShownPart } from './shown-part.ts';
@@ -27,7 +28,9 @@ export function RunOffer({ test: { id, notice, run, opinion } }: { readonly test
         <p>
           {WORDS_SAVED_TEXT} {!hasFailed && state}
         </p>
-        <p className="hint">{notice}</p>
+        <p className="hint">
+          <InlineCode text={notice} />
+        </p>
         <div className="toolbar">
           <button
             type="button"

@@ -2,6 +2,7 @@ import { FlaskConical } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { useLocation } from 'wouter';
 import { TEST_DESIGN_LABEL } from '../../src/features/design/browser.ts';
+import { InlineCode } from '../components/InlineCode.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
 import { beginTest } from './activity.ts';
 import { formatTestUrl, type TestOrigin } from './paths.ts';
@@ -34,7 +35,7 @@ export function TestDesignButton({ notice, origin, isPrimary, onStart, children 
     <div className="stack">
       {/* It comes first, so that the button is never in view without it. */}
       <p className="hint" id={noticeId}>
-        {notice ?? CHATBOT_NOTICE}
+        <InlineCode text={notice ?? CHATBOT_NOTICE} />
       </p>
       <div className="toolbar">
         <RequestButton

@@ -60,7 +60,9 @@ export function WordsDialog(props: WordsDialogProps) {
             onChange={({ target }) => setText(target.value)}
           />
         </label>
-        <p className="hint">{notice ?? CHATBOT_NOTICE}</p>
+        <p className="hint">
+          <InlineCode text={notice ?? CHATBOT_NOTICE} />
+        </p>
         {error !== undefined && <ErrorMessage error={error} />}
         <div className="toolbar">
           <button type="submit" className="primary" aria-busy={isBusy}>

@@ -1,5 +1,11 @@
 import { formatUtilization } from '@quorum/judge/rounding';
-import { ORIGIN_LABELS, TEST_SECTION_TITLES } from '../../src/features/design/browser.ts';
+import {
+  formatVerdictDoubt,
+  isPartlyTested,
+  ORIGIN_LABELS,
+  PARTLY_TESTED_TITLE,
+  TEST_SECTION_TITLES,
+} from '../../src/features/design/browser.ts';
 import { BugLink } from './BugLink.tsx';
 import { Opening } from './Opening.tsx';
 import { UntestedList } from './UntestedList.tsx';
@@ -105,11 +111,13 @@ export function VerdictView({
   const traffic = onStress && nextQuestion?.traffic;
   const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
   const isAccepted = verdict.verdict === 'accepted';
+  const doubt = formatVerdictDoubt(verdict, translation?.untested);
   return (
     <div className={`verdict stack ${verdict.verdict}`}>
       <header className={tone}>
         <h2>
-          <Icon /> {formatVerdictTitle(verdict)}
+          <Icon />{' '}
+          {isPartlyTested(verdict, translation?.untested) ? PARTLY_TESTED_TITLE : formatVerdictTitle(verdict)}
         </h2>
         {onExpand && counterexample.length > 0 && (
           <IconButton icon={Maximize2} label="Show on the whole page" onClick={onExpand} />
@@ -126,6 +134,7 @@ export function VerdictView({
         <section>
           <h3>{TEST_SECTION_TITLES.untested}</h3>
           <UntestedList sentences={translation.untested} />
+          {doubt && <p>{doubt}</p>}
         </section>
       )}
       {nextQuestion && (

@@ -17,4 +17,5 @@ export {
   isSolved,
 } from './rules/submissions.ts';
 export { formatFollowUp, formatTargetTitle, getTargetPath, getWorkspacePath } from './rules/targets.ts';
+export { formatVerdictDoubt, isPartlyTested, PARTLY_TESTED_TITLE } from './rules/translated-words.ts';
 export * from './rules/wording.ts';

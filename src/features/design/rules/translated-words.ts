@@ -3,7 +3,7 @@ import type { DesignMistake, Verdict } from '@quorum/judge/verdict';
 import { compact, intersection, maxBy } from 'es-toolkit';
 import { normalizeQuote } from '../../../lib/quotes.ts';
 import type { DesignSubmission, QuotedDecision, TranslationReview, UntestedSentence } from '../api.ts';
-import { listBlamedLines } from './design-test/finding.ts';
+import { listBlamedLines } from './blame.ts';
 import { LOAD_REQUIREMENT, mayProtect, mayProtectAnything } from './untested.ts';
 
 /** What a translation passes on to its submission, and to each later version of the design. */

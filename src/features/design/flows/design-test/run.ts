@@ -7,12 +7,8 @@ import type { InterviewerModel } from '../../../../infra/llm/interviewer-model.t
 import type { TokenAccount } from '../../../../infra/llm/token-budget.ts';
 import type { OpinionPoint, TestStage } from '../../api.ts';
 import { attributeTranslationJob } from '../../jobs.ts';
-import {
-  type DesignRun,
-  isSameFailure,
-  listTranslatorMistakes,
-  removeBlamedClauses,
-} from '../../rules/design-test/finding.ts';
+import { removeAssumedClauses, weighAssumedClauses } from '../../rules/design-test/assumed-clauses.ts';
+import { type DesignRun, listTranslatorMistakes } from '../../rules/design-test/finding.ts';
 import { checkOpinion } from '../../rules/design-test/opinion.ts';
 import {
   createOpinionTask,
@@ -69,17 +65,16 @@ export async function runTranslation(
   const first = await judgeInWorker(target, written.text, services, { alwaysFinishesRaces: true });
   const mistakes = listTranslatorMistakes(first);
   if (mistakes.length > 0) return correct(mistakes, written.text);
-  const asSaid = removeBlamedClauses({ written, verdict: first });
-  const failsAsSaid =
-    asSaid !== undefined && isSameFailure(first, await judgeInWorker(target, asSaid, services));
   const { verdict } = await fitRejectedDesign(target, { text: written.text, verdict: first }, services);
+  // Sizes change no race, but the second verdict doesn't finish that test if Capacity still rejects the design.
+  const run = {
+    written,
+    verdict: { ...verdict, passedTests: union(first.passedTests, verdict.passedTests) },
+  };
+  const asSaid = removeAssumedClauses(run);
   return {
-    // Sizes change no race, but the second verdict doesn't finish that test if Capacity still rejects the design.
-    result: {
-      written,
-      failsAsSaid,
-      verdict: { ...verdict, passedTests: union(first.passedTests, verdict.passedTests) },
-    },
+    result:
+      asSaid === undefined ? run : weighAssumedClauses(run, await judgeInWorker(target, asSaid, services)),
     ...(complaints.length > 0 && {
       correction: `${complaints.join(' ')} Send everything again, without changing what the design does. A line that no words state is an assumption.`,
     }),

@@ -4,8 +4,9 @@ import type { NotationError } from '@quorum/judge/notation';
 import { findRaceAdvice } from '@quorum/judge/race-advice';
 import type { Verdict } from '@quorum/judge/verdict';
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
-import { compact, isEqual, uniqBy } from 'es-toolkit';
+import { compact, uniqBy } from 'es-toolkit';
 import type { Assumption, TestFinding, UntestedSentence } from '../../api.ts';
+import { isRace, listBlamedLines } from '../blame.ts';
 import { LOAD_REQUIREMENT, mayProtect } from '../untested.ts';
 import type { LineSource, WrittenDesign } from './attribution.ts';
 
@@ -18,6 +19,8 @@ export interface DesignRun {
   readonly verdict: Verdict;
   /** The blamed lines fail in the same way without their assumed clauses, so those are not the cause. */
   readonly failsAsSaid?: boolean;
+  /** The index of an assumption without which a design that has no race would have one. */
+  readonly decisiveAssumption?: number;
 }
 
 /** What Weak spots needs of a run. It is stored apart, so that the page doesn't load every trace. */
@@ -42,44 +45,8 @@ export function listTranslatorMistakes(verdict: Verdict): readonly NotationError
   return counterexample.map(({ line = 1, text }) => ({ line, column: 1, message: `${headline} ${text}` }));
 }
 
-export const isRace = ({ verdict, test }: Verdict): boolean => verdict === 'rejected' && test === 'Races';
-
-/** Lists the lines that the judge blames: the likeliest mistake, where it does its harm, and then any others. */
-export function listBlamedLines({ counterexample }: Verdict): number[] {
-  const step = counterexample.find(({ cause }) => cause);
-  const [likeliest, ...others] = step?.citedLines ?? [];
-  return compact([likeliest, step?.line, ...others]);
-}
-
-const listBlamedSources = ({ written, verdict }: DesignRun): LineSource[] =>
+export const listBlamedSources = ({ written, verdict }: DesignRun): LineSource[] =>
   listBlamedLines(verdict).flatMap((line) => written.sources.find((source) => source.line === line) ?? []);
-
-/**
- * Returns the design with only what the member said on the lines that a race blames, if assumed clauses on those lines
- * are all that could keep it from being a proof. Running that shows whether the clauses matter.
- */
-export function removeBlamedClauses(run: DesignRun): string | undefined {
-  const assumed = listBlamedSources(run).filter(({ assumption }) => assumption !== undefined);
-  if (!isRace(run.verdict) || assumed.length === 0 || !assumed.every(({ asSaid }) => asSaid))
-    return undefined;
-  return run.written.text
-    .split('\n')
-    .map((code, i) => {
-      const asSaid = assumed.find(({ line }) => line === i + 1)?.asSaid;
-      return asSaid ? code.replace(/\S.*/, () => asSaid) : code;
-    })
-    .join('\n');
-}
-
-const identifyFailure = ({ test, requirement, causeKind, counterexample }: Verdict) => [
-  test,
-  requirement,
-  causeKind,
-  counterexample.find(({ cause }) => cause)?.line,
-];
-
-export const isSameFailure = (a: Verdict, b: Verdict): boolean =>
-  isEqual(identifyFailure(a), identifyFailure(b));
 
 /** Why a failing run proves nothing about what the member said. */
 type Doubt = { readonly assumption: Assumption } | { readonly sentence: UntestedSentence } | 'no cause';
@@ -197,7 +164,8 @@ const askAboutLimit = ({ verdict }: DesignRun): TestFinding => ({
 /** Returns the assumption that a result asks about, unless a failure comes first. */
 export function findAskedAssumption(run: DesignRun): Assumption | undefined {
   const { verdict, written } = run;
-  if (!isRace(verdict)) return hasOwnLimit(run) ? undefined : written.assumptions[0];
+  if (!isRace(verdict))
+    return hasOwnLimit(run) ? undefined : written.assumptions[run.decisiveAssumption ?? 0];
   const doubt = findDoubt(run);
   return typeof doubt === 'object' && 'assumption' in doubt ? doubt.assumption : undefined;
 }
@@ -238,7 +206,13 @@ export function findFinding(run: DesignRun): TestFinding {
       title: QUESTION_TITLE,
       question: assumption.question,
       words: [],
-      paragraphs: [`Your words leave this open, so the test assumed an answer. ${describeScope(verdict)}`],
+      paragraphs: [
+        compact([
+          'Your words leave this open, so the test assumed an answer.',
+          describeScope(verdict),
+          run.decisiveAssumption !== undefined && 'Without that assumption, a run breaks a requirement.',
+        ]).join(' '),
+      ],
     };
   return canReadBack(run)
     ? {
