@@ -20,7 +20,7 @@ interface Completion {
   readonly tools: readonly { readonly function: { readonly name: string } }[];
 }
 
-export interface FolderRequest {
+interface FolderRequest {
   readonly conversation: string;
   /** The length of its messages and tools as JSON. */
   readonly characters: number;

@@ -144,7 +144,7 @@ export interface ProgressOverview {
 
 /** One of the things that matter most. All strings are plain text. */
 export interface WeakSpot {
-  readonly kind: 'advice' | 'problem' | 'topics' | 'questions' | 'bugs' | 'stories';
+  readonly kind: 'advice' | 'mistake' | 'problem' | 'topics' | 'questions' | 'bugs' | 'stories';
   readonly problemId?: string;
   /** For a mistake, the app path at which to repair it. */
   readonly path?: string;
