@@ -33,7 +33,7 @@ import { translationActionHandlers, translationEndpoints } from './translation.t
 const designCommand: Command<DesignServices> = defineCommandGroup({
   name: 'design',
   readOnly: true,
-  summary: 'Solve a system design problem. The judge accepts your design or shows how it fails.',
+  summary: 'Solve a system design problem in the judge’s notation, or in your own words with Test my design.',
   defaultSubcommand: 'submit',
   examples: ['/design submit payments', '/design stress payments 10x', '/design problem', '/design help'],
   subcommands: {
