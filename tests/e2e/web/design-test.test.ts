@@ -60,7 +60,8 @@ async function confirmReadback(page: Page): Promise<void> {
   await expectToSurviveReload(page, 'test-readback', 'Full readback');
   await page.getByRole('dialog').getByText(UNTESTED_WORDS).waitFor();
   await press(page, 'Confirm');
-  await waitForHeading(page, 'Accepted');
+  await waitForHeading(page, 'Accepted, but not all of it was tested');
+  await page.getByText(UNTESTED_WORDS).first().waitFor();
 }
 
 describe('with a model', () => {

@@ -178,6 +178,11 @@ on receipts:
     expect(judgeDesign(payments, design)).toMatchObject({ test: 'Races', causeKind: 'timeout-as-failure' });
   });
 
+  it('shows the charge going through, although a lost call would break it sooner', () => {
+    const design = createDesign(`${mark('declined')}; return`).replace(/every 10 s.*\n.*\n.*\n/, '');
+    expect(tell(judgeDesign(payments, design))).toContain('The call is still on its way.');
+  });
+
   it.each(['return retry', `${mark('unknown')} and status = 'pending'; return`])(
     'accepts `on timeout: %s`',
     (steps) => {

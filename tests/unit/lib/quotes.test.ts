@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { containsQuote } from '../../../src/lib/quotes.ts';
+import { containsQuote, createQuoteFinder } from '../../../src/lib/quotes.ts';
 
 const MESSAGES = [
   'I **can’t** lock the `seat_id`,\n  so I call it “held” for 1.5 minutes.',
@@ -18,4 +18,21 @@ it.each([
   ['**', false],
 ])('looks for %s', (quote, isFound) => {
   expect(containsQuote(MESSAGES, quote)).toBe(isFound);
+});
+
+it.each([
+  ['take a lock', [3]],
+  ['the row. Then I', [0, 2]],
+  ['I read … I write', [0, 2]],
+  ['I read ... I erase', []],
+  ['ead the row', []],
+  ['…', []],
+])('finds the last sentences that %s runs through', (quote, indexes) => {
+  const find = createQuoteFinder([
+    'I read the row.',
+    '---',
+    'Then I write it, and take a lock.',
+    'No, take a lock first.',
+  ]);
+  expect(find(quote)).toEqual(indexes);
 });

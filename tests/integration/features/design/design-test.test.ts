@@ -1,0 +1,167 @@
+/** The steps of Test my design: who may take them, what is sent and kept, and the way through a chatbot. */
+
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { findInterviewProblem } from '../../../../src/content/problems/index.ts';
+import type { DesignTest, PastedReplyResult } from '../../../../src/features/design/api.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { play } from '../../../support/group/steps.ts';
+import {
+  changeLines,
+  connectReplayingModel,
+  readRecordedTest,
+} from '../../../support/models/design-tests.ts';
+import { createFakeInterviewerModel } from '../../../support/models/llm-server.ts';
+
+const { notes, translation, opinion, repair, repaired } = readRecordedTest('payments');
+const PAYMENTS = { problem: 'payments', followUp: 0 };
+
+let group: TestGroup;
+let ana: Member;
+beforeEach(async () => {
+  group = await openSampleGroup();
+  ana = group.join('Ana');
+});
+
+async function describeDesign(words = notes): Promise<string> {
+  await play(ana, '/design submit payments', 'Requirements');
+  return ana.fill('Test my design', { words });
+}
+const showWeakSpots = () => ana.run('/progress weak');
+
+describe('with a model', () => {
+  let model: Awaited<ReturnType<typeof connectReplayingModel>>;
+  beforeEach(async () => {
+    model = await connectReplayingModel(group);
+    model.replies.write_design = [translation];
+    model.replies.give_opinion = [opinion];
+  });
+
+  it('asks for a prediction before anything gives the result away', async () => {
+    const challenge = await describeDesign();
+    expect(challenge).toContain('Before you see the result');
+    expect(challenge).not.toMatch(/Proved|Opinion/);
+    const skip = ana.findControl('Skip');
+    expect(await ana.fill('Predict', { words: 'The charge goes through.' })).toMatch(
+      /Proved by a run.*You wrote:\n> If it is declined or times out/s,
+    );
+    await ana.press(skip);
+    expect(await ana.press('Show the run')).toMatch(/The charge goes through.*on timeout: update payments/s);
+    expect(await ana.press('Details')).toMatch(/Opinion of scripted, not proved.*Not tested.*tap Buy again/s);
+  });
+
+  it('keeps a proved mistake until a repair passes, and accepts that only after its readback', async () => {
+    await describeDesign();
+    await ana.press('Skip');
+    const fix = ana.findControl('Say how you’d fix it');
+    expect(await showWeakSpots()).toContain('A run broke your design: Timeout treated as a failure.');
+    const { problems } = await ana.callEndpoint<{ problems: unknown[] }>('progress/weak-spots');
+    expect(JSON.stringify(problems)).toMatch(/the worker marks the payment FAILED.*"fix":"\w/);
+
+    model.replies.write_design = [repaired];
+    expect(await ana.fill(fix, { words: repair })).toContain('Nothing failed in what was tested');
+    expect(model.listRequests('write_design')[1]).toMatch(/laterAnswers.*Only a decline.*previousDesign/);
+    const readBack = ana.findControl('Read it back');
+    expect(await showWeakSpots()).not.toContain('A run broke');
+    const id = await ana.getLearnerId();
+    expect(await group.store.designSubmissions.findLatest(id, PAYMENTS)).toBeUndefined();
+    expect(await play(ana, readBack, 'Confirm')).toMatch(/Accepted, but not all.*tap Buy again/s);
+  });
+
+  it('lets no vague notes clear a mistake', async () => {
+    await describeDesign();
+    await ana.press('Skip');
+    const lines = repaired.lines.map(({ code }) => ({ code }));
+    model.replies.write_design = [{ lines, assumptions: [], untested: [], remarks: [1] }];
+    expect(await describeDesign('I make sure that it works.')).toContain('A question for you');
+    expect(await showWeakSpots()).toContain('A run broke your design');
+  });
+
+  it('sends nothing to a model other than the one that the form named', async () => {
+    await play(ana, '/design submit payments', 'Requirements', 'Test my design');
+    expect(ana.form.about).toContain('are sent to');
+    const other = createFakeInterviewerModel(model.server);
+    Object.assign(group.services, { translatorModel: { ...other, translationNotice: 'They go elsewhere.' } });
+    expect(await ana.submit({ words: notes })).toContain('They go elsewhere.');
+    expect(model.server.requests).toEqual([]);
+    expect(await ana.press('Test my design')).toContain('Before you see the result');
+  });
+
+  it('keeps the words if the model fails, and asks nothing again for a finished test', async () => {
+    model.replies.write_design = [400];
+    expect(await describeDesign()).toContain('couldn’t write your design down. Your words are saved.');
+    model.replies.write_design = [translation];
+    expect(await play(ana, 'Try again', 'Skip')).toContain('Proved by a run');
+    await play(ana, '/design submit payments', 'Requirements', 'Test my design');
+    model.server.requests.length = 0;
+    expect(await ana.submit()).toContain('Proved by a run');
+    expect(model.server.requests).toEqual([]);
+  });
+
+  it('is refused to other members, and during an exam', async () => {
+    await describeDesign();
+    const skip = ana.findControl('Skip');
+    expect(await group.join('Ben').forgePress(skip.action)).toContain('isn’t yours');
+    vi.spyOn(group.store.exams, 'isTakingExam').mockResolvedValue(true);
+    await expect(ana.press(skip)).rejects.toThrow('unavailable during an exam');
+    await expect(ana.callEndpoint('design/start-test', { ...PAYMENTS, text: 'A table.' })).rejects.toThrow(
+      'during an exam',
+    );
+  });
+
+  it('exports and erases the words and the prediction', async () => {
+    await describeDesign();
+    await ana.fill('Predict', { words: 'The charge goes through.' });
+    const id = await ana.getLearnerId();
+    expect(JSON.stringify(await group.store.learners.exportData(id))).toMatch(
+      /The charge goes through.*tap Buy again/,
+    );
+    await group.store.learners.erase(id);
+    expect(await group.store.designTests.findLatest(id, PAYMENTS)).toBeUndefined();
+  });
+});
+
+describe('without a model', () => {
+  let id: number;
+  const start = (text: string) => ana.callEndpoint<DesignTest>('design/start-test', { ...PAYMENTS, text });
+  const paste = (reply: string | object) =>
+    ana.callEndpoint<PastedReplyResult>('design/paste-reply', {
+      id,
+      reply: typeof reply === 'string' ? reply : `Sure!\n\`\`\`json\n${JSON.stringify(reply)}\n\`\`\``,
+    });
+  const REPLY = { ...translation, ...opinion };
+  beforeEach(async () => {
+    ({ id } = await start(notes));
+  });
+
+  it('gives a prompt with the notes and without the rubric, and refuses it as a reply', async () => {
+    const { prompt } = await ana.callEndpoint<{ prompt: string }>('design/test-prompt', { id });
+    expect(prompt).toContain("Receipts counts the reader's PAID rows.");
+    for (const { text } of findInterviewProblem(PAYMENTS)!.rubric.points) expect(prompt).not.toContain(text);
+    await expect(paste(prompt)).rejects.toThrow('That is the prompt');
+  });
+
+  it.each([
+    ['is prose', 'Your design can charge twice.', 'has no JSON'],
+    ['is cut off', JSON.stringify(REPLY).slice(0, 900), 'cut off'],
+    ['has no opinion', translation, 'doesn’t have the shape'],
+    ['has a mistake', changeLines(REPLY, /call unlock/, () => ({ code: '  unlock it' })), 'in the notation'],
+  ])('has a message for the chatbot if its reply %s, and takes the next', async (_, reply, cause) => {
+    expect(await paste(reply)).toMatchObject({
+      cause: expect.stringContaining(cause),
+      correction: expect.stringContaining('again'),
+    });
+    expect(await paste(REPLY)).toMatchObject({ test: { words: [notes], challenge: expect.any(String) } });
+  });
+
+  it('refuses a reply that quotes other notes', async () => {
+    ({ id } = await start('I keep purchases in DynamoDB, and a queue feeds the workers.'));
+    await expect(paste(REPLY)).rejects.toThrow('about another design');
+  });
+
+  it.each([
+    [' \n', 'nothing to test'],
+    ['A table. '.repeat(4000), '30,000 characters'],
+  ])('refuses notes that are empty or too long (%#)', async (text, message) => {
+    await expect(start(text)).rejects.toThrow(message);
+  });
+});
