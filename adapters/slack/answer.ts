@@ -184,7 +184,10 @@ export function createSlackResponder(services: {
     for (const message of slackMessages) await sendOrSimplify(message, send, policy, log);
   };
 
-  const formatDirectMessageLink = async ({ channelRef, messageId }: PostedMessage): Promise<string> => {
+  const formatDirectMessageLink = async (
+    { channelRef, messageId }: PostedMessage,
+    reason: string,
+  ): Promise<string> => {
     // The message has been sent, so a failure here must not make the caller send it another way.
     const link = await api.client.chat
       .getPermalink({ channel: channelRef.channel, message_ts: messageId })
@@ -192,7 +195,7 @@ export function createSlackResponder(services: {
         ({ permalink }) => `[direct message](${permalink})`,
         () => 'direct message',
       );
-    return `I sent you a ${link}, because Slack can't show images privately in a channel.`;
+    return `I sent you a ${link}, because Slack can't ${reason} privately in a channel.`;
   };
 
   const createReroute = (delivery: DecodedSlackPayload) => (piece: SlackMessage) =>
@@ -228,7 +231,7 @@ export function createSlackResponder(services: {
   ): Promise<string | undefined> => {
     try {
       const posted = await postDirectMessage(delivery, reply);
-      return posted && (await formatDirectMessageLink(posted));
+      return posted && (await formatDirectMessageLink(posted, 'show images'));
     } catch (error) {
       log.warn({ err: error }, 'failed to send a direct message');
       return undefined;
@@ -335,7 +338,11 @@ export function createSlackResponder(services: {
       createSlackBusyIndicator(ackMode, delivery, services, (note) => sendNotice(delivery, note)),
     createProgress(delivery) {
       const linkToProgress = async (posted: PostedMessage) =>
-        sendEphemeral(delivery, { blocks: [text(await formatDirectMessageLink(posted))] }, { isNote: true });
+        sendEphemeral(
+          delivery,
+          { blocks: [text(await formatDirectMessageLink(posted, 'show progress'))] },
+          { isNote: true },
+        );
       return createProgressMessage(delivery.event, linkToProgress, services);
     },
     showQueueNotice: (delivery, { blocks }) =>

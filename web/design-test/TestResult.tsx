@@ -38,14 +38,17 @@ export function TestResult({ test, children }: TestResultProps) {
   const hasRace = run?.failedVerdict?.test === 'Races';
   const { data } = designApi.useQuery('design/test-diagram', hasRace ? { id } : null, LOAD_ONCE);
   const diagram = run?.finding.kind === 'proof' ? data?.diagram : undefined;
-  const showsDetails = run !== undefined && shown === 'details';
+  const showsDetails = shown === 'details';
   const points = listLeadingPoints(test);
+  const leadingOpinion = opinion && !showsDetails && (points.length > 0 || !run) && (
+    <Opinion opinion={opinion} points={points} maxQuoteLength={MAX_LEADING_QUOTE_LENGTH} />
+  );
   const count = countTestDetails(test);
   return (
     <div className="test-result">
       <div className="stack">
         {run ? <LeadingFinding {...run.finding} /> : children}
-        {opinion && !run && <Opinion opinion={opinion} />}
+        {!run && leadingOpinion}
         <div className="toolbar">
           {run?.canReadBack && (
             <button type="button" className="primary" onClick={() => show('readback')}>
@@ -60,26 +63,24 @@ export function TestResult({ test, children }: TestResultProps) {
             {getAnswerLabel(test)}
           </button>
           {run && (
-            <>
-              <button type="button" onClick={() => show('run')}>
-                {getTraceLabel(test)}
-              </button>
-              <button
-                type="button"
-                aria-expanded={showsDetails}
-                onClick={() => show(showsDetails ? undefined : 'details')}
-              >
-                {showsDetails ? 'Hide details' : 'Details'}
-              </button>
-            </>
+            <button type="button" onClick={() => show('run')}>
+              {getTraceLabel(test)}
+            </button>
+          )}
+          {(run || opinion) && (
+            <button
+              type="button"
+              aria-expanded={showsDetails}
+              onClick={() => show(showsDetails ? undefined : 'details')}
+            >
+              {showsDetails ? 'Hide details' : 'Details'}
+            </button>
           )}
           {count && !showsDetails && <p className="hint">{count}</p>}
         </div>
-        {opinion && run && !showsDetails && points.length > 0 && (
-          <Opinion opinion={opinion} points={points} maxQuoteLength={MAX_LEADING_QUOTE_LENGTH} />
-        )}
+        {run && leadingOpinion}
         {showsDetails && opinion && <Opinion opinion={opinion} />}
-        {showsDetails && <NotTested run={run} />}
+        {showsDetails && run && <NotTested run={run} />}
         {run && children}
       </div>
       {diagram && (

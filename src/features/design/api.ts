@@ -51,6 +51,8 @@ export interface DesignTest extends JudgeTarget {
   readonly title: string;
   /** Their drawing, notes and answers. */
   readonly words: readonly string[];
+  /** What they added after earlier results. Testing the same notes again keeps these. */
+  readonly answers: readonly string[];
   /** If the judge doesn't have the problem, the opinion is the whole result. */
   readonly isJudged: boolean;
   /** Whether there is nothing more to ask a model for. */

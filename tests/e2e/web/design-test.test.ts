@@ -162,7 +162,6 @@ describe('with a model', () => {
     expect(await auditView(page, 'test-failed')).toEqual([]);
     translations.push({ write_design: AS_SAID });
     await press(page, 'Try again');
-    await press(page, 'Skip');
     await waitForHeading(page, /Proved by a run/);
 
     await page.getByRole('link', { name: 'Back to the problem' }).click();

@@ -111,7 +111,7 @@ const ADVICE: Readonly<Partial<Record<CauseKind, readonly [mechanism: string, fi
     'Repeat the call with the same idempotency key until it answers, and only then decide.',
   ],
   'timeout-as-failure': [
-    'A call that timed out is treated as failed, although it may have taken effect. Whoever tries again then does it twice.',
+    'A call that timed out is treated as failed, although it may have taken effect. Trying again would then do it twice.',
     'Treat the outcome as unknown, and repeat the call with the same idempotency key until it answers.',
   ],
   'early-compensation': [

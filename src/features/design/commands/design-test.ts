@@ -118,7 +118,7 @@ export const designTestActionHandlers: ActionHandlers<typeof designTestActions, 
   'test-details': {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) => buildTestDetailsReply(...(await presentRun(args.id, context))),
+    run: async ({ args }, context) => buildTestDetailsReply(await presentTest(args.id, context)),
   },
   'test-trace': {
     policy: allowAll,

@@ -33,5 +33,5 @@ export async function offerProblem(target: ResolvedTarget, context: DesignContex
   const editButton = await cacheDraftForm(target, undefined, context);
   if (hasDraft(target, context)) return recheckAndOfferBrief(target, context);
   cacheWriteForm(target, undefined, context);
-  return buildFlawedDesignReply(target, editButton);
+  return buildFlawedDesignReply(target, editButton, await cacheDescriptionForm(target, context));
 }

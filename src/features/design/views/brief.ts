@@ -94,7 +94,11 @@ export const buildDetailsReply = (target: ResolvedTarget): Reply =>
   privateReply(heading(`${formatTargetTitle(target)}: details`), ...buildWholeBriefBlocks(target));
 
 /** Opens a problem on a colleague's design. */
-export function buildFlawedDesignReply(target: ResolvedTarget, editButton: Button): Reply {
+export function buildFlawedDesignReply(
+  target: ResolvedTarget,
+  editButton: Button,
+  [testButton]: readonly Button[],
+): Reply {
   const args = toActionArgs(target);
   return privateReply(
     heading(target.title),
@@ -105,8 +109,9 @@ export function buildFlawedDesignReply(target: ResolvedTarget, editButton: Butto
       editButton,
       { action: judgeActions.flawed.id(args), label: 'Submit as is' },
       { action: judgeActions.summary.id(args), label: 'Requirements' },
-      NOTATION_BUTTON,
       createScratchButton(target),
+      // A phone has room for five, and Requirements leads to the notation too.
+      testButton ?? NOTATION_BUTTON,
     ),
   );
 }

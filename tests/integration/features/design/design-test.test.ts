@@ -23,7 +23,7 @@ beforeEach(async () => {
 });
 
 async function describeDesign(words = notes): Promise<string> {
-  await play(ana, '/design submit payments', 'Requirements');
+  await ana.run('/design submit payments');
   return ana.fill('Test my design', { words });
 }
 const showWeakSpots = () => ana.run('/progress weak');
@@ -67,6 +67,22 @@ describe('with a model', () => {
     expect(await play(ana, readBack, 'Confirm')).toMatch(/Accepted, but not all.*tap Buy again/s);
   });
 
+  it('says that the same notes come with their earlier answers', async () => {
+    await describeDesign();
+    await ana.press('Skip');
+    model.replies.write_design = [repaired];
+    await ana.fill('Say how you’d fix it', { words: repair });
+    expect(await describeDesign()).toMatch(/Nothing failed.*With your 1 later answer/s);
+    expect(await ana.press('Details')).toContain(repair);
+  });
+
+  it('asks the model once if a test is run twice at the same time', async () => {
+    const test = await ana.callEndpoint<DesignTest>('design/start-test', { ...PAYMENTS, text: notes });
+    const results = await Promise.allSettled([1, 2].map(() => ana.callEndpoint('design/run-test', test)));
+    expect(results.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
+    expect(model.server.requests).toHaveLength(2);
+  });
+
   it('lets no vague notes clear a mistake', async () => {
     await describeDesign();
     await ana.press('Skip');
@@ -77,7 +93,7 @@ describe('with a model', () => {
   });
 
   it('sends nothing to a model other than the one that the form named', async () => {
-    await play(ana, '/design submit payments', 'Requirements', 'Test my design');
+    await play(ana, '/design submit payments', 'Test my design');
     expect(ana.form.about).toContain('are sent to');
     const other = createFakeInterviewerModel(model.server);
     Object.assign(group.services, { translatorModel: { ...other, translationNotice: 'They go elsewhere.' } });
@@ -90,8 +106,9 @@ describe('with a model', () => {
     model.replies.write_design = [400];
     expect(await describeDesign()).toContain('couldn’t write your design down. Your words are saved.');
     model.replies.write_design = [translation];
-    expect(await play(ana, 'Try again', 'Skip')).toContain('Proved by a run');
-    await play(ana, '/design submit payments', 'Requirements', 'Test my design');
+    // The opinion has been shown, so there is nothing left to predict.
+    expect(await ana.press('Try again')).toContain('Proved by a run');
+    await play(ana, '/design submit payments', 'Test my design');
     model.server.requests.length = 0;
     expect(await ana.submit()).toContain('Proved by a run');
     expect(model.server.requests).toEqual([]);

@@ -12,12 +12,14 @@ const OPINION = { points: [{ kind: 'strength', quote: 'one Postgres table', text
 let group: TestGroup;
 let ana: Member;
 let ben: Member;
+let opinion: object;
 let server: Awaited<ReturnType<typeof startScriptedModelServer>>;
 beforeEach(async () => {
   group = await openSampleGroup();
   ana = group.join('Ana');
   ben = group.join('Ben');
-  server = await startScriptedModelServer(() => ({ give_opinion: OPINION }));
+  opinion = OPINION;
+  server = await startScriptedModelServer(() => ({ give_opinion: opinion }));
   onTestFinished(server.close);
   const model = createFakeInterviewerModel(server);
   Object.assign(group.services, { translatorModel: model, interviewerModel: model });
@@ -37,6 +39,21 @@ it('offers the test with its notice among five controls, and sends only the cand
   expect(await ana.press(test)).toContain('That is simple.');
   expect(JSON.stringify(server.requests)).toContain(WORDS);
   expect(JSON.stringify(server.requests)).not.toContain('My team had');
+});
+
+it('leaves the rest of a long opinion to Details', async () => {
+  const points = ['First', 'Second', 'Third'].map((missing) => ({
+    kind: 'gap',
+    missing,
+    text: 'Say more. '.repeat(28),
+  }));
+  opinion = { points };
+  await startInterview(ana, 'past-project', ben);
+  await ana.say(WORDS);
+  const result = await play(ana, '/mock end', 'My debrief', 'Test my design');
+  expect(result).toMatch(/First.*Second.*1 more point of opinion/s);
+  expect(result).not.toContain('Third');
+  expect(await ana.press('Details')).toContain('Third');
 });
 
 it('offers the problem’s own test to a candidate who wrote and drew nothing', async () => {

@@ -71,7 +71,7 @@ export async function openTest(id: number, context: DesignTestContext): Promise<
 function assertWithinLimit(words: DesignWords): void {
   if (listTexts(words).join('').length > MAX_WORDS_LENGTH)
     throw new UserError(
-      `A test can have ${formatThousands(MAX_WORDS_LENGTH)} characters in all, with its answers. Start a new one from a shorter description.`,
+      `A test can have ${formatThousands(MAX_WORDS_LENGTH)} characters in all${words.answers.length > 0 ? ', with its answers. Start a new one from a shorter description' : '. Shorten your notes'}.`,
     );
 }
 
@@ -133,6 +133,8 @@ export async function saveRun(
   await store.transaction(async () => {
     if (await store.designTests.saveRun(stored, { run, outcome: getOutcome(run) ?? null, at: now() }))
       await recordPractice(context, now());
+    // The member has seen the opinion of an earlier try, which may have given the answer away.
+    if (stored.opinion) await store.designTests.savePrediction(stored, '');
   });
   return undefined;
 }
@@ -142,10 +144,13 @@ const describeFailure = (failure: ModelFailure, what: string): string =>
     ? `${USAGE_LIMIT_TEXT}, which resets at midnight UTC.`
     : `The language model couldn’t ${what}.`;
 
+/** A second press would pay for the same requests again. */
+const runningIds = new Set<number>();
+
 /**
  * Asks the operator's model for the run and the opinion that a test lacks. The member must have been told of the model.
  *
- * @throws UserError if there is no model, or like `openTest`. InvalidInputError if the judge's queue is full.
+ * @throws UserError if there is no model or the test is running, or like `openTest`. InvalidInputError if the judge's queue is full.
  */
 export async function runTest(
   id: number,
@@ -156,6 +161,7 @@ export async function runTest(
   const { stored, subject, target } = await openTest(id, context);
   if (!model)
     throw new UserError('This server has no language model. Copy the prompt for a chatbot instead.');
+  if (runningIds.has(id)) throw new UserError('That test is already running. Its result is on its way.');
   const { words, previousDesign } = stored;
   const account = { learner: learner.id, interviewKey: `translation:${Math.floor(now() / DAY_MS)}` };
   const access = { model, account, signal: getCurrentRequester().signal };
@@ -176,9 +182,11 @@ export async function runTest(
     await store.designTests.saveOpinion(stored, { model: access.model.name, points });
     return undefined;
   }
+  runningIds.add(id);
   const parts = [addRun(), addOpinion()];
   // Neither may outlive the request if the other throws.
   await Promise.allSettled(parts);
+  runningIds.delete(id);
   return presentTest(id, context, (await Promise.all(parts)).find(Boolean));
 }
 

@@ -1,6 +1,6 @@
 /** The labels, prompts and limits of Test my design that chat and the web app share. */
 import { formatCountWithNoun } from '@quorum/util';
-import { compact } from 'es-toolkit';
+import { compact, sumBy } from 'es-toolkit';
 import type { DesignTest, ModelOpinion, OpinionPoint, TestStage } from '../../api.ts';
 
 export const TEST_DESIGN_LABEL = 'Test my design';
@@ -9,7 +9,7 @@ export const TEST_DESIGN_LABEL = 'Test my design';
 export const MAX_WORDS_LENGTH = 30_000;
 export const MAX_PASTED_REPLY_LENGTH = 100_000;
 
-/** A point beside a finding quotes less, so that both fit a phone's screen. */
+/** A point on the first screen quotes less, so that it fits a phone. */
 export const MAX_LEADING_QUOTE_LENGTH = 90;
 
 export const DESCRIPTION_PROMPT = 'Say where the data is kept and what each operation does, step by step.';
@@ -29,6 +29,7 @@ export const TEST_STAGE_LABELS: Readonly<Record<TestStage, string>> = {
 };
 
 export const TEST_SECTION_TITLES = {
+  answers: 'Your later answers',
   untested: 'Not tested',
   assumptions: 'Assumed',
   remarks: 'Taken as remarks, which need no test',
@@ -47,25 +48,38 @@ export const getTestPath = (id: number): string => `tests/${id}`;
 export const formatOpinionTitle = ({ model = 'your chatbot' }: ModelOpinion): string =>
   `Opinion of ${model}, not proved`;
 
+/** This much of an opinion fits a phone's screen. */
+const MAX_LEADING_OPINION_LENGTH = 640;
+
+const measurePoint = ({ words, missing, text }: OpinionPoint): number =>
+  Math.min((words ?? missing ?? '').length, MAX_LEADING_QUOTE_LENGTH) + text.length;
+
 /** Lists the points of the first screen. A proof has it to itself, and any other finding leaves room for one. */
 export function listLeadingPoints({ run, opinion }: DesignTest): readonly OpinionPoint[] {
   const points = opinion?.points ?? [];
-  if (!run) return points;
-  return run.finding.kind === 'proof' ? [] : points.slice(0, 1);
+  if (run) return run.finding.kind === 'proof' ? [] : points.slice(0, 1);
+  return points.filter(
+    (_, i) => i === 0 || sumBy(points.slice(0, i + 1), measurePoint) <= MAX_LEADING_OPINION_LENGTH,
+  );
 }
 
-/** Says what the details add to the first screen, or returns an empty text. */
+/** Says what the result rests on and what the details add to its first screen, or returns an empty text. */
 export function countTestDetails(test: DesignTest): string {
-  const { run, opinion } = test;
-  if (!run)
-    return opinion && !test.isJudged ? 'The judge doesn’t have this problem, so nothing was run.' : '';
+  const { run, opinion, answers, isJudged } = test;
   const shownCount = listLeadingPoints(test).length;
-  const pointCount = (opinion?.points.length ?? 0) - shownCount;
+  const format = (count: number | undefined, noun: string, before = '', after = '') =>
+    count && `${before}${formatCountWithNoun(count, noun)}${after}`;
   return compact([
-    pointCount > 0 &&
-      `${formatCountWithNoun(pointCount, shownCount > 0 ? 'more point' : 'point')} of opinion`,
-    run.untested.length > 0 && `${formatCountWithNoun(run.untested.length, 'sentence')} not tested`,
-    run.assumptions.length > 0 && formatCountWithNoun(run.assumptions.length, 'assumption'),
+    opinion && !isJudged && 'Not run, because the judge doesn’t have this problem',
+    format(answers.length, 'later answer', 'With your '),
+    format(
+      (opinion?.points.length ?? 0) - shownCount,
+      shownCount > 0 ? 'more point' : 'point',
+      '',
+      ' of opinion',
+    ),
+    format(run?.untested.length, 'sentence', '', ' not tested'),
+    format(run?.assumptions.length, 'assumption'),
   ]).join(' · ');
 }
 

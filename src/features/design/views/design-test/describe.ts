@@ -32,6 +32,7 @@ export function describeTest(
     followUp,
     title: formatTargetTitle({ title: subject.title, followUp }),
     words: listTexts(words),
+    answers: words.answers.map(({ text }) => text),
     isJudged: subject.brief !== undefined,
     isComplete: opinion !== null && (run !== null || !subject.brief),
     notice: translatorModel?.translationNotice,

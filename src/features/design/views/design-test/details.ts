@@ -28,18 +28,22 @@ import { buildOpinionBlock, createAnswerButton, createTraceButton } from './resu
 const formatSection = (title: string, items: readonly string[]): string[] =>
   items.length > 0 ? [[`**${title}**`, ...items.map((item) => `- ${item}`)].join('\n')] : [];
 
-export function buildTestDetailsReply(test: DesignTest, run: TestRun): Reply {
-  const { untested, assumptions, remarks, notJudged } = run;
+const formatQuotes = (title: string, quotes: readonly string[]): string[] =>
+  formatSection(
+    title,
+    quotes.map((one) => `“${formatOwnWords(one)}”`),
+  );
+
+export function buildTestDetailsReply(test: DesignTest): Reply {
+  const { untested = [], assumptions = [], remarks = [], notJudged = [] } = test.run ?? {};
   const sections = [
+    ...formatQuotes(TEST_SECTION_TITLES.answers, test.answers),
     ...formatSection(TEST_SECTION_TITLES.untested, untested.map(formatUntestedSentence)),
     ...formatSection(
       TEST_SECTION_TITLES.assumptions,
       assumptions.map((one) => formatInlineCode(`${one.text} ${one.question}`)),
     ),
-    ...formatSection(
-      TEST_SECTION_TITLES.remarks,
-      remarks.map((one) => `“${formatOwnWords(one)}”`),
-    ),
+    ...formatQuotes(TEST_SECTION_TITLES.remarks, remarks),
     ...formatSection(
       TEST_SECTION_TITLES.notJudged,
       notJudged.length > 0 ? [formatInlineCode(`${capitalize(joinWithAnd(notJudged))}.`)] : [],
@@ -52,7 +56,10 @@ export function buildTestDetailsReply(test: DesignTest, run: TestRun): Reply {
     ...(whole.length <= MAX_INLINE_LENGTH
       ? sections.map((section) => text(section))
       : buildOverflowBlocks('not-tested.txt', stripMarkdown(whole))),
-    buttons({ ...createAnswerButton(test), style: 'primary' }, createTraceButton(test)),
+    buttons(
+      { ...createAnswerButton(test), style: 'primary' },
+      ...(test.run ? [createTraceButton(test)] : []),
+    ),
   );
 }
 

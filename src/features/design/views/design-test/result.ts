@@ -139,7 +139,7 @@ export async function buildTestReply(test: DesignTest, context: DesignTestViewCo
     run?.canReadBack && { action: designTestActions['test-readback'].id({ id }), label: 'Read it back' },
     (run || opinion) && createAnswerButton(test),
     run?.failedVerdict?.test === 'Races' && createTraceButton(test),
-    run && { action: designTestActions['test-details'].id({ id }), label: 'Details' },
+    (run || opinion) && { action: designTestActions['test-details'].id({ id }), label: 'Details' },
     run && retry,
     ...(run || test.isComplete ? [] : createChatbotButtons(id, context)),
   ]);
@@ -154,7 +154,7 @@ export async function buildTestReply(test: DesignTest, context: DesignTestViewCo
       : []),
     ...(failure ? [text(`${failure} ${WORDS_SAVED_TEXT}`)] : []),
     ...(opinion && (points.length > 0 || !run)
-      ? [buildOpinionBlock(opinion, points, run && MAX_LEADING_QUOTE_LENGTH)]
+      ? [buildOpinionBlock(opinion, points, MAX_LEADING_QUOTE_LENGTH)]
       : []),
     ...notes.map((note) => footnote(note)),
     buttons(...controls.map((button, i): Button => (i === 0 ? { ...button, style: 'primary' } : button))),
