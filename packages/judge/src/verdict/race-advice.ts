@@ -39,8 +39,8 @@ const ADVICE: Readonly<Partial<Record<CauseKind, readonly [mechanism: string, fi
     'Order the messages by a key, or carry a version and ignore older ones.',
   ],
   'publish-before-commit': [
-    'A message is handled before the write that it announces is visible.',
-    'Publish from an outbox or a change stream, after the commit.',
+    'A message, a call or a row points to data before that data is visible.',
+    'Store the data first, and publish only after its commit, such as from an outbox or a change stream.',
   ],
   'skipping-cursor': [
     'A reader’s cursor moves past a row that becomes visible only later.',
