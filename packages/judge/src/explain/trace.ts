@@ -87,6 +87,12 @@ function removeOne(values: string[], value: string): boolean {
   return index !== -1;
 }
 
+/** Returns the run that a move advances without an event, as it does at the end of a `wait`. */
+function findSilentRun(machine: Machine, { runs }: State, move: Move): Run | undefined {
+  const remaining = listSignatures(machine, move.state);
+  return runs.map(({ value }) => value).find((run) => !removeOne(remaining, getSignature(run)));
+}
+
 /** Lists the events of the moves in order. The first move must start from the machine's initial state. */
 export function createTrace(
   machine: Machine,
@@ -111,10 +117,11 @@ export function createTrace(
   for (const phase of ['before', 'clients', 'later'] as const)
     for (const move of phases[phase] ?? []) {
       const first = move.events.find((event) => 'run' in event);
-      const attempt = first && takeAttempt(first.run, phase);
-      if (first && attempt) {
+      const run = move.events.length === 0 ? findSilentRun(machine, state, move) : first?.run;
+      const attempt = run && takeAttempt(run, phase);
+      if (run && attempt) {
         const others = listSignatures(machine, state);
-        removeOne(others, getSignature(first.run));
+        removeOne(others, getSignature(run));
         for (const signature of listSignatures(machine, move.state))
           if (!removeOne(others, signature))
             parents.set(signature, [...(parents.get(signature) ?? []), attempt]);
