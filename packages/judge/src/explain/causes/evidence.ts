@@ -32,7 +32,7 @@ export interface Evidence extends Relevance {
 export interface Cause {
   readonly at: TraceEvent;
   readonly kind?: CauseKind;
-  /** The marked statement is itself what has to change, so no other is a suspect. */
+  /** The marked statement or a blamed one is itself what has to change, so no other is a suspect. */
   readonly isMistake?: boolean;
   /** The line to mark, if it isn't the event's own. */
   readonly line?: number;

@@ -79,7 +79,10 @@ function listRepeats(evidence: Evidence): [first: StatementEvent, second: Statem
 }
 
 /** Returns the first effect after a statement that no attempt at the same work ever has. */
-function findMissingEffect(evidence: Evidence, { attempt, event }: StatementEvent): Statement | undefined {
+export function findMissingEffect(
+  evidence: Evidence,
+  { attempt, event }: StatementEvent,
+): Statement | undefined {
   const later = listLaterStatements(attempt?.flow, event.statement);
   // The exit of a write or a call is what happens if it fails, and not the next thing to do.
   const fallbacks = later.flatMap((one) =>
@@ -205,10 +208,14 @@ export function findLostWrite(evidence: Evidence): Cause | undefined {
     ({ event }) => 'store' in event || event.kind === 'instance crash',
   );
   const write = failover && findWriter(evidence, listWrittenRows(evidence, failover), failover);
+  const table =
+    write && isTableWrite(write) && findTable(evidence.machine.program.design, findTableName(write) ?? '');
   return (
     write && {
       at: failover,
       kind: classifyDisturbance(failover),
+      // A failover has the line of its store, which is what has to change. An instance's crash has no line.
+      blamed: table && failover.event.kind === 'instance crash' ? [write.event.statement, table] : [],
       cited: [write],
       explain: (step) => `The write of step ${step} is lost.`,
     }
@@ -264,18 +271,6 @@ export function findInterruption(evidence: Evidence): Cause | undefined {
     cited: [last],
     explain: (step) => `Step ${step} has happened, but the rest of this run never does.`,
   };
-}
-
-export function findDisturbance(evidence: Evidence): Cause | undefined {
-  const at = evidence.disturbances.at(-1);
-  return (
-    at && {
-      at,
-      kind: classifyDisturbance(at),
-      cited: [],
-      explain: () => 'Without this, the requirement holds.',
-    }
-  );
 }
 
 /** After a pause, a run replaces what a timer has written to the row meanwhile, such as that a hold has expired. */

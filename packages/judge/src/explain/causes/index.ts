@@ -2,6 +2,7 @@ import { uniq, uniqBy, without } from 'es-toolkit';
 import type { CounterexampleStep } from '../../verdict/index.ts';
 import { type Relevance, readsFrom } from '../relevance.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
+import { findUnrepeatedCheck } from './earlier-checks.ts';
 import {
   type Cause,
   type Evidence,
@@ -18,7 +19,6 @@ import {
 } from './evidence.ts';
 import {
   findAbandonedRepeat,
-  findDisturbance,
   findInterruption,
   findLateEffect,
   findLateOverwrite,
@@ -30,6 +30,7 @@ import {
   findSeparateMemory,
 } from './faults.ts';
 import { findMissingStateCheck, findOverdraft, findSecondCall } from './guards.ts';
+import { findDisturbance } from './interrupted-work.ts';
 import { isEffect } from './kinds.ts';
 import { findLongInterval, findUnfinishedWork } from './late-work.ts';
 import { findDroppedInsert, findEarlyExpiry, findReplacedRow } from './lost-rows.ts';
@@ -69,6 +70,7 @@ import {
   findWriteSkew,
 } from './stale-reads.ts';
 import { findLostCall, findTimeoutAsFailure } from './timeouts.ts';
+import { findSecondAddition, findStoredPick, findWrongRefusal } from './wrong-replies.ts';
 
 /**
  * A fault explains more than the order of steps does, so the patterns that need one come first. Only a missing owner
@@ -137,7 +139,11 @@ function findCauseWithoutFault(evidence: Evidence): Cause | undefined {
     findCoarseKey(evidence) ??
     findMissingElse(evidence) ??
     findReplacedRow(evidence) ??
-    findDroppedInsert(evidence)
+    findDroppedInsert(evidence) ??
+    findUnrepeatedCheck(evidence) ??
+    findSecondAddition(evidence) ??
+    findStoredPick(evidence) ??
+    findWrongRefusal(evidence)
   );
 }
 
