@@ -1,4 +1,5 @@
 /** Which lines a rejection by the Races test blames. Marking a right line is worse than marking none. */
+import { readFileSync } from 'node:fs';
 import { judgeDesign } from '@quorum/judge';
 import type { Specification } from '@quorum/judge/problem';
 import { compact } from 'es-toolkit';
@@ -262,4 +263,19 @@ on poll_fleet:
     causeKind,
     lines: lines.map((line) => expect.stringContaining(line)),
   });
+});
+
+async function blameTranslation(problem: string, name: string) {
+  const file = new URL(`../../fixtures/translations/${name}.design`, import.meta.url);
+  return blameText((await loadJudgedProblem(problem))!.specification, readFileSync(file, 'utf8'));
+}
+
+it('blames the `on timeout` that acts before its call takes effect', async () => {
+  const { lines } = await blameTranslation('ticket-sales', 'tickets-refund-on-timeout');
+  expect(lines).toContain('        call refund');
+});
+
+it('sees no overwrite in filling a column that was emptied', async () => {
+  const { lines } = await blameTranslation('amazon-locker', 'locker-door-after-pickup');
+  expect(lines).not.toContainEqual(expect.stringContaining('set occupant = :package_id'));
 });

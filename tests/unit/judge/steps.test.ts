@@ -43,7 +43,6 @@ const judgeSlip = memoize((name: string) => judgeEdited(name));
 
 it.each([
   ['url-shortener--delete-frees-the-code', /deletes from `links`.*\(for C\) writes `code = code-A/s],
-  ['leaderboard--one-result-per-match', /the key is taken by a row with the same `match_id`/],
   ['news-feed--oldest-first', /C sends 20 more `post` requests/],
   ['tutorial-3-transactions--balance-overwritten', /^`balances` starts with .*balance = 0/],
   ['news-feed--fan-out-misspelled-kind', /skips this branch, with `kind = ordinary`/],
@@ -101,6 +100,11 @@ it.each([
   const { text, followUp } = designs.find((design) => design.name === name)!;
   const verdict = judgeSampled(followUp ? getFollowUp(specification, followUp)! : specification, text);
   expect(formatVerdict(verdict)).toMatch(expected);
+});
+
+it('blames an insert that drops different work with the same key', async () => {
+  const { steps } = await judgeSlip('leaderboard--one-result-per-match');
+  expect(steps.filter(({ cause }) => cause)).toMatchObject([{ line: 9, citedLines: [3] }]);
 });
 
 it('says that a handler never ran', async () => {

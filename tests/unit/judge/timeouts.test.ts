@@ -62,6 +62,7 @@ describe('a call that times out', () => {
     const verdict = judge(inRequest('select 1 as ignored'));
     expect(verdict.causeKind).toBe('unknown-outcome');
     expect(tell(verdict)).toContain('The call never arrives.');
+    expect(verdict.counterexample.find(({ cause }) => cause)?.citedLines).toEqual([4]);
   });
 
   it.each([

@@ -165,7 +165,7 @@ export function findLateEffect(evidence: Evidence): Cause | undefined {
     reason && {
       at,
       kind: hasTimedOut ? 'unknown-outcome' : 'early-compensation',
-      blamed: hasTimedOut ? [] : [at.attempt?.flow],
+      blamed: hasTimedOut ? at.event.statement.onTimeout : [at.attempt?.flow],
       cited: [reason],
       explain: (step) =>
         `This ${subject} takes effect although ${hasTimedOut ? 'it timed out' : 'the workflow gave up on it'} in step ${step}.`,

@@ -5,7 +5,15 @@ import { getAddress } from '../../interpreter/storage.ts';
 import { listLookupColumns } from '../../notation/access.ts';
 import { isManualCache } from '../../notation/manual-caches.ts';
 import { getTable } from '../../notation/names.ts';
-import { findTtl, hasNow, isIncrement, isTableStatement, listOperands } from '../../notation/queries.ts';
+import {
+  findTtl,
+  hasNow,
+  isIncrement,
+  isTableStatement,
+  listOperands,
+  usesFound,
+} from '../../notation/queries.ts';
+import type { Statement } from '../../notation/syntax.ts';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import { readsFrom } from '../relevance.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
@@ -118,9 +126,9 @@ export function findDroppedInsert(evidence: Evidence): Cause | undefined {
   if (statement.where && !isRequest(at)) return undefined;
   const later = evidence.trace.filter(isStatementEvent).filter(({ index }) => index > at.index);
   // A run that goes on has only made sure that the row exists, and any later write may as well be the mistake.
-  const goesOn = later.some(
-    (one) => one.attempt === at.attempt && !['if', 'return'].includes(one.event.statement.verb),
-  );
+  const endsRun = (next: Statement) =>
+    next.verb === 'return' || (next.verb === 'if' && usesFound(next.condition));
+  const goesOn = later.some((one) => one.attempt === at.attempt && !endsRun(one.event.statement));
   if (goesOn || later.some((one) => hasEffect(evidence, one))) return undefined;
   const table = getTable(evidence.machine.program.design, statement.table);
   const key = at.event.refusedBy ?? [];

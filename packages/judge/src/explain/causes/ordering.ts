@@ -68,7 +68,13 @@ export function findOverwrite(evidence: Evidence): Cause | undefined {
           (one) => one.column === column && listReferences('name', one.values).length > 0,
         ),
     );
-    const written = listAssignments(earlier.event.statement).map(({ column }) => column);
+    // A run that has looked since is right to fill a column that was emptied.
+    const hasLooked = listStatements(evidence, write).some(
+      (one) => isRead(one) && findTableName(one) === findTableName(write) && one.index > earlier.index,
+    );
+    const written = listAssignments(earlier.event.statement)
+      .filter(({ value }) => !hasLooked || value.kind !== 'literal' || value.value !== null)
+      .map(({ column }) => column);
     const isReplaced =
       statement.verb !== 'update' || statement.values.some(({ column }) => written.includes(column));
     if (isTableStatement(statement) && isReplaced && !isIncrement(statement) && !isCompared)

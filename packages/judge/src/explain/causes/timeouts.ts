@@ -97,6 +97,7 @@ export function findLostCall(evidence: Evidence): Cause | undefined {
     timeout && {
       at: timeout.at,
       kind: 'unknown-outcome',
+      blamed: timeout.call.onTimeout,
       cited: [],
       explain: () =>
         fallsThrough(timeout)

@@ -5,6 +5,9 @@ import type { Row } from './evaluate.ts';
 import type { ProblemModel } from './model.ts';
 import type { Check } from './syntax.ts';
 
+export const holdsAlways = ({ rules }: ProblemModel, obligation: Obligation): boolean =>
+  rules.some(({ holds, checks }) => holds === 'always' && checks.some((check) => check === obligation));
+
 /** Whether a row is a request of the same client, or a request or call about what it has repeated, such as its order. */
 const belongsTo = ({ request, values }: Row, { client, sends }: Visit): boolean =>
   request?.client === client ||
@@ -28,8 +31,7 @@ export function isExcusedByRepeat(
   if (repeats.length === 0) return false;
   const isRepeaters = (one: Row) => repeats.some((repeat) => belongsTo(one, repeat));
   if (obligation === NO_OTHER_REFUSALS) return isRepeaters(row);
-  if (model.rules.some(({ holds, checks }) => holds === 'always' && checks.includes(obligation)))
-    return false;
+  if (holdsAlways(model, obligation)) return false;
   if (row.request && (row.status !== 'ok' || !model.isImmediate(obligation))) return isRepeaters(row);
   const others = listFoundRows(obligation).filter((one) =>
     one.request ? one.request.key !== row.request?.key : one !== row && model.calls.has(one.table),
