@@ -51,7 +51,7 @@ describe('a model’s recorded replies', () => {
   ])('prove the flaw in %s with two requests', async (name, bug, words, harm) => {
     const finding = await find(readRecordedTest(name));
     expect(finding).toMatchObject({ kind: 'proof', title: expect.stringContaining(bug) });
-    expect(finding?.words[0]).toContain(words);
+    expect(finding?.words).toEqual([expect.stringContaining(words)]);
     expect(finding?.paragraphs.join(' ')).toContain(harm);
     expect(model.server.requests).toHaveLength(2);
   });

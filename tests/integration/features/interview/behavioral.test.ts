@@ -349,6 +349,7 @@ describe('with a language model', () => {
       // The debrief offers Ask only with a model. Its own request goes to a server that isn't checked.
       await connectModel([]);
       await ana.press('My debrief');
+      await ana.press('Details');
       const requests = await connectModel(['Say more.']);
       expect(await ana.fill(/^Ask/, { question: 'Well?' })).toContain('Say more.');
       expect(JSON.stringify(requests).includes('Brazil')).toBe(wasTold);

@@ -67,7 +67,7 @@ it('gives an opinion on a free-text answer on request without affecting the grad
   const ana = group.join('Ana');
   await ana.run('/quiz clocks level=5 count=1');
   expect(await ana.fill('Answer', { words: 'Nobody wins, so they vote again.' })).not.toContain('next round');
-  expect(ana.replyText).toContain('your answer are sent to a test server');
+  expect(ana.replyText).toContain('your answer are sent to a model server');
   expect(await ana.press('Get AI feedback')).toMatch(
     /doesn’t affect your grade.*next round.*Grade my answer/s,
   );

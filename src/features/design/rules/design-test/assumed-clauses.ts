@@ -6,7 +6,7 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { isEqual } from 'es-toolkit';
 import { isRace } from '../blame.ts';
 import type { LineSource } from './attribution.ts';
-import { type DesignRun, listBlamedSources } from './finding.ts';
+import { type DesignRun, listSourcesToBlame } from './finding.ts';
 
 /**
  * Lists the lines to run again as they were said. For a race, these are the blamed lines with an assumption, provided
@@ -14,7 +14,7 @@ import { type DesignRun, listBlamedSources } from './finding.ts';
  */
 function listDoubtfulSources(run: DesignRun): readonly LineSource[] {
   if (run.verdict.passedTests.includes('Races')) return run.written.sources.filter(({ asSaid }) => asSaid);
-  const assumed = listBlamedSources(run).filter(({ assumption }) => assumption !== undefined);
+  const assumed = listSourcesToBlame(run).filter(({ assumption }) => assumption !== undefined);
   return isRace(run.verdict) && assumed.every(({ asSaid }) => asSaid) ? assumed : [];
 }
 
@@ -43,6 +43,6 @@ export function weighAssumedClauses(run: DesignRun, asSaid: Verdict): DesignRun 
   if (!isRace(asSaid)) return run;
   if (isRace(run.verdict))
     return { ...run, failsAsSaid: isEqual(identifyFailure(run.verdict), identifyFailure(asSaid)) };
-  const blamed = listBlamedSources({ ...run, verdict: asSaid }).find((source) => source.asSaid);
+  const blamed = listSourcesToBlame({ ...run, verdict: asSaid }).find((source) => source.asSaid);
   return { ...run, decisiveAssumption: blamed?.assumption };
 }

@@ -45,7 +45,7 @@ export function listTranslatorMistakes(verdict: Verdict): readonly NotationError
   return counterexample.map(({ line = 1, text }) => ({ line, column: 1, message: `${headline} ${text}` }));
 }
 
-export const listBlamedSources = ({ written, verdict }: DesignRun): LineSource[] =>
+export const listSourcesToBlame = ({ written, verdict }: DesignRun): LineSource[] =>
   listBlamedLines(verdict).flatMap((line) => written.sources.find((source) => source.line === line) ?? []);
 
 /** Why a failing run proves nothing about what the member said. */
@@ -53,7 +53,7 @@ type Doubt = { readonly assumption: Assumption } | { readonly sentence: Untested
 
 function findDoubt(run: DesignRun): Doubt | undefined {
   const { assumptions, untested } = run.written;
-  const blamed = listBlamedSources(run);
+  const blamed = listSourcesToBlame(run);
   for (const { assumption, alteration } of blamed) {
     if (assumption !== undefined && !run.failsAsSaid)
       return { assumption: getElementOrThrow(assumptions, assumption) };
@@ -65,7 +65,11 @@ function findDoubt(run: DesignRun): Doubt | undefined {
 }
 
 function listBlamedWords(run: DesignRun): string[] {
-  const stated = listBlamedSources(run).filter(({ words }) => words);
+  const lines = run.written.text.split('\n');
+  // A call that isn't the likeliest mistake is only where the harm is done.
+  const stated = listSourcesToBlame(run).filter(
+    ({ words, line }, i) => words && (i === 0 || !/^\s*call /.test(lines[line - 1] ?? '')),
+  );
   const [first, second] = uniqBy(stated, ({ words }) => words);
   const fits = `${first?.words}${second?.words}`.length <= MAX_QUOTED_LENGTH;
   return compact([
@@ -75,9 +79,7 @@ function listBlamedWords(run: DesignRun): string[] {
 }
 
 const describeRun = ({ summary, headline }: Verdict): string =>
-  summary
-    ? compact([summary.clients, summary.story, summary.conditions, summary.happened]).join(' ')
-    : headline;
+  summary ? compact([summary.story, summary.conditions, summary.happened]).join(' ') : headline;
 
 export const describeProvedRace = (verdict: Verdict, words: readonly string[]): TestOutcome => ({
   kind: 'proved',
@@ -111,39 +113,28 @@ function describeProof(run: DesignRun): TestFinding {
   };
 }
 
+/** A run that proves nothing gets only its ending, which leaves room for the opinion. */
 function askAboutRace({ verdict }: DesignRun, doubt: Doubt): TestFinding {
-  const common = { kind: 'question', title: QUESTION_TITLE, words: [] } as const;
+  const ask = (question: string, reason: string, words: readonly string[] = []): TestFinding => ({
+    kind: 'question',
+    title: QUESTION_TITLE,
+    question,
+    words,
+    paragraphs: [`${reason} ${verdict.summary?.happened ?? verdict.headline}`],
+  });
   const question = verdict.requirement
     ? `How does your design keep this promise? ${verdict.requirement}`
-    : 'How does your design prevent the run below?';
+    : 'How does your design prevent this?';
   if (doubt === 'no cause')
-    return {
-      ...common,
-      question,
-      paragraphs: [
-        describeRun(verdict),
-        'A run did this, but the judge couldn’t trace it to your words, so it proves nothing.',
-      ],
-    };
+    return ask(question, 'A failing run couldn’t be traced to your words, so it proves nothing:');
   if ('assumption' in doubt)
-    return {
-      ...common,
-      question: doubt.assumption.question,
-      paragraphs: [
-        `A run failed on a line that was assumed, so it proves nothing. The assumption: ${doubt.assumption.text}`,
-        describeRun(verdict),
-      ],
-    };
+    return ask(doubt.assumption.question, 'A run failed on a line that was assumed, so it proves nothing:');
   const { kind, words } = doubt.sentence;
-  return {
-    ...common,
+  return ask(
     question,
-    words: [words],
-    paragraphs: [
-      `That ${kind === 'altered' ? 'couldn’t be tested as you said it' : 'wasn’t tested'}, so this run proves nothing:`,
-      describeRun(verdict),
-    ],
-  };
+    `That ${kind === 'altered' ? 'couldn’t be tested as you said it' : 'wasn’t tested'}, so a failing run proves nothing:`,
+    [truncateAtWord(words, MAX_SHORT_QUOTE_LENGTH)],
+  );
 }
 
 /** Sizes and speeds are estimates, and most of a translation's keys and sizes are guesses, so these are never proofs. */
@@ -176,7 +167,7 @@ function hasOwnLimit(run: DesignRun): boolean {
   if (verdict.verdict !== 'rejected') return false;
   if (verdict.test === 'Paths') return true;
   if (written.untested.some(({ protects }) => mayProtect(protects, LOAD_REQUIREMENT))) return false;
-  const blamed = listBlamedSources(run);
+  const blamed = listSourcesToBlame(run);
   return (
     written.assumptions.length === 0 ||
     (blamed.length > 0 && blamed.every(({ assumption }) => assumption === undefined))
