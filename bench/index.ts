@@ -13,6 +13,7 @@ import { LOAD_BENCHMARKS } from './load.ts';
 const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   ask: async () => (await import('./lesson-search.ts')).benchmarkLessonSearch(),
   copies: async () => (await import('./copies.ts')).benchmarkCopyDetection(),
+  'design-tests': async () => (await import('./design-tests.ts')).benchmarkDesignTests(),
   'discord-latency': async () => (await import('./discord-latency.ts')).benchmarkSlowDiscord(),
   'grade-java': async () => (await import('./grade-java.ts')).benchmarkJavaGrading(),
   exam: async () => (await import('./exam.ts')).benchmarkAdaptiveExam(),

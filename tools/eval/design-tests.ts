@@ -82,8 +82,10 @@ async function testNotes(
   };
 }
 
+export const readNotes = (file: string): Notes[] => readCaseLines(file, FORMAT).map(parseNotes);
+
 export async function evaluateDesignTests(file: string, replyFolder: string): Promise<void> {
-  const sets = readCaseLines(file, FORMAT).map(parseNotes);
+  const sets = readNotes(file);
   const folder = await openModelFolder(replyFolder);
   const workers = startWorkers();
   const results = [];
