@@ -123,3 +123,9 @@ function dropLastLines(text: string, maxLength: number): string {
   const end = Math.max(0, text.lastIndexOf('\n', maxLength - formatRest(DRAWING_LIMITS.arrows).length));
   return text.slice(0, end) + formatRest(text.slice(end).split('\n').length - 1);
 }
+
+const ITEM_NAME = /(?:"(?:[^"\\]|\\.)*"|Unnamed|Note \d+)(?: #\d+)?/.source;
+const BARE_SHAPE = new RegExp(`^${ITEM_NAME} (?:\\([^()]+\\)|(?:->|--|<->) ${ITEM_NAME})$`);
+
+/** Whether a line of `describeDrawing` is only a box or an arrow, without the words of a label or a note. */
+export const isBareShape = (line: string): boolean => BARE_SHAPE.test(line);

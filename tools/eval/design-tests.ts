@@ -8,6 +8,7 @@ import {
   type DesignRun,
   findFinding,
   getOutcome,
+  keepsRequirement,
 } from '../../src/features/design/rules/design-test/finding.ts';
 import { createTestSubject } from '../../src/features/design/rules/design-test/prompts.ts';
 import type { DesignWords } from '../../src/features/design/rules/design-test/words.ts';
@@ -78,7 +79,8 @@ async function testNotes(
     kind,
     requests,
     isProved,
-    isCleared: typeof repaired !== 'string' && getOutcome(repaired)?.kind === 'passed',
+    isCleared:
+      typeof repaired !== 'string' && keepsRequirement(getOutcome(repaired), run.verdict.requirement),
   };
 }
 

@@ -12,7 +12,7 @@ interface TranslationReadbackProps {
 const renderSentence = (_sentence: unknown, content: ReactNode) => <div>{content}</div>;
 
 export function TranslationReadback({
-  review: { summary, sections, decisions, untested = [] },
+  review: { summary, sections, decisions, untested = [], remarks = [] },
 }: TranslationReadbackProps) {
   return (
     <div className="readback stack">
@@ -28,6 +28,12 @@ export function TranslationReadback({
         <summary>Full readback</summary>
         <div className="stack">
           <ReadbackSections sections={sections} renderSentence={renderSentence} />
+          {remarks.length > 0 && <h2>{TEST_SECTION_TITLES.remarks}</h2>}
+          {remarks.map((remark, i) => (
+            <p key={i}>
+              <q>{remark}</q>
+            </p>
+          ))}
           {decisions.length > 0 && <h2>Your words</h2>}
           {decisions.map(({ question, quotes }, i) => (
             <div key={i}>

@@ -31,7 +31,7 @@ export { receiveTranslation } from './flows/translation.ts';
 export { checkAssistantTranslation } from './flows/translation-check.ts';
 export { requestTranslation } from './flows/translator-model.ts';
 export { formatChallenge } from './rules/challenge.ts';
-export { CORRECTION_PROMPT } from './rules/design-test/wording.ts';
+export { CORRECTION_PROMPT, MAX_WORDS_LENGTH } from './rules/design-test/wording.ts';
 export { listProvedMistakes } from './rules/mistakes.ts';
 export {
   formatVerdictDoubt,

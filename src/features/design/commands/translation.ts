@@ -16,10 +16,14 @@ import { buildFullReadbackBlocks, buildPracticeButtons } from '../views/translat
 import { describeSubmission } from '../views/verdict.ts';
 
 /** A correction adds to the test that the readback came from. An assistant takes it in its own conversation. */
-async function offerCorrection(target: JudgeTarget, context: DesignContext): Promise<Button[]> {
-  const test = await context.store.designTests.findLatest(context.learner.id, target);
-  if (!test || !canSender('use-language-model', context)) return cacheDescriptionForm(target, context);
-  return [{ action: designTestActions['test-answer'].id({ id: test.id }), label: 'Describe a change' }];
+async function offerCorrection(
+  target: JudgeTarget,
+  testId: number | undefined,
+  context: DesignContext,
+): Promise<Button[]> {
+  if (testId === undefined || !canSender('use-language-model', context))
+    return cacheDescriptionForm(target, context);
+  return [{ action: designTestActions['test-answer'].id({ id: testId }), label: 'Describe a change' }];
 }
 
 export const translationActionHandlers: ActionHandlers<typeof translationActions, DesignServices> = {
@@ -43,7 +47,8 @@ export const translationActionHandlers: ActionHandlers<typeof translationActions
     policy: allowAll,
     ackMode: 'private',
     async run({ args }, context) {
-      const offered = await offerCorrection(await withdrawTranslation(args.id, context), context);
+      const withdrawn = await withdrawTranslation(args.id, context);
+      const offered = await offerCorrection(withdrawn, withdrawn.content.testId, context);
       return privateReply(text(CORRECTION_PROMPT), ...offered.map((button) => buttons(button)));
     },
   },

@@ -34,7 +34,7 @@ const findLatest = async (target: JudgeTarget, { store, learner }: JudgeContext)
   (await store.designTranslations.list(learner.id)).find((one) => isSameTarget(one, target));
 
 /** Returns what the next translation builds on, in which nothing is left to confirm. */
-const toConversation = ({ design, review: _review, ...content }: TranslationContent) => ({
+const toConversation = ({ design, review: _review, testId: _testId, ...content }: TranslationContent) => ({
   ...content,
   shownDesign: design ?? content.shownDesign,
 });
@@ -111,7 +111,10 @@ export async function confirmTranslation(id: number, context: JudgeContext) {
 }
 
 /** Keeps a readback that the learner has called wrong from being confirmed, and returns its problem. */
-export async function withdrawTranslation(id: number, context: JudgeContext): Promise<JudgeTarget> {
+export async function withdrawTranslation(
+  id: number,
+  context: JudgeContext,
+): Promise<JudgeTarget & { readonly content: TranslationContent }> {
   const stored = await requireReadback(id, context);
   // Once it has been judged, it is the design that the next change starts from.
   if (await context.store.designSubmissions.findByEvent(getConfirmationKey(id))) return stored;

@@ -5,7 +5,7 @@ import { compact, sortBy, uniqBy } from 'es-toolkit';
 import { designTestActions, judgeActions, toActionArgs } from '../actions.ts';
 import type { DesignSubmission, JudgeTarget, ProvedMistake } from '../api.ts';
 import { isRace, listBlamedLines } from './blame.ts';
-import { describeProvedRace, type TestOutcome } from './design-test/finding.ts';
+import { describeProvedRace, keepsRequirement, type TestOutcome } from './design-test/finding.ts';
 import { getTestPath } from './design-test/wording.ts';
 import { getTargetPath, isSameTarget } from './targets.ts';
 import { mayProtect } from './untested.ts';
@@ -28,11 +28,12 @@ export interface DesignRecords {
   readonly accepted: readonly Omit<Run, 'outcome'>[];
 }
 
-const PASSED: TestOutcome = { kind: 'passed', assumed: [] };
+const PASSED = { kind: 'passed', assumed: [], unverified: [] } as const satisfies TestOutcome;
 
 /** A translation was confirmed, so it is the member's design, unless it lacks something that keeps the requirement. */
 function getSubmissionOutcome({ verdict, translation }: DesignSubmission): TestOutcome | null {
-  if (verdict.passedTests.includes('Races')) return PASSED;
+  if (verdict.passedTests.includes('Races'))
+    return { ...PASSED, unverified: translation?.untested.map(({ protects }) => protects) ?? [] };
   if (
     !isRace(verdict) ||
     translation?.untested.some(({ protects }) => mayProtect(protects, verdict.requirement))
@@ -49,6 +50,7 @@ function findBlamedCode({ verdict, text }: DesignSubmission): string | undefined
 /** Vague notes pass on what is assumed for them, so other notes must keep the requirement by themselves. */
 const clears = (later: Run, mistake: Run, requirement: string | null): boolean =>
   later.outcome?.kind === 'passed' &&
+  keepsRequirement(later.outcome, requirement) &&
   later.at >= mistake.at &&
   isSameTarget(later, mistake) &&
   ((later.notesHash !== undefined && later.notesHash === mistake.notesHash) ||

@@ -6,6 +6,7 @@ import type { Brief } from '@quorum/judge/notation';
 import { getElementOrThrow } from '@quorum/util';
 import { partition, uniq, uniqBy } from 'es-toolkit';
 import { splitSentences } from '../../../content/questions/index.ts';
+import { isBareShape } from '../../../lib/drawing.ts';
 import { createQuoteFinder, normalizeQuote } from '../../../lib/quotes.ts';
 import type { UntestedSentence } from '../api.ts';
 import type { TranslatedWords } from './translated-words.ts';
@@ -68,7 +69,9 @@ export function checkCoverage(
   const accounted = new Set(pick([...mentioned, ...remarked]).map(normalizeQuote));
   const skipped = sentences.flatMap(({ text, message }, i) => {
     const isChecked =
-      used.has(message) && !checkedBefore.has(message) && !(startsWithDrawing && message === 0);
+      used.has(message) &&
+      !checkedBefore.has(message) &&
+      !(startsWithDrawing && message === 0 && isBareShape(text));
     return isChecked && !isHeading(text) && !accounted.has(normalizeQuote(text)) ? i : [];
   });
   // Repeating an earlier quote doesn't mean that the line now does what it says.

@@ -46,8 +46,12 @@ export function resolveRequirements(
   return found.some((matches) => matches.length === 0) ? 'unknown' : uniq(found.flat());
 }
 
+/** A longer lead-in, such as "All in one serializable transaction:", states something. */
+const MAX_HEADING_WORDS = 2;
+
 /** A heading states nothing, so a translator need not account for it. */
-export const isHeading = (text: string): boolean => text.endsWith(':') || !normalizeQuote(text).includes(' ');
+export const isHeading = (text: string): boolean =>
+  normalizeQuote(text).split(' ').length <= (text.endsWith(':') ? MAX_HEADING_WORDS : 1);
 
 /** @param sentences The member's sentences in which the claim's quote was found. */
 export const describeClaim = (

@@ -11,6 +11,8 @@ export interface TranslationContent extends Pick<TranslationSource, 'shownDesign
   readonly design?: string;
   /** The readback of `design`, which is kept for the button that shows it in full. */
   readonly review?: TranslationReview;
+  /** The test whose design is read back, to which a correction is added. */
+  readonly testId?: number;
   /** When an assistant sent the translation, in milliseconds since the epoch. */
   readonly receivedAt?: number;
 }

@@ -5,12 +5,7 @@ import type { Problem } from '../../../content/problems/index.ts';
 import { buildTestOffer, cacheDescriptionForm, runTestInChat } from '../../design/index.ts';
 import { type MockPress, mockInterviewActions } from '../actions.ts';
 import type { Debrief, DebriefRef } from '../api.ts';
-import {
-  findInterviewWords,
-  NO_INTERVIEW_WORDS_TEXT,
-  startInterviewTest,
-  startSketchTest,
-} from '../flows/design-test.ts';
+import { findInterviewWords, startInterviewTest, startSketchTest } from '../flows/design-test.ts';
 import { hasDesignTask } from '../rules/design-transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import { loadFinishedInterview, requireInterviewProblem } from '../store/rounds.ts';
@@ -35,19 +30,20 @@ export async function testInterview(
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadFinishedInterview(args.interviewId, context);
-  return (await findInterviewWords(record, context))
-    ? runTestInChat(await startInterviewTest(record.id, context), args.noticeId, context)
-    : offerDescription(requireInterviewProblem(record), context);
+  const words = await findInterviewWords(record, context);
+  return typeof words === 'string'
+    ? offerDescription(requireInterviewProblem(record), words, context)
+    : runTestInChat(await startInterviewTest(record.id, context), args.noticeId, context);
 }
 
 /** A team may have talked on a call. A problem that the judge doesn't have is tested from its sketch. */
-async function offerDescription(problem: Problem, context: InterviewContext): Promise<Reply> {
-  if (problem.general) return privateReply(text(NO_INTERVIEW_WORDS_TEXT));
+async function offerDescription(problem: Problem, reason: string, context: InterviewContext): Promise<Reply> {
+  if (problem.general) return privateReply(text(reason));
   const offered = hasDesignTask(problem)
     ? await cacheDescriptionForm({ problem: problem.id, followUp: 0 }, context)
     : [{ action: mockInterviewActions.sketch.id({ problemId: problem.id }), label: 'Sketch it' }];
   return privateReply(
-    text(`${NO_INTERVIEW_WORDS_TEXT} Describe your design now, and have that tested.`),
+    text(`${reason} Describe your design now, and have that tested.`),
     ...offered.map((button) => buttons({ ...button, style: 'primary' })),
   );
 }

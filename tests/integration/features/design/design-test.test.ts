@@ -83,6 +83,56 @@ describe('with a model', () => {
     expect(model.server.requests).toHaveLength(2);
   });
 
+  it('keeps the mistake, and says so, if a pass left out a sentence that its requirement depends on', async () => {
+    await describeDesign();
+    await ana.press('Skip');
+    const untested = repaired.untested.map((one) => ({
+      ...one,
+      protects: ['A book that is paid for is unlocked.'],
+    }));
+    model.replies.write_design = [{ ...repaired, untested }];
+    expect(await ana.fill('Say how you’d fix it', { words: repair })).toMatch(
+      /If it is declined.*could still fail/s,
+    );
+    expect(await showWeakSpots()).toContain('A run broke your design');
+  });
+
+  it('reads remarks back, and adds a correction to the test that was read back', async () => {
+    model.replies.write_design = [{ ...repaired, remarks: [9] }];
+    await describeDesign(`${notes} ${repair} That is all it takes.`);
+    const readBack = ana.findControl('Read it back');
+    await describeDesign('I make sure that it works.');
+    expect(await play(ana, readBack, 'Full readback')).toMatch(/Taken as remarks.*That is all it takes/s);
+    await ana.press('Correct it');
+    await ana.fill('Describe a change', { words: 'It has two standbys.' });
+    expect(model.listRequests('write_design').at(-1)).toMatch(/That is all it takes.*two standbys/);
+  });
+
+  it('has the translator account for a lead-in and for the words on a whiteboard', async () => {
+    const box = (id: string) => ({ id, name: id, shape: 'service', x: 0, y: 0 });
+    const whiteboard = {
+      positions: [],
+      boxes: [box('API'), box('Worker')],
+      arrows: [{ id: 'arrow', from: 'API', to: 'Worker', label: '' }],
+      notes: [{ id: 'note', text: 'Reconcile every night', x: 0, y: 90 }],
+    };
+    const text = `${notes}\nAll in one serializable transaction:`;
+    await ana.callEndpoint('settings/save-draft', {
+      name: 'sketch/payments',
+      version: 'one',
+      replaces: [],
+      text,
+      whiteboard,
+    });
+    const { id } = await ana.callEndpoint<DesignTest>('mock/test-sketch', { problem: 'payments' });
+    const { run } = await ana.callEndpoint<DesignTest>('design/run-test', { id });
+    expect(run?.finding.kind).toBe('question');
+    expect(run?.untested.slice(1).map(({ words }) => words)).toEqual([
+      'Note 1: "Reconcile every night"',
+      'All in one serializable transaction:',
+    ]);
+  });
+
   it('lets no vague notes clear a mistake', async () => {
     await describeDesign();
     await ana.press('Skip');

@@ -63,3 +63,11 @@ it('offers the problem’s own test to a candidate who wrote and drew nothing', 
   expect(ana.form.about).toContain('are sent to a model server');
   expect(server.requests).toEqual([]);
 });
+
+it('asks for a description if the candidate wrote more than a test holds', async () => {
+  await startInterview(ana, 'payments', ben);
+  for (let i = 0; i < 16; i++) await ana.say(`${i} ${'I add a table. '.repeat(130)}`);
+  expect(await play(ana, '/mock end', 'My debrief', 'Test my design')).toMatch(
+    /30,000 characters.*\[Test my design\]/s,
+  );
+});

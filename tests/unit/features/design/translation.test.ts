@@ -100,7 +100,8 @@ describe('what a translation doesn’t test', () => {
     expect(listUntested({})).toEqual([dropped]);
     expect(listUntested({ remarks: [] })).toEqual([dropped, 'That keeps it simple.']);
     expect(listUntested({ messages: [`${description} ${description}`] })).toEqual([]);
-    expect(listUntested({ messages: messages.slice(1), startsWithDrawing: true })).toEqual([]);
+    const drawing = `Boxes:\n"API" (service)\n${description}\nNote 1: "Retry later"`;
+    expect(listUntested({ messages: [drawing], startsWithDrawing: true })).toEqual(['Note 1: "Retry later"']);
   });
 
   it('has no words that the candidate never said, and tells the translator so', () => {

@@ -219,10 +219,21 @@ export async function startReadback(id: number, context: DesignTestContext): Pro
   const { stored } = await openTest(id, context);
   if (!stored.run || !canReadBack(stored.run))
     throw new UserError('A design can be accepted only once nothing fails and nothing is assumed.');
-  const { text: design, readback, untested } = stored.run.written;
-  const review = { kind: 'readback', ...readback, decisions: [], areQuotesVerified: true, untested } as const;
+  const { text: design, readback, untested, remarks } = stored.run.written;
+  const review = {
+    kind: 'readback',
+    ...readback,
+    decisions: [],
+    areQuotesVerified: true,
+    untested,
+    remarks,
+  } as const;
   return {
-    id: await context.store.designTranslations.replace(context.learner.id, stored, { design, review }),
+    id: await context.store.designTranslations.replace(context.learner.id, stored, {
+      design,
+      review,
+      testId: id,
+    }),
     review,
   };
 }

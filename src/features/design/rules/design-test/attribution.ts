@@ -15,6 +15,7 @@ import { createReadback, listDecisions, summarizeDesign } from '@quorum/judge/re
 import { getElementOrThrow } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
 import { countWords } from '../../../../content/questions/index.ts';
+import { isBareShape } from '../../../../lib/drawing.ts';
 import { createQuoteFinder, normalizeQuote } from '../../../../lib/quotes.ts';
 import type { Assumption, DesignReadback, UntestedSentence } from '../../api.ts';
 import { isDeferral } from '../translation.ts';
@@ -181,7 +182,7 @@ export function attributeTranslation({
   const admitted = claims.filter(({ stated }) => stated.length > 0);
   const mentioned = new Set([...lines, ...admitted].flatMap(({ stated }) => stated));
   const others = sentences.flatMap(({ text, source }, i) =>
-    mentioned.has(i) || source === 'drawing' || isHeading(text) ? [] : i,
+    mentioned.has(i) || (source === 'drawing' && isBareShape(text)) || isHeading(text) ? [] : i,
   );
   const skipped = others.filter((i) => !translation.remarks.includes(i + 1));
 

@@ -7,6 +7,7 @@ import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { compact, uniqBy } from 'es-toolkit';
 import type { Assumption, TestFinding, UntestedSentence } from '../../api.ts';
 import { isRace, listBlamedLines } from '../blame.ts';
+import { formatVerdictDoubt, listDoubts } from '../translated-words.ts';
 import { LOAD_REQUIREMENT, mayProtect } from '../untested.ts';
 import type { LineSource, WrittenDesign } from './attribution.ts';
 
@@ -32,8 +33,21 @@ export type TestOutcome =
       readonly happened: string;
       readonly causeKind?: CauseKind;
     }
-  /** No race was found. `assumed` has the requirements of each assumption. */
-  | { readonly kind: 'passed'; readonly assumed: readonly UntestedSentence['protects'][] };
+  /** No race was found. */
+  | {
+      readonly kind: 'passed';
+      /** The requirements of each assumption. */
+      readonly assumed: readonly UntestedSentence['protects'][];
+      /** Those of each untested sentence, and of an assumption without which a run fails. */
+      readonly unverified: readonly UntestedSentence['protects'][];
+    };
+
+/** Whether a run shows that the member's words keep a requirement, given what was assumed. */
+export const keepsRequirement = (
+  outcome: TestOutcome | null | undefined,
+  requirement: string | null,
+): boolean =>
+  outcome?.kind === 'passed' && !outcome.unverified.some((protects) => mayProtect(protects, requirement));
 
 /**
  * Lists the mistakes that are the translator's own, because the design can't run as it is written. A Paths failure with
@@ -91,8 +105,14 @@ export const describeProvedRace = (verdict: Verdict, words: readonly string[]): 
 
 export function getOutcome(run: DesignRun): TestOutcome | undefined {
   const { written, verdict } = run;
-  if (verdict.passedTests.includes('Races'))
-    return { kind: 'passed', assumed: written.assumptions.map(({ protects }) => protects) };
+  if (verdict.passedTests.includes('Races')) {
+    const decisive = written.assumptions.filter((_, i) => i === run.decisiveAssumption);
+    return {
+      kind: 'passed',
+      assumed: written.assumptions.map(({ protects }) => protects),
+      unverified: [...written.untested, ...decisive].map(({ protects }) => protects),
+    };
+  }
   return isRace(verdict) && !findDoubt(run) ? describeProvedRace(verdict, listBlamedWords(run)) : undefined;
 }
 
@@ -209,8 +229,13 @@ export function findFinding(run: DesignRun): TestFinding {
     ? {
         kind: 'passed',
         title: 'Nothing failed in what was tested',
-        words: [],
-        paragraphs: ['Nothing had to be assumed. Confirm the readback to have the design accepted.'],
+        words: listDoubts(verdict, run.written.untested)
+          .slice(0, 1)
+          .map(({ words }) => truncateAtWord(words, MAX_SHORT_QUOTE_LENGTH)),
+        paragraphs: compact([
+          formatVerdictDoubt(verdict, run.written.untested),
+          'Nothing had to be assumed. Confirm the readback to have the design accepted.',
+        ]),
       }
     : {
         kind: 'undecided',
