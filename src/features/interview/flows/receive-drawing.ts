@@ -74,7 +74,7 @@ export async function receiveDrawing(
   // A team can see a picture for itself.
   return files.every(({ name }) => PICTURE_FILE_NAME.test(name))
     ? [footnote(`I got your attachment. ${outcome}`)]
-    : [text(`I can’t draw that file. ${outcome} To show a diagram, send ${DRAWABLE_FILES}, or a PNG.`)];
+    : [text(`I can’t draw that file. ${outcome} Try ${DRAWABLE_FILES}, or a PNG.`)];
 }
 
 async function readDrawingFile({ files }: InterviewContext): Promise<string | undefined> {
