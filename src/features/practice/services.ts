@@ -39,7 +39,7 @@ import type {
   QuizItem,
 } from './rules/sessions.ts';
 import type { ReviewWorkload } from './rules/workload.ts';
-import type { AnswerRepository } from './store/answers.ts';
+import type { AnswerRepository, AnswerSummary } from './store/answers.ts';
 import type { CardRepository } from './store/cards.ts';
 import type { QuestionReportRepository } from './store/question-reports.ts';
 import type { PracticeSessionRepository } from './store/sessions.ts';
@@ -197,8 +197,10 @@ export interface LearningService extends PracticeSessionService, AnswerService {
   /**
    * Lists the written and generated questions that the learner was asked and would be asked again: first the missed ones,
    * oldest first, and then the most likely to be forgotten. An interview's questions count under their problem instead.
+   *
+   * @param answers The learner's log, if the caller has read it already.
    */
-  listRecalls(learner: Learner, now: number): Promise<QuestionRecall[]>;
+  listRecalls(learner: Learner, now: number, answers?: readonly AnswerSummary[]): Promise<QuestionRecall[]>;
   /** Returns the model that schedules the learner's cards. */
   loadMemoryModel(learner: number, now: number): Promise<FsrsMemoryModel>;
   /** Returns a function that merges two histories of one question when accounts are linked. */

@@ -52,9 +52,9 @@ beforeEach(async () => {
  * one user or group, and which of those other channel members may use.
  */
 const RESTRICTED_ACTIONS =
-  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answer-page|answers|compare-sketch|sketch|sketch-points|sketched|resketched|test-sketch|story-list|story-write|notes|noted|focus-saved|run)$))/;
+  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answer-page|answers|compare-sketch|sketch|sketch-points|sketched|resketched|test-sketch|test-notes|story-list|story-write|notes|noted|focus-saved|run)$))/;
 const DAILY_ACTIONS =
-  /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play|previous|ask|say|answers|answer-page|delete-answer)$/;
+  /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play|previous|ask|say|feedback|answers|answer-page|delete-answer)$/;
 const CHANNEL_ACTIONS = /^mock:(join|lobby-join|lobby-more|more|star-join|reference|whiteboard)$/;
 function isAllowed(user: Member, name: string): boolean {
   // Set up names no schedule, so a manager elsewhere would only set up their own workspace.

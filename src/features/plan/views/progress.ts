@@ -56,7 +56,9 @@ export async function loadProgress(state: StudyState, context: PlanViewContext) 
       total: questionCount,
     })),
     due: state.plan?.dueCount ?? (await learning.countDueReviews(learner, now())),
-    hasMissedQuestions: (await learning.listRecalls(learner, now())).some(({ isMissed }) => isMissed),
+    hasMissedQuestions: (await learning.listRecalls(learner, now(), state.history.answers)).some(
+      ({ isMissed }) => isMissed,
+    ),
     hasPracticedToday: memory.lastPracticedOn === state.history.today,
     streak: { length: memory.streak.lengthDays, freezes: memory.streak.remainingFreezes },
     points: memory.points,

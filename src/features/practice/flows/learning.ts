@@ -45,7 +45,7 @@ export function createLearningService({
     ...createPracticeSessionService(store, services),
     ...createAnswerService(store, models),
     getProgress: (learner, scope, now) => loadLearnerProgress(learner, scope, now, services),
-    listRecalls: (learner, now) => listRecalls(learner, now, services),
+    listRecalls: (learner, now, answers) => listRecalls(learner, now, answers, services),
     loadMemoryModel: models.load,
     getReplayer: models.getReplayer,
   };

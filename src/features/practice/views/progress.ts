@@ -7,6 +7,7 @@ import { getWeekSpan } from '../../season/index.ts';
 import type { LearnerProgress, QuestionRecall } from '../rules/answer-log.ts';
 import { listMissedIds } from '../rules/misses.ts';
 import type { LearningViewServices } from '../services.ts';
+import type { AnswerSummary } from '../store/answers.ts';
 
 export async function loadLearnerProgress(
   learner: Learner,
@@ -37,12 +38,13 @@ export async function loadLearnerProgress(
 export async function listRecalls(
   learner: Learner,
   now: number,
+  knownAnswers: readonly AnswerSummary[] | undefined,
   { store, bank, generators, models, isKnownQuestion }: LearningViewServices,
 ): Promise<QuestionRecall[]> {
   const [model, cards, answers, hiddenIds] = await Promise.all([
     models.load(learner.id, now),
     store.cards.listByLearner(learner.id),
-    store.answers.listSummaries(learner.id),
+    knownAnswers ?? store.answers.listSummaries(learner.id),
     store.questionReports.listSetAside(learner.id),
   ]);
   const missedIds = listMissedIds(answers);

@@ -58,7 +58,14 @@ function predictFinishedRounds(fixture: Fixture) {
   second.askedFollowUps = ['model-0', 'model-9'];
   second.modelFollowUps['model-9'] = METRIC_WORDING;
   second.messages[1].followUp = 'model-9';
-  return finished;
+  // A debrief has gained a button, and Continue is under Details.
+  const buttons = [
+    '[Set my focus] [Details] [Continue]',
+    '[Test my design] [Set my focus] [Details]',
+  ] as const;
+  return JSON.parse(
+    JSON.stringify(finished).replace(`[Practice now] ${buttons[0]}`, `[Practice now] ${buttons[1]}`),
+  );
 }
 
 describe.each(['SQLite', 'Postgres'])('older interview records on %s', (engine) => {

@@ -593,7 +593,8 @@ describe('design review puzzles', () => {
     await giveUp(writer, puzzle);
     expect(await writer.run('/progress weak')).toContain('Bugs to watch for.** Check-then-act.');
     for (let i = 0; i < 2; i++) await writer.run(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
-    expect(await play(writer, '/progress weak', /^Next/)).toContain(
+    expect(await play(writer, '/progress weak', /^Next/)).toContain('Proved by a run: Dual write');
+    expect(await writer.choose('Go to a page', 'last')).toContain(
       '**Check-then-act:** You missed it in 1 of 1 puzzle.\n- **Dual write:** You wrote it in 1 problem.',
     );
   });
