@@ -64,7 +64,7 @@ const getShellOptions = (env = {}) => ({
 const runShell = (script: string) =>
   spawnSync('bash', ['-ec', script], { ...getShellOptions(), encoding: 'utf8' });
 
-/** Runs a script in a pseudo-terminal, answers `quorum setup` with a Discord token, and returns the output. */
+/** Runs a script in a pseudo-terminal, answers `quorum setup` with a Discord token and no model, and returns the output. */
 async function runInTerminal(script: string, env: object, token: string): Promise<string> {
   fs.writeFileSync(join(folder, 'steps.sh'), `${STAND_INS}\n${script}`);
   const args = ['-qec', 'bash -eo pipefail ~/steps.sh', '/dev/null'];
@@ -73,6 +73,7 @@ async function runInTerminal(script: string, env: object, token: string): Promis
   const dialog = [
     { question: 'Where does your group meet?', answer: '' },
     { question: 'Paste the bot token', answer: token },
+    { question: 'language model?', answer: '' },
   ];
   let output = '';
   running.child.stdout!.on('data', (data) => {
