@@ -49,9 +49,11 @@ it("counts a flow's work even if the visit's setup also triggers it", async () =
     '1-cache-and-batched-clicks',
     [
       'else return taken',
-      'else return taken\n  select 1 from links where code = :code\n  send to events after 1 s',
+      'else return taken\n  select 1 from links where code = :code\n  select 0 as weight\n  send to events after 1 s',
     ],
-    [', batch 10 s:\n  insert into counts (:code, n = 1)', ':\n  insert into counts (:code, n = 0)'],
+    ['  send to events\n', '  select 1 as weight\n$&'],
+    [', batch 10 s:\n  insert into counts (:code, n = 1)', ':\n  insert into counts (:code, n = :weight)'],
+    ['n + 1', 'n + :weight'],
   );
   expect(verdict.headline).toContain('The hottest row of `counts`');
 });
