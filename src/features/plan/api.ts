@@ -84,7 +84,7 @@ export interface WholePlan {
   readonly footnote?: string;
 }
 
-export type MarkKind = 'simulation' | 'reading' | 'questions' | 'mistake' | 'problem' | 'interview';
+export type MarkKind = 'simulation' | 'reading' | 'questions' | 'problem' | 'interview';
 
 export interface UnitMark {
   readonly kind: MarkKind;

@@ -846,7 +846,7 @@ export function describeViolation(violation: Violation): TestFailure {
   const relevance = findRelevantEvents(machine, broken, trace, disturbances);
   const evidence = { ...relevance, machine, rule: broken.rule, disturbances };
   const cause = (violation.needsPlainRead && findPlainRead(evidence, trace)) || findCause(evidence);
-  const core = cause ? listDecisiveEvents(cause, relevance, disturbances) : [];
+  const core = cause ? listDecisiveEvents(cause, evidence) : [];
   const suspects = cause
     ? listSuspects(cause, relevance, core).filter((one) => !narrator.isOmitted(one))
     : [];

@@ -6,12 +6,17 @@ import type { Brief } from '@quorum/judge/notation';
 import { getElementOrThrow } from '@quorum/util';
 import { partition, uniq, uniqBy } from 'es-toolkit';
 import { splitSentences } from '../../../content/questions/index.ts';
-import { isBareShape } from '../../../lib/drawing.ts';
 import { createQuoteFinder, normalizeQuote } from '../../../lib/quotes.ts';
 import type { UntestedSentence } from '../api.ts';
 import type { TranslatedWords } from './translated-words.ts';
 import type { Translation } from './translation.ts';
-import { describeClaim, describeSkippedSentence, isHeading, mayProtectAnything } from './untested.ts';
+import {
+  checkClaims,
+  describeClaim,
+  describeSkippedSentence,
+  mayProtectAnything,
+  needsAccount,
+} from './untested.ts';
 
 export interface CoverageSource {
   readonly brief: Brief;
@@ -48,15 +53,13 @@ export function checkCoverage(
   const sentences = messages.flatMap((message, index) =>
     splitSentences(message).map((text) => ({ text, message: index })),
   );
-  const find = createQuoteFinder(sentences.map(({ text }) => text));
-  const pick = (indexes: readonly number[]) => indexes.map((i) => getElementOrThrow(sentences, i).text);
+  const texts = sentences.map(({ text }) => text);
+  const find = createQuoteFinder(texts);
+  const pick = (indexes: readonly number[]) => indexes.map((i) => getElementOrThrow(texts, i));
   const findMessages = (indexes: readonly number[]) =>
     new Set(indexes.map((i) => getElementOrThrow(sentences, i).message));
 
-  const [admitted, misquoted] = partition(
-    claims.map((claim) => ({ ...claim, stated: find(claim.quote) })),
-    ({ stated }) => stated.length > 0,
-  );
+  const { admitted, complaints } = checkClaims(claims, texts, brief);
   const listed = admitted.flatMap(({ stated }) => stated);
   const quoted = quotes.flatMap(find);
   const remarked = remarks.flatMap(find);
@@ -71,8 +74,8 @@ export function checkCoverage(
     const isChecked =
       used.has(message) &&
       !checkedBefore.has(message) &&
-      !(startsWithDrawing && message === 0 && isBareShape(text));
-    return isChecked && !isHeading(text) && !accounted.has(normalizeQuote(text)) ? i : [];
+      needsAccount(text, startsWithDrawing === true && message === 0);
+    return isChecked && !accounted.has(normalizeQuote(text)) ? i : [];
   });
   // Repeating an earlier quote doesn't mean that the line now does what it says.
   const settled = new Set([...listed, ...remarked, ...quoted.filter((i) => !quotedBefore.includes(i))]);
@@ -82,13 +85,13 @@ export function checkCoverage(
 
   return {
     untested: sortByRisk([
-      ...admitted.map((claim) => describeClaim(claim, pick(claim.stated), brief)),
+      ...admitted.map(({ sentence }) => sentence),
       ...kept,
       ...pick(skipped).map(describeSkippedSentence),
     ]),
     remarks: uniq(pick(remarked.filter((i) => !mentioned.includes(i)))),
     complaints: [
-      ...misquoted.map(({ quote }) => `The untested quote "${quote}" is not in the candidate’s words.`),
+      ...complaints,
       ...(skipped.length > 0
         ? [
             `Write down and quote each of these sentences, or list it in \`untested\` or \`remarks\`: ${JSON.stringify(pick(skipped))}.`,

@@ -1,8 +1,9 @@
 /** Checks what a translator says that it left out or altered, against the member's words and the problem's requirements. */
 import type { Brief } from '@quorum/judge/notation';
 import { truncateAtWord } from '@quorum/util';
-import { uniq } from 'es-toolkit';
-import { containsQuote, normalizeQuote } from '../../../lib/quotes.ts';
+import { at, partition, uniq } from 'es-toolkit';
+import { isBareShape } from '../../../lib/drawing.ts';
+import { containsQuote, createQuoteFinder, normalizeQuote } from '../../../lib/quotes.ts';
 import type { UntestedSentence } from '../api.ts';
 
 /** What a translator names to say that a sentence is about capacity, cost, latency or losing a server. */
@@ -52,6 +53,36 @@ const MAX_HEADING_WORDS = 2;
 /** A heading states nothing, so a translator need not account for it. */
 export const isHeading = (text: string): boolean =>
   normalizeQuote(text).split(' ').length <= (text.endsWith(':') ? MAX_HEADING_WORDS : 1);
+
+/** Whether a translator has to say what became of a sentence. A drawing's boxes and arrows state nothing without words. */
+export const needsAccount = (text: string, isFromDrawing: boolean): boolean =>
+  !isHeading(text) && !(isFromDrawing && isBareShape(text));
+
+interface AdmittedClaim {
+  /** The indexes of the sentences in which its quote was found. */
+  readonly stated: number[];
+  readonly sentence: UntestedSentence;
+}
+
+/** Finds each claim's quote in the member's sentences. A claim that isn't there becomes a complaint to the translator. */
+export function checkClaims(
+  claims: readonly UntestedClaim[],
+  sentences: readonly string[],
+  brief: Brief,
+): { admitted: AdmittedClaim[]; complaints: string[] } {
+  const find = createQuoteFinder(sentences);
+  const [found, misquoted] = partition(
+    claims.map((claim) => ({ claim, stated: find(claim.quote) })),
+    ({ stated }) => stated.length > 0,
+  );
+  return {
+    admitted: found.map(({ claim, stated }) => ({
+      stated,
+      sentence: describeClaim(claim, at(sentences, stated), brief),
+    })),
+    complaints: misquoted.map(({ claim }) => `The quote "${claim.quote}" is not in the candidate’s words.`),
+  };
+}
 
 /** @param sentences The member's sentences in which the claim's quote was found. */
 export const describeClaim = (

@@ -94,7 +94,7 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
   const firstProblem = candidates.find(isProblemTask);
   const base = takePrefix(candidates, budget, firstProblem);
   const essentials = takeWhile(list.tasks, ({ id }) => id !== OPENING_LESSONS[1]);
-  // Whoever has a problem to repeat has had their first, so their weakest one is kept in its place.
+  // A learner with a problem to repeat has already done a first problem, so the plan keeps their weakest one instead.
   const [weakest] = list.repeats;
   const exceptions = {
     firstProblem: weakest ? undefined : firstProblem,

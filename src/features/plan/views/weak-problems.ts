@@ -64,7 +64,7 @@ export async function loadProblemEntry(
 ): Promise<WeakProblem> {
   const { id, title, modelAnswer } = result.problem;
   const [draft] = await store.drafts.listVersions(learner.id, getSketchDraftName(id));
-  // Whoever stopped an interview early is advised to take it again, which the summary would spoil.
+  // A candidate who stopped an interview early is advised to take it again, which the summary would spoil.
   const hasSummary = isFinished(result.problem, history) || history.viewedAnswerIds.includes(id);
   return {
     id,

@@ -8,6 +8,7 @@ import { getQuestionKindHandler, type Question } from '../../../content/question
 import { createLessonFinder } from '../../course/index.ts';
 import type { QuestionRecall } from '../../practice/index.ts';
 import type { MissedQuestion, WeakSpots } from '../api.ts';
+import type { StudyHistory } from '../rules/history.ts';
 import type { PlanViewContext } from '../services.ts';
 
 /** A group of questions is weak if the learner would recall less than this share of them. */
@@ -52,11 +53,12 @@ function groupBySubject(recalls: readonly QuestionRecall[], context: PlanViewCon
 
 /** There are no misses during an exam, which could ask the same questions. */
 export async function loadQuestionSpots(
+  { answers }: StudyHistory,
   context: PlanViewContext,
 ): Promise<Pick<WeakSpots, 'topics' | 'memory'> & { readonly misses: readonly Miss[] }> {
   const { store, learning, learner, now } = context;
   const [recalls, isTakingExam] = await Promise.all([
-    learning.listRecalls(learner, now()),
+    learning.listRecalls(learner, now(), answers),
     store.exams.isTakingExam(learner.id, now()),
   ]);
   const subjects = groupBySubject(recalls, context);

@@ -99,7 +99,7 @@ function choosePriorities(
 async function loadOverview(history: StudyHistory, context: PlanViewContext) {
   const { learner } = context;
   const [questionSpots, results, latestAdvice] = await Promise.all([
-    loadQuestionSpots(context),
+    loadQuestionSpots(history, context),
     loadTriedProblems(history, context),
     loadLatestAdvice(learner.id, context),
   ]);

@@ -78,7 +78,7 @@ describe('a model’s recorded replies', () => {
 });
 
 describe('the translator', () => {
-  it('mends its own line, and sees neither the verdict nor the rubric', async () => {
+  it('fixes its own line, and sees neither the verdict nor the rubric', async () => {
     const auction = readRecordedTest('online-auction');
     const mistaken = changeLines(auction.translation, /from hot where/, (line) => ({
       ...line,

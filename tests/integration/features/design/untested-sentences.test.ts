@@ -107,7 +107,7 @@ describe('in an interview with the operator’s model', () => {
     expect((await findSubmission())?.translation?.untested).toMatchObject([{ words: TIMEOUT_SENTENCE }]);
   });
 
-  it('has the translator mend its own line, and never gives it a verdict', async () => {
+  it('has the translator fix its own line, and never gives it a verdict', async () => {
     server.willWrite(REPLICA_OF_CACHE, quotes);
     server.willWrite(asSaid, quotes);
     expect(await ana.say(description)).toContain('Is this your design?');

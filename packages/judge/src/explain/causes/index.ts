@@ -2,6 +2,7 @@ import { uniq, uniqBy, without } from 'es-toolkit';
 import type { CounterexampleStep } from '../../verdict/index.ts';
 import { type Relevance, readsFrom } from '../relevance.ts';
 import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
+import { listEarlierStatements } from './data-flow.ts';
 import { findUnrepeatedCheck } from './earlier-checks.ts';
 import {
   type Cause,
@@ -160,26 +161,22 @@ export function markAsCause(
 const MAX_DECISIVE_WRITES = 6;
 
 /** Lists the events that explain a cause: those that it cites, the reads behind their writes, the faults, and their requests. */
-export function listDecisiveEvents(
-  { at, cited }: Cause,
-  { events, observed }: Relevance,
-  disturbances: readonly TraceEvent[],
-): TraceEvent[] {
-  const listEarlier = ({ attempt, index }: TraceEvent) =>
-    events.filter(isStatementEvent).filter((one) => one.attempt === attempt && one.index < index);
+export function listDecisiveEvents({ at, cited }: Cause, evidence: Evidence): TraceEvent[] {
+  const { events, observed, disturbances } = evidence;
   const reads = [at, ...cited]
     .filter(isTableWrite)
     .flatMap(
       (write) =>
-        listEarlier(write).findLast((one) => isRead(one) && findTableName(one) === findTableName(write)) ??
-        [],
+        listEarlierStatements(evidence, write).findLast(
+          (one) => isRead(one) && findTableName(one) === findTableName(write),
+        ) ?? [],
     );
   const decisive = uniq([at, ...cited, ...reads, ...disturbances]);
   // One or two steps say too little without what led to them and what came of them.
   const context =
     decisive.length > 2
       ? []
-      : [...decisive.flatMap((one) => listEarlier(one).slice(-1)), ...observed.slice(-1)];
+      : [...decisive.flatMap((one) => listEarlierStatements(evidence, one).slice(-1)), ...observed.slice(-1)];
   // A pause only exposes a mistake, which is then among the writes.
   const hasEffect = decisive.some((one) => isTableWrite(one) || isNewCall(one));
   const writes = hasEffect ? [] : events.filter(isTableWrite).slice(-MAX_DECISIVE_WRITES);

@@ -24,7 +24,7 @@ import {
   isResultUsed,
   isTableWrite,
   listChanges,
-  listCommittedRows,
+  listRowWriters,
   listStatements,
   readCommitted,
   takesExit,
@@ -43,10 +43,8 @@ export function findOverwrite(evidence: Evidence): Cause | undefined {
     evidence.events.findIndex(({ attempt }) => attempt?.origin === write.attempt?.origin);
   for (const write of writes.toReversed()) {
     const { statement } = write.event;
-    const rows = listCommittedRows(evidence, write);
-    const earlier = writes.findLast(
-      (one) => one.index < write.index && listCommittedRows(evidence, one).some((row) => rows.includes(row)),
-    );
+    const rowWriters = listRowWriters(evidence, write);
+    const earlier = writes.findLast((one) => rowWriters.includes(one));
     if (
       !earlier ||
       (earlier.attempt?.client === write.attempt?.client && getStart(earlier) <= getStart(write))

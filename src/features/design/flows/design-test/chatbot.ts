@@ -39,7 +39,7 @@ function assertQuotesWords(
 }
 
 /**
- * Gives a pasted reply the checks that the operator's model gets. If the chatbot could mend it, nothing is kept, and the
+ * Gives a pasted reply the checks that the operator's model gets. If the chatbot could fix it, nothing is kept, and the
  * result has a message to send it.
  *
  * @throws UserError if it is the prompt or about other notes, or like `openTest`.

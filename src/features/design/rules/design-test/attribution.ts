@@ -15,15 +15,15 @@ import { createReadback, listDecisions, summarizeDesign } from '@quorum/judge/re
 import { getElementOrThrow } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
 import { countWords } from '../../../../content/questions/index.ts';
-import { isBareShape } from '../../../../lib/drawing.ts';
 import { createQuoteFinder, normalizeQuote } from '../../../../lib/quotes.ts';
 import type { Assumption, DesignReadback, UntestedSentence } from '../../api.ts';
 import { isDeferral } from '../translation.ts';
 import {
-  describeClaim,
+  checkClaims,
   describeSkippedSentence,
   formatQuotedWords,
   isHeading,
+  needsAccount,
   resolveRequirements,
 } from '../untested.ts';
 import type { SourcedTranslation } from './replies.ts';
@@ -177,12 +177,10 @@ export function attributeTranslation({
   const texts = sentences.map((one) => one.text);
   const pick = (indexes: readonly number[]) => indexes.map((i) => getElementOrThrow(texts, i));
   const { lines, complaints } = checkQuotes(entries, texts, listStepLines(design));
-  const find = createQuoteFinder(texts);
-  const claims = translation.untested.map((claim) => ({ ...claim, stated: find(claim.quote) }));
-  const admitted = claims.filter(({ stated }) => stated.length > 0);
+  const { admitted, complaints: misquotes } = checkClaims(translation.untested, texts, brief);
   const mentioned = new Set([...lines, ...admitted].flatMap(({ stated }) => stated));
   const others = sentences.flatMap(({ text, source }, i) =>
-    mentioned.has(i) || (source === 'drawing' && isBareShape(text)) || isHeading(text) ? [] : i,
+    !mentioned.has(i) && needsAccount(text, source === 'drawing') ? i : [],
   );
   const skipped = others.filter((i) => !translation.remarks.includes(i + 1));
 
@@ -193,7 +191,7 @@ export function attributeTranslation({
       stated.length > 0 ? formatQuotedWords(pick(stated), quote) : isCopied ? code.trim() : undefined;
     const isKnown = assumption !== undefined && assumption in translation.assumptions;
     const alteration = admitted.findIndex(
-      (one) => one.kind === 'altered' && one.stated.some((i) => stated.includes(i)),
+      (one) => one.sentence.kind === 'altered' && one.stated.some((i) => stated.includes(i)),
     );
     return {
       line,
@@ -233,18 +231,13 @@ export function attributeTranslation({
         })),
         ...unsourced.map(({ assumption }) => assumption),
       ],
-      untested: [
-        ...admitted.map((claim) => describeClaim(claim, pick(claim.stated), brief)),
-        ...pick(skipped).map(describeSkippedSentence),
-      ],
+      untested: [...admitted.map(({ sentence }) => sentence), ...pick(skipped).map(describeSkippedSentence)],
       remarks: pick(others.filter((i) => !skipped.includes(i))),
       readback,
     },
     complaints: [
       ...complaints,
-      ...claims.flatMap(({ quote, stated }) =>
-        stated.length > 0 ? [] : `The quote "${quote}" is not in the candidate’s words.`,
-      ),
+      ...misquotes,
       ...(skipped.length > 0
         ? [`Account for these sentences: ${skipped.map((i) => i + 1).join(', ')}.`]
         : []),
