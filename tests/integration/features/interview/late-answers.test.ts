@@ -4,7 +4,7 @@ import { getProblem } from '../../../support/app/interviews.ts';
 import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { loadOwnInterview, play, startInterview } from '../../../support/group/steps.ts';
-import { fill, GUEST_PLATFORMS, press, run, waitForChange } from '../../../support/platforms/guest-bot.ts';
+import { fill, GUEST_PLATFORMS, press, waitForChange } from '../../../support/platforms/guest-bot.ts';
 import type { VisibleMessage } from '../../../support/platforms/test-chat.ts';
 
 const problem = getProblem('uber');
@@ -77,12 +77,12 @@ it('asks again in the debrief of a later interview', async () => {
 
 it.for(GUEST_PLATFORMS)('takes the answer in private on %s', { tags: 'slow' }, async ([, start]) => {
   const { member } = await start((await openSampleGroup()).services);
-  const lobby = await run(member, `/mock start ${problem.id}`, /./);
   const waitForButton = async (label: string) => {
     const hasButton = ({ buttons }: VisibleMessage) => buttons.includes(label);
     return (await member.waitForMessages((all) => all.some(hasButton))).findLast(hasButton)!;
   };
-  await member.press(lobby, 'Start');
+  await member.command(`/mock start ${problem.id}`);
+  await member.press(await waitForButton('Start'), 'Start');
   await waitForButton('Done');
   await member.command('/mock end');
   const end = await waitForButton('My debrief');
