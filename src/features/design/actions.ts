@@ -100,7 +100,7 @@ const testArgs = z.object({ id: integerArg });
 const noticeIdArg = z.string().optional();
 
 export const designTestActions = defineActions('design', {
-  /** Opens the form for a description. `step` is ignored. */
+  /** Opens the form with the latest description, to which a member adds any answer or change, whatever the `step`. */
   describe: judgedProblemArgs.extend({
     step: z.enum(['answer', 'change']).optional(),
     noticeId: noticeIdArg,

@@ -30,7 +30,7 @@ export const findStartingDesign = async (
     ? (await store.designSubmissions.findSolution(learner.id, { problem, followUp: 0 }))?.text
     : undefined;
 
-const findLatest = async (target: JudgeTarget, { store, learner }: JudgeContext) =>
+export const findLatestTranslation = async (target: JudgeTarget, { store, learner }: JudgeContext) =>
   (await store.designTranslations.list(learner.id)).find((one) => isSameTarget(one, target));
 
 /** Returns what the next translation builds on, in which nothing is left to confirm. */
@@ -65,7 +65,7 @@ export async function receiveTranslation(
 ) {
   const target = await refreshUnlockedTarget(request, context);
   const receivedAt = context.now();
-  const earlier = toConversation((await findLatest(target, context))?.content ?? {});
+  const earlier = toConversation((await findLatestTranslation(target, context))?.content ?? {});
   const isRecent =
     earlier.receivedAt !== undefined && receivedAt - earlier.receivedAt < ASSISTANT_CONVERSATION_MS;
   const shownDesign = isRecent ? earlier.shownDesign : undefined;

@@ -13,6 +13,8 @@ export interface TranslationContent extends Pick<TranslationSource, 'shownDesign
   readonly review?: TranslationReview;
   /** The test whose design is read back, to which a correction is added. */
   readonly testId?: number;
+  /** A description and its answers that were saved in 6.0. The form of Test my design opens with them. */
+  readonly messages?: readonly string[];
   /** When an assistant sent the translation, in milliseconds since the epoch. */
   readonly receivedAt?: number;
 }

@@ -28,6 +28,18 @@ async function describeDesign(words = notes): Promise<string> {
 }
 const showWeakSpots = () => ana.run('/progress weak');
 
+it('opens its form with a description that was waiting for an answer in 6.0', async () => {
+  const messages = ['I charge the card, and then save the payment.', 'A retry has the same key.'];
+  await group.store.designTranslations.replace(await ana.getLearnerId(), PAYMENTS, { messages });
+  await ana.forgePress('design:describe:payments::answer');
+  await ana.press('Test my design');
+  expect(ana.form.fields[0]).toMatchObject({ value: messages.join('\n\n') });
+  await describeDesign('I save the payment first.');
+  expect(await ana.callEndpoint('design/description', PAYMENTS)).toEqual({
+    text: 'I save the payment first.',
+  });
+});
+
 describe('with a model', () => {
   let model: Awaited<ReturnType<typeof connectReplayingModel>>;
   beforeEach(async () => {
@@ -81,6 +93,21 @@ describe('with a model', () => {
     const results = await Promise.allSettled([1, 2].map(() => ana.callEndpoint('design/run-test', test)));
     expect(results.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
     expect(model.server.requests).toHaveLength(2);
+  });
+
+  it('keeps a prediction that was written after another process saved the run', async () => {
+    const test = await ana.callEndpoint<DesignTest>('design/start-test', { ...PAYMENTS, text: notes });
+    const { designTests } = group.store;
+    const stored = (await designTests.get(await ana.getLearnerId(), test.id))!;
+    await designTests.saveOpinion(stored, { points: [] });
+    const { saveRun } = designTests;
+    vi.spyOn(designTests, 'saveRun').mockImplementationOnce(async (...args) => {
+      await saveRun(...args);
+      await designTests.savePrediction(stored, 'It charges twice.');
+      return saveRun(...args);
+    });
+    await ana.callEndpoint('design/run-test', test);
+    expect(await designTests.get(stored.learner, test.id)).toMatchObject({ prediction: 'It charges twice.' });
   });
 
   it('keeps the mistake, and says so, if a pass left out a sentence that its requirement depends on', async () => {

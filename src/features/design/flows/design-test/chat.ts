@@ -16,22 +16,28 @@ import {
   buildTestReply,
   getNoticeId,
 } from '../../views/design-test/result.ts';
+import { findLatestTranslation } from '../translation.ts';
 import { presentTest, runTest } from './tests.ts';
 
 /** Returns the words in which the member last described a problem's design: in a test, a sketch or a submission. */
 export async function findLatestDescription(
   target: JudgeTarget,
-  { store, learner }: DesignTestContext,
+  context: DesignTestContext,
 ): Promise<string> {
+  const { store, learner } = context;
   const test = await store.designTests.findLatest(learner.id, target);
+  // An interview's messages are not a description.
+  const tested = test?.words.texts.length === 1 && { text: test.words.texts.join(''), at: test.at };
+  // These have no date, and no other page shows them.
+  const messages = tested ? undefined : (await findLatestTranslation(target, context))?.content.messages;
+  if (messages) return messages.join('\n\n');
   const [sketch] =
     target.followUp === 0
       ? await store.drafts.listVersions(learner.id, getSketchDraftName(target.problem))
       : [];
   const submission = await store.designSubmissions.findLatest(learner.id, target);
   const candidates = compact([
-    // An interview's messages are not a description.
-    test?.words.texts.length === 1 && { text: test.words.texts.join(''), at: test.at },
+    tested,
     sketch?.text && { text: sketch.text, at: sketch.savedAt },
     submission && hasProse(submission.verdict.errors) && submission,
   ]);

@@ -131,8 +131,9 @@ export async function saveRun(
   if (isTimeoutVerdict(run.verdict)) return JUDGE_TIMEOUT_TEXT;
   const { store, now } = context;
   await store.transaction(async () => {
-    if (await store.designTests.saveRun(stored, { run, outcome: getOutcome(run) ?? null, at: now() }))
-      await recordPractice(context, now());
+    const result = { run, outcome: getOutcome(run) ?? null, at: now() };
+    if (!(await store.designTests.saveRun(stored, result))) return;
+    await recordPractice(context, now());
     // The member has seen the opinion of an earlier try, which may have given the answer away.
     if (stored.opinion) await store.designTests.savePrediction(stored, '');
   });
