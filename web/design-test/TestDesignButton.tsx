@@ -16,8 +16,8 @@ interface TestDesignButtonProps {
   readonly notice: string | undefined;
   readonly origin: TestOrigin;
   readonly isPrimary?: boolean;
-  /** Saves the words as a test. */
-  onStart(): Promise<{ readonly id: number }>;
+  /** Saves the words as a test. It returns nothing if it has asked the member for other words instead. */
+  onStart(): Promise<{ readonly id: number } | undefined>;
   /** Controls that follow the button. */
   readonly children?: ReactNode;
 }
@@ -27,9 +27,10 @@ export function TestDesignButton({ notice, origin, isPrimary, onStart, children 
   const [, navigate] = useLocation();
   const noticeId = useId();
   async function test() {
-    const { id } = await onStart();
-    await beginTest(id, notice);
-    navigate(formatTestUrl(id, origin));
+    const started = await onStart();
+    if (!started) return;
+    await beginTest(started.id, notice);
+    navigate(formatTestUrl(started.id, origin));
   }
   return (
     <div className="stack">

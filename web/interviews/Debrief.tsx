@@ -9,12 +9,12 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { LoadingOrError } from '../components/Page.tsx';
 import { RequestButton } from '../components/RequestButton.tsx';
-import { TestDesignButton } from '../design-test/TestDesignButton.tsx';
 import { ALWAYS_RELOAD, LOAD_ONCE, pollEvery } from '../lib/api.ts';
 import { downloadFile } from '../lib/download.ts';
 import { DebriefQuiz } from './DebriefQuiz.tsx';
 import { DebriefRow } from './DebriefRow.tsx';
 import { DebriefSummary } from './DebriefSummary.tsx';
+import { DebriefTest } from './DebriefTest.tsx';
 
 const FEEDBACK_POLL_INTERVAL_MS = 3000;
 
@@ -43,11 +43,7 @@ export function Debrief({ round, children }: DebriefProps) {
             <DebriefSummary round={round} debrief={data} />
           )}
           {data.designTest && 'interviewId' in round && (
-            <TestDesignButton
-              notice={data.designTest.notice}
-              origin={`interview-${round.interviewId}`}
-              onStart={() => interviewApi.call('mock/test-interview', round)}
-            />
+            <DebriefTest interviewId={round.interviewId} notice={data.designTest.notice} />
           )}
           <Rows round={round} debrief={data} />
           {children}

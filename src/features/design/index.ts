@@ -22,7 +22,7 @@
 
 export type { DesignSubmission, ProvedMistake, TranslationReview } from './api.ts';
 export { revealListedDesignInChat } from './flows/answers.ts';
-export { cacheDescriptionForm, runTestInChat } from './flows/design-test/chat.ts';
+export { runTestInChat } from './flows/design-test/chat.ts';
 export { startTest } from './flows/design-test/tests.ts';
 export { importDrawingIntoDraft, saveDesign } from './flows/drafts.ts';
 export { judgeSubmission } from './flows/submissions.ts';
@@ -56,6 +56,7 @@ export {
   judgeListedDesign,
 } from './views/answers.ts';
 export { buildBriefBlocks, buildBriefSummaryBlocks } from './views/brief.ts';
+export { buildDescriptionForm } from './views/design-test/forms.ts';
 export { buildTestOffer } from './views/design-test/result.ts';
 export { buildJudgeText, formatInlineCode, formatOwnWords } from './views/judging.ts';
 export { findOwnProblemStatement } from './views/own-problems.ts';

@@ -210,6 +210,8 @@ const ownActions = defineActions('mock', {
   /** Test my design, on a sketch and in a debrief. `buildTestOffer` supplies `noticeId`. */
   'test-notes': z.object({ problemId: z.string(), noticeId: z.string().optional() }),
   'test-words': interviewArgs.extend({ noticeId: z.string().optional() }),
+  /** Takes a description in place of an interview's words. */
+  describe: interviewArgs.extend({ noticeId: z.string().optional() }),
   /** These start a design from the boxes of an interview or a sketch. */
   'test-drawing': interviewArgs,
   'test-sketch': z.object({ problemId: z.string() }),

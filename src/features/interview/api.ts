@@ -596,11 +596,16 @@ export interface QuizStep {
   };
 }
 
+/** The ID for `design/test`, or a request for a description if the interview has no words or too many. */
+export type InterviewTestStart = { readonly id: number } | { readonly prompt: string };
+
 /** Only the candidate may call these for a round. */
 export type DebriefApi = {
   'mock/debrief': { input: DebriefRef; output: Debrief };
-  /** Saves the candidate's words and drawing for Test my design, and returns the ID for `design/test`. */
-  'mock/test-interview': { input: { interviewId: number }; output: { id: number } };
+  /** Saves the candidate's words and drawing for Test my design. */
+  'mock/test-interview': { input: { interviewId: number }; output: InterviewTestStart };
+  /** Saves a description in their place, and returns the ID for `design/test`. */
+  'mock/test-description': { input: { interviewId: number; description: string }; output: { id: number } };
   /** Has the model write what it still owes, which can take two minutes. If it didn't, `failure` says why. */
   'mock/review': { input: DebriefRef; output: { readonly failure?: string } };
   /** Replaces the candidate's own ticks in one row. */

@@ -290,4 +290,17 @@ describe('without a model', () => {
     await page.getByRole('link', { name: 'Back to the debrief' }).click();
     await page.getByRole('region', { name: 'Debrief' }).waitFor();
   });
+
+  it('asks a candidate who wrote nothing for a description', async () => {
+    const page = await workspace.openPage('Gil', '/interviews?problem=checkout');
+    for (const name of ['Start interview', 'End', 'End interview', 'Test my design']) await press(page, name);
+    await page
+      .getByRole('dialog')
+      .getByLabel('You wrote and drew nothing')
+      .fill('We talked about an outbox.');
+    await press(page, 'Test it');
+    await page.getByText('Your words', { exact: true }).click();
+    await page.locator('.own-words').getByText('We talked about an outbox.').waitFor();
+    expect(await page.getByRole('link', { name: 'Back to the debrief' }).count()).toBe(1);
+  });
 });

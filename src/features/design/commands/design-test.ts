@@ -31,7 +31,6 @@ import {
 import type { DesignContext, DesignServices } from '../services.ts';
 import { buildTestDetailsReply, buildTestTraceReply } from '../views/design-test/details.ts';
 import { buildAnswerForm, buildDescriptionForm, buildPredictionForm } from '../views/design-test/forms.ts';
-import { getNoticeId } from '../views/design-test/result.ts';
 import { buildPracticeButtons, buildTranslationBlocks } from '../views/translation.ts';
 import { encodeCounterexample } from '../views/verdict.ts';
 import { targetSchema } from './submit-endpoints.ts';
@@ -50,10 +49,13 @@ export const designTestActionHandlers: ActionHandlers<typeof designTestActions, 
     form({ args }, services, user) {
       const target = toActionArgs(toTarget(args));
       const draft = getFormDraft(user, designTestActions.describe.id(target));
-      const action = designTestActions.describe.id({ ...target, noticeId: getNoticeId(services) });
       return (
         draft &&
-        buildDescriptionForm({ action, notice: services.translatorModel?.translationNotice }, draft.text)
+        buildDescriptionForm(
+          (noticeId) => designTestActions.describe.id({ ...target, noticeId }),
+          services,
+          draft.text,
+        )
       );
     },
     async run(interaction, context) {
@@ -99,10 +101,8 @@ export const designTestActionHandlers: ActionHandlers<typeof designTestActions, 
     form({ args: { id } }, services, user) {
       const { 'test-answer': answer } = designTestActions;
       return buildAnswerForm(
-        {
-          action: answer.id({ id, noticeId: getNoticeId(services) }),
-          notice: services.translatorModel?.translationNotice,
-        },
+        (noticeId) => answer.id({ id, noticeId }),
+        services,
         getFormDraft(user, answer.id({ id }))?.text ?? CORRECTION_PROMPT,
       );
     },

@@ -1,14 +1,14 @@
 /** Handles Test my design on a sketch and in a debrief. */
 
+import type { ActionHandlers } from '../../../bot/action-handlers.ts';
+import { getFormFieldValue } from '../../../bot/command.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
-import type { Problem } from '../../../content/problems/index.ts';
-import { buildTestOffer, cacheDescriptionForm, runTestInChat } from '../../design/index.ts';
+import { buildDescriptionForm, buildTestOffer, MAX_WORDS_LENGTH, runTestInChat } from '../../design/index.ts';
 import { type MockPress, mockInterviewActions } from '../actions.ts';
 import type { Debrief, DebriefRef } from '../api.ts';
-import { findInterviewWords, startInterviewTest, startSketchTest } from '../flows/design-test.ts';
-import { hasDesignTask } from '../rules/design-transitions.ts';
-import type { InterviewContext } from '../services.ts';
-import { loadFinishedInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { startDescriptionTest, startInterviewTest, startSketchTest } from '../flows/design-test.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import { interviewCandidatePolicy } from './policies.ts';
 
 export const testSketch = async (
   { args }: MockPress<'test-notes'>,
@@ -26,24 +26,27 @@ export function buildDebriefTestOffer(ref: DebriefRef, { designTest }: Debrief, 
 }
 
 export async function testInterview(
-  { args }: MockPress<'test-words'>,
+  { args: { interviewId, noticeId } }: MockPress<'test-words'>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const record = await loadFinishedInterview(args.interviewId, context);
-  const words = await findInterviewWords(record, context);
-  return typeof words === 'string'
-    ? offerDescription(requireInterviewProblem(record), words, context)
-    : runTestInChat(await startInterviewTest(record.id, context), args.noticeId, context);
+  const started = await startInterviewTest(interviewId, context);
+  if ('id' in started) return runTestInChat(started.id, noticeId, context);
+  const action = mockInterviewActions.describe.id({ interviewId });
+  return privateReply(text(started.prompt), buttons({ action, label: 'Describe it', style: 'primary' }));
 }
 
-/** A team may have talked on a call. A problem that the judge doesn't have is tested from its sketch. */
-async function offerDescription(problem: Problem, reason: string, context: InterviewContext): Promise<Reply> {
-  if (problem.general) return privateReply(text(reason));
-  const offered = hasDesignTask(problem)
-    ? await cacheDescriptionForm({ problem: problem.id, followUp: 0 }, context)
-    : [{ action: mockInterviewActions.sketch.id({ problemId: problem.id }), label: 'Sketch it' }];
-  return privateReply(
-    text(`${reason} Describe your design now, and have that tested.`),
-    ...offered.map((button) => buttons({ ...button, style: 'primary' })),
-  );
-}
+export const describeInterviewHandler: ActionHandlers<
+  typeof mockInterviewActions,
+  InterviewServices
+>['describe'] = {
+  policy: interviewCandidatePolicy,
+  ackMode: 'form',
+  maxFieldLength: MAX_WORDS_LENGTH,
+  form: ({ args }, services) =>
+    buildDescriptionForm((noticeId) => mockInterviewActions.describe.id({ ...args, noticeId }), services),
+  async run(interaction, context) {
+    const { interviewId, noticeId } = interaction.args;
+    const id = await startDescriptionTest(interviewId, getFormFieldValue(interaction, 'words'), context);
+    return runTestInChat(id, noticeId, context);
+  },
+};

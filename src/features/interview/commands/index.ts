@@ -56,7 +56,7 @@ import {
   toDismissal,
   toFactRequest,
 } from './design-moves.ts';
-import { testInterview, testSketch } from './design-test.ts';
+import { describeInterviewHandler, testInterview, testSketch } from './design-test.ts';
 import {
   revealDrawingComparison,
   showWhiteboard,
@@ -410,6 +410,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: revealDrawingComparison },
     'test-notes': { policy: allowAll, ackMode: 'private', run: testSketch },
     'test-words': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterview },
+    describe: describeInterviewHandler,
     'test-drawing': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterviewDrawing },
     'test-sketch': { policy: allowAll, ackMode: 'private', run: testSketchDrawing },
     transcript: { policy: transcriptAccessPolicy, ackMode: 'private', run: exportInterviewTranscript },

@@ -1,17 +1,21 @@
-/** Hands the words of a sketch or of a finished interview to Test my design. Each function returns the test's ID. */
+/** Hands the words of a sketch or of a finished interview to Test my design. */
 
 import { formatThousands } from '@quorum/util';
-import { UserError } from '../../../bot/command.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { getDrawing } from '../../../lib/drawing.ts';
 import { MAX_WORDS_LENGTH, startTest } from '../../design/index.ts';
+import type { InterviewTestStart } from '../api.ts';
 import type { InterviewContext } from '../services.ts';
-import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
+import { listCandidateMessages } from '../store/interviews.ts';
 import { loadFinishedInterview } from '../store/rounds.ts';
 import { describeDrawingForModel, formatDrawingForModel } from '../whiteboard/drawing.ts';
 import { requireProblem } from './start-design.ts';
 
-/** @throws UserError like `startTest`. */
+/**
+ * Returns the test's ID.
+ *
+ * @throws UserError like `startTest`.
+ */
 export async function startSketchTest(problemId: string, context: InterviewContext): Promise<number> {
   const { id } = requireProblem(problemId);
   const [draft] = await context.store.drafts.listVersions(context.learner.id, getSketchDraftName(id));
@@ -19,27 +23,44 @@ export async function startSketchTest(problemId: string, context: InterviewConte
   return startTest({ problem: id, followUp: 0 }, notes, context);
 }
 
-/** Returns what the candidate wrote and drew, or says why that can't be tested. Nothing that an interviewer said is included. */
-export async function findInterviewWords(record: InterviewRecord, context: InterviewContext) {
+const askForDescription = (reason: string): InterviewTestStart => ({
+  prompt: `${reason} Describe your design now, and have that tested.`,
+});
+
+/**
+ * Saves what the candidate wrote and drew, and nothing that an interviewer said. The caller checks that the member was
+ * the candidate.
+ *
+ * @throws UserError if the interview isn't over, or like `startTest`.
+ */
+export async function startInterviewTest(
+  interviewId: number,
+  context: InterviewContext,
+): Promise<InterviewTestStart> {
+  const record = await loadFinishedInterview(interviewId, context);
+  const { problem, question } = record.state;
   const { drawing } = await describeDrawingForModel(record, context);
   const texts = listCandidateMessages(await context.store.interviews.getTranscript(record.id));
   const whole = [drawing, ...texts].join('');
-  if (whole.trim() === '')
-    return 'You wrote and drew nothing in this interview, so there is nothing to test.';
-  return whole.length > MAX_WORDS_LENGTH
-    ? `You wrote more in this interview than the ${formatThousands(MAX_WORDS_LENGTH)} characters that a test holds, so it needs a shorter description.`
-    : { texts, drawing };
+  // A team may have talked on a call.
+  if (whole.trim() === '') return askForDescription('You wrote and drew nothing in this interview.');
+  if (whole.length > MAX_WORDS_LENGTH)
+    return askForDescription(
+      `You wrote more in this interview than the ${formatThousands(MAX_WORDS_LENGTH)} characters that a test holds.`,
+    );
+  return { id: await startTest({ problem, followUp: 0 }, { texts, drawing, question }, context) };
 }
 
 /**
- * The caller checks that the member was the candidate.
+ * Saves a description in place of an interview's words, and returns the test's ID.
  *
- * @throws UserError if the interview isn't over or has no words or too many, or like `startTest`.
+ * @throws UserError like `startInterviewTest`.
  */
-export async function startInterviewTest(interviewId: number, context: InterviewContext): Promise<number> {
-  const record = await loadFinishedInterview(interviewId, context);
-  const { problem, question } = record.state;
-  const words = await findInterviewWords(record, context);
-  if (typeof words === 'string') throw new UserError(words);
-  return startTest({ problem, followUp: 0 }, { ...words, question }, context);
+export async function startDescriptionTest(
+  interviewId: number,
+  description: string,
+  context: InterviewContext,
+): Promise<number> {
+  const { problem, question } = (await loadFinishedInterview(interviewId, context)).state;
+  return startTest({ problem, followUp: 0 }, { texts: [description], question }, context);
 }

@@ -56,18 +56,20 @@ it('leaves the rest of a long opinion to Details', async () => {
   expect(await ana.press('Details')).toContain('Third');
 });
 
-it('offers the problem’s own test to a candidate who wrote and drew nothing', async () => {
-  await startInterview(ana, 'payments', ben);
+it('asks a candidate who wrote and drew nothing for a description, and tests that', async () => {
+  await startInterview(ana, 'past-project', ben);
   expect(await play(ana, '/mock end', 'My debrief', 'Test my design')).toContain('wrote and drew nothing');
-  await ana.press('Test my design');
+  const describeIt = ana.findControl('Describe it');
+  await ana.press(describeIt);
   expect(ana.form.about).toContain('are sent to a model server');
   expect(server.requests).toEqual([]);
+  expect(await ana.fill(describeIt, { words: WORDS })).toContain('That is simple.');
 });
 
 it('asks for a description if the candidate wrote more than a test holds', async () => {
   await startInterview(ana, 'payments', ben);
   for (let i = 0; i < 16; i++) await ana.say(`${i} ${'I add a table. '.repeat(130)}`);
   expect(await play(ana, '/mock end', 'My debrief', 'Test my design')).toMatch(
-    /30,000 characters.*\[Test my design\]/s,
+    /30,000 characters.*\[Describe it\]/s,
   );
 });

@@ -10,6 +10,7 @@ import {
 } from '../../rules/design-test/wording.ts';
 import { breakLinks } from '../../rules/wording.ts';
 import { formatInlineCode } from '../judging.ts';
+import { getNoticeId, type NoticeActionFactory, type NoticeViewContext } from './result.ts';
 
 /** This much text fits above a form's fields on every platform, beside the notice. */
 const MAX_PROMPT_LENGTH = 1600;
@@ -20,11 +21,12 @@ export const formatAnswerPrompt = (test: DesignTest): string =>
     MAX_PROMPT_LENGTH,
   );
 
-interface WordsFormOptions {
-  readonly action: string;
-  /** Says where the words are sent. It is absent if there is no model. */
-  readonly notice: string | undefined;
-}
+/** A form whose words go to the model says so, and its action carries the ID of that notice. */
+const addNotice = (prompt: string, createAction: NoticeActionFactory, context: NoticeViewContext) => ({
+  action: createAction(getNoticeId(context)),
+  title: TEST_DESIGN_LABEL,
+  about: [prompt, context.translatorModel?.translationNotice].filter(Boolean).join('\n\n'),
+});
 
 const buildWordsField = (label: string, value?: string): FormField => ({
   kind: 'paragraph',
@@ -35,18 +37,22 @@ const buildWordsField = (label: string, value?: string): FormField => ({
   value: value || undefined,
 });
 
-export const buildDescriptionForm = ({ action, notice }: WordsFormOptions, description: string): Form => ({
-  action,
-  title: TEST_DESIGN_LABEL,
-  about: [DESCRIPTION_PROMPT, notice].filter(Boolean).join('\n\n'),
+export const buildDescriptionForm = (
+  createAction: NoticeActionFactory,
+  context: NoticeViewContext,
+  description?: string,
+): Form => ({
+  ...addNotice(DESCRIPTION_PROMPT, createAction, context),
   submit: 'Test it',
   fields: [buildWordsField('In your own words', description)],
 });
 
-export const buildAnswerForm = ({ action, notice }: WordsFormOptions, prompt: string): Form => ({
-  action,
-  title: TEST_DESIGN_LABEL,
-  about: [prompt, notice].filter(Boolean).join('\n\n'),
+export const buildAnswerForm = (
+  createAction: NoticeActionFactory,
+  context: NoticeViewContext,
+  prompt: string,
+): Form => ({
+  ...addNotice(prompt, createAction, context),
   submit: 'Test it again',
   fields: [buildWordsField('In your own words')],
 });

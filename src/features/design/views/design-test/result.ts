@@ -37,7 +37,8 @@ import type { DesignTestViewContext } from '../../services.ts';
 import { buildJudgeText, formatInlineCode, formatOwnWords } from '../judging.ts';
 import { buildCounterexampleBlocks } from '../verdict.ts';
 
-type NoticeViewContext = Pick<DesignTestViewContext, 'translatorModel'>;
+export type NoticeViewContext = Pick<DesignTestViewContext, 'translatorModel'>;
+export type NoticeActionFactory = (noticeId: string | undefined) => string;
 
 /** A button carries this, so that one which was posted before the model changed sends nothing. */
 export const getNoticeId = ({ translatorModel }: NoticeViewContext): string | undefined =>
@@ -48,7 +49,7 @@ export const getNoticeId = ({ translatorModel }: NoticeViewContext): string | un
  * gets neither. The button's handler saves the words with `startTest`, and passes its `noticeId` to `runTestInChat`.
  */
 export function buildTestOffer(
-  createAction: (noticeId: string | undefined) => string,
+  createAction: NoticeActionFactory,
   context: NoticeViewContext & Pick<DesignTestViewContext, 'user' | 'channelRef'>,
 ): { buttons: Button[]; notice: MessageBlock[] } {
   if (!canSender('use-language-model', context)) return { buttons: [], notice: [] };

@@ -10,7 +10,7 @@ import { loadDebrief } from '../../debrief/load.ts';
 import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
 import { playQuizMove } from '../../debrief/quiz.ts';
 import { exportTranscript } from '../../debrief/transcript.ts';
-import { startInterviewTest } from '../../flows/design-test.ts';
+import { startDescriptionTest, startInterviewTest } from '../../flows/design-test.ts';
 import { saveFocus } from '../../flows/focus.ts';
 import { describeReminder, shareFocus } from '../../flows/focus-sharing.ts';
 import { interviewPreferences } from '../../rules/preferences.ts';
@@ -30,7 +30,14 @@ export const debriefEndpoints = defineEndpoints<DebriefApi, InterviewServices>({
   'mock/test-interview': {
     input: interviewInput,
     policy,
-    run: async ({ interviewId }, context) => ({ id: await startInterviewTest(interviewId, context) }),
+    run: ({ interviewId }, context) => startInterviewTest(interviewId, context),
+  },
+  'mock/test-description': {
+    input: interviewInput.extend({ description: z.string() }),
+    policy,
+    run: async ({ interviewId, description }, context) => ({
+      id: await startDescriptionTest(interviewId, description, context),
+    }),
   },
   'mock/review': {
     input: refInput,
