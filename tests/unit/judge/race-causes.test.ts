@@ -265,10 +265,42 @@ on poll_fleet:
   });
 });
 
-async function blameTranslation(problem: string, name: string) {
+async function blameTranslation(problem: string, name: string, edit = (text: string) => text) {
   const file = new URL(`../../fixtures/translations/${name}.design`, import.meta.url);
-  return blameText((await loadJudgedProblem(problem))!.specification, readFileSync(file, 'utf8'));
+  return blameText((await loadJudgedProblem(problem))!.specification, edit(readFileSync(file, 'utf8')));
 }
+
+it.each<[problem: string, name: string, kind: string | undefined, lines: string[]]>([
+  ['amazon-locker', 'locker-door-after-collection', undefined, ['status in (', "set status = 'collected'"]],
+  ['proximity-search', 'proximity-old-cell-stays', undefined, ['insert into places', 'table places']],
+  ['file-sync', 'files-refused-save-overwrites', 'overwrite', ['insert into objects']],
+  ['order-fulfillment', 'orders-last-scan-wins', 'overwrite', ['set status = :status']],
+  [
+    'url-shortener',
+    'shortener-code-used-again',
+    'missing-tombstone',
+    ['delete from links', 'insert into links'],
+  ],
+])('blames the lines of a translated design for %s: %s', async (problem, name, causeKind, lines) => {
+  expect(await blameTranslation(problem, name)).toEqual({
+    causeKind,
+    lines: lines.map((line) => expect.stringContaining(line)),
+  });
+});
+
+it('blames a cleanup that misses the old row before the insert that leaves it', async () => {
+  const cleanup = '  delete from places where cell = :cell and business = :business and version < :version';
+  const { lines } = await blameTranslation('proximity-search', 'proximity-old-cell-stays', (text) =>
+    text.replace('on search:', `${cleanup}\n$&`),
+  );
+  expect(lines[1]).toBe(cleanup);
+});
+
+it('doesn’t blame a mark when a query picks the wrong row', async () => {
+  const { designs, specification } = (await loadJudgedProblem('deployment-pipeline'))!;
+  const { text } = designs.find(({ folder }) => folder === 'accepted')!;
+  expect(blameText(specification, text.replace('version desc', 'version')).lines).toEqual([]);
+});
 
 it('blames the `on timeout` that acts before its call takes effect', async () => {
   const { lines } = await blameTranslation('ticket-sales', 'tickets-refund-on-timeout');

@@ -42,7 +42,6 @@ async function judgeEdited(name: string, edit = (text: string) => text) {
 const judgeSlip = memoize((name: string) => judgeEdited(name));
 
 it.each([
-  ['url-shortener--delete-frees-the-code', /deletes from `links`.*\(for C\) writes `code = code-A/s],
   ['news-feed--oldest-first', /C sends 20 more `post` requests/],
   ['tutorial-3-transactions--balance-overwritten', /^`balances` starts with .*balance = 0/],
   ['news-feed--fan-out-misspelled-kind', /skips this branch, with `kind = ordinary`/],
@@ -58,13 +57,14 @@ it.each([
   );
 });
 
-it.each(['digital-wallet--duplicate-falls-through', 'hotel-booking--restock-outside-transaction'])(
-  'marks the faulty line of %s',
-  async (name) => {
-    const { steps } = await judgeSlip(name);
-    expect(steps.find(({ cause }) => cause)?.line).toBe(JSON.parse(readSlip(`${name}.json`)).line);
-  },
-);
+it.each([
+  'digital-wallet--duplicate-falls-through',
+  'hotel-booking--restock-outside-transaction',
+  'url-shortener--delete-frees-the-code',
+])('marks the faulty line of %s', async (name) => {
+  const { steps } = await judgeSlip(name);
+  expect(steps.find(({ cause }) => cause)?.line).toBe(JSON.parse(readSlip(`${name}.json`)).line);
+});
 
 it.each([
   ['distributed-cache--no-leases', /`shared` keeps an entry for up to/s],
@@ -94,7 +94,7 @@ it('shows a request whose first step times out, and a call that had no effect', 
 it.each([
   ['sessions', '1-tokens-only', /`logout`.*Once the allowed lag of 1 minute is over, C sends `check`/s],
   ['ticket-sales', '2-sell-one-at-a-time', /nobody had a ticket.*C gets the reply `taken`/s],
-  ['promo-codes', '3-redis-counter', /Later, C applies.*Along the way: `memory` fails over/],
+  ['promo-codes', '3-redis-counter', /12 minutes later, C applies.*Along the way: `memory` fails over/],
 ])('tells %s %s so that its opening agrees with its steps', async (id, name, expected) => {
   const { specification, designs } = (await loadJudgedProblem(id))!;
   const { text, followUp } = designs.find((design) => design.name === name)!;

@@ -10,6 +10,7 @@ import { getModel, type ProblemModel } from '../problem/text/model.ts';
 import { getPlaceholderName } from '../problem/text/syntax.ts';
 import type { Violation } from '../search/index.ts';
 import type { BrokenRule } from '../search/referee.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import type { TestFailure } from '../verdict/index.ts';
 import { describeGap, type EqualTimes } from './equal-times.ts';
 import { isWrongAnswer } from './one-at-a-time.ts';
@@ -28,6 +29,8 @@ interface SentRequest {
   /** The positions in the trace of its first and last event, without background work. */
   readonly start: number;
   readonly end: number;
+  /** When it was sent, in seconds. */
+  readonly time: number;
 }
 
 /** Lists the requests that the given events come from, in the order in which they were first sent. */
@@ -51,6 +54,7 @@ function listRequests(
         phase,
         start: index,
         end: own.findLast((one) => one.attempt?.origin === attempt.origin)?.index ?? index,
+        time: machine.layout.getTime(world),
       };
     },
   );
@@ -80,6 +84,10 @@ function findWords(model: ProblemModel | undefined, name: string, values: Fields
   return template && fillTemplate(template, (part) => values[getPlaceholderName(part)] ?? null);
 }
 
+/** After a long wait, a hold may have expired or a timer fired, so a reader needs to know of it. */
+const describeWait = (seconds: number): string =>
+  seconds < 60 ? 'Later, ' : `${formatSpokenDuration(seconds - (seconds % 60))} later, `;
+
 /** Returns a sentence for each client's turn. */
 function tellRequests(model: ProblemModel | undefined, requests: readonly SentRequest[]): string[] {
   if (requests.length > MAX_TOLD_REQUESTS) {
@@ -89,11 +97,17 @@ function tellRequests(model: ProblemModel | undefined, requests: readonly SentRe
     return [`The run includes ${joinWithAnd(counts)}.`];
   }
   const turns: { opening: string; actions: string[] }[] = [];
-  for (const [index, { client, operation, values, phase, start }] of requests.entries()) {
+  for (const [index, { client, operation, values, phase, start, time }] of requests.entries()) {
     const previous = requests[index - 1];
     const isLater = phase === 'later' && previous !== undefined && previous.phase !== phase;
     if (isLater || previous?.client !== client) {
-      const link = isLater ? 'Later, ' : !previous ? '' : previous.end > start ? 'Meanwhile, ' : 'Then ';
+      const link = isLater
+        ? describeWait(time - previous.time)
+        : !previous
+          ? ''
+          : previous.end > start
+            ? 'Meanwhile, '
+            : 'Then ';
       turns.push({ opening: link + client, actions: [] });
     }
     const action = findWords(model, operation, values) ?? `sends \`${operation}\``;

@@ -193,8 +193,9 @@ export function listStatements(evidence: Evidence, { attempt }: TraceEvent): Sta
   return evidence.events.filter(isStatementEvent).filter((one) => one.attempt === attempt);
 }
 
-export function isRefused(evidence: Evidence, { attempt }: TraceEvent): boolean {
-  return evidence.observed.some(
+/** @param among By default, only the replies that the rule looks at count. */
+export function isRefused(evidence: Evidence, { attempt }: TraceEvent, among = evidence.observed): boolean {
+  return among.some(
     (one) => one.attempt === attempt && one.event.kind === 'reply' && one.event.reply.status !== 'ok',
   );
 }

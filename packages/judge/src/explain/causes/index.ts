@@ -57,6 +57,7 @@ import {
   findOverwrite,
   findSkippedRow,
 } from './ordering.ts';
+import { findIgnoredMark, findLeftoverRow, findReusedKey } from './outlived-rows.ts';
 import { findKeptDeadline, findMissingOwnerCheck } from './second-uses.ts';
 import {
   findDoubleCall,
@@ -144,7 +145,10 @@ function findCauseWithoutFault(evidence: Evidence): Cause | undefined {
     findUnrepeatedCheck(evidence) ??
     findSecondAddition(evidence) ??
     findStoredPick(evidence) ??
-    findWrongRefusal(evidence)
+    findWrongRefusal(evidence) ??
+    findReusedKey(evidence) ??
+    findLeftoverRow(evidence) ??
+    findIgnoredMark(evidence)
   );
 }
 

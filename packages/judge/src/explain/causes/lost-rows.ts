@@ -163,18 +163,25 @@ function dependsOnOtherTable(evidence: Evidence, read: StatementEvent): boolean 
     );
 }
 
-/** An upsert replaces the row of an earlier request, or brings back one that was deleted, and the wrong reply comes from it. */
+/** A write replaces the row of an earlier request, or brings back one that was deleted, and the wrong reply comes from it. */
 export function findReplacedRow(evidence: Evidence): Cause | undefined {
   for (const at of evidence.events.filter(isTableWrite).toReversed()) {
     const { statement, values } = at.event;
     const earlier = listRowWriters(evidence, at).at(-1);
-    if (statement.verb !== 'insert' || !earlier || earlier.attempt?.origin === at.attempt?.origin) continue;
+    if (
+      statement.verb === 'delete' ||
+      !isTableStatement(statement) ||
+      !earlier ||
+      earlier.attempt?.origin === at.attempt?.origin
+    )
+      continue;
     const read = findVictim(evidence, at);
     // A query that ignores the key may be the mistake itself.
     const [partition = ''] = getTable(evidence.machine.program.design, statement.table).key;
     if (!read || !isRead(read) || !listLookupColumns(read.event.statement.where).includes(partition))
       continue;
-    if (dependsOnOtherTable(evidence, read)) continue;
+    // A refused request should have replaced nothing, whatever the other tables hold.
+    if (dependsOnOtherTable(evidence, read) && !isRefused(evidence, at, evidence.events)) continue;
     if (earlier.event.statement.verb === 'delete' && isRequest(earlier) && !isRequest(at))
       return {
         at,

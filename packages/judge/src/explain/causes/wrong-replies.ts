@@ -52,7 +52,7 @@ function listLookups(evidence: Evidence, user: TraceEvent, names: readonly strin
 }
 
 /** Lists the reads whose values are in the last reply that the rule looks at. */
-function listReturnedLookups(evidence: Evidence): Lookup[] {
+export function listReturnedLookups(evidence: Evidence): Lookup[] {
   const reply = evidence.observed.at(-1);
   if (reply?.event.kind !== 'reply' || reply.event.statement.verb !== 'return') return [];
   return listLookups(evidence, reply, listReferences('name', reply.event.statement.values));
