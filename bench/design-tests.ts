@@ -20,8 +20,8 @@ async function time<Result>(work: () => Promise<Result>): Promise<[seconds: numb
   return [(performance.now() - start) / 1000, result];
 }
 
-async function timeSet(name: string): Promise<{ whole: number; alone: number }[]> {
-  const path = join(projectRoot, 'tools/eval/design-notes', name);
+async function timeNotes(): Promise<{ whole: number; alone: number }[]> {
+  const path = join(projectRoot, 'tools/eval/design-notes');
   const folder = await openModelFolder(path);
   // A pool remembers races, so each side has its own.
   const pools = [startWorkers(), startWorkers()];
@@ -49,7 +49,7 @@ async function timeSet(name: string): Promise<{ whole: number; alone: number }[]
 }
 
 export async function benchmarkDesignTests(): Promise<BenchmarkResult[]> {
-  const times = [...(await timeSet('first')), ...(await timeSet('second'))];
+  const times = await timeNotes();
   const wholes = times.map(({ whole }) => whole);
   return [
     {

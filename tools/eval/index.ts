@@ -72,7 +72,7 @@ program
 program
   .command('design-tests')
   .description('Run Test my design on sets of notes, with a model whose replies are files')
-  .argument('<file>', 'a JSONL file like tools/eval/design-notes/first/notes.jsonl')
+  .argument('<file>', 'a JSONL file like tools/eval/design-notes/notes.jsonl')
   .argument(
     '<folder>',
     'has the replies, and gets each request that lacks one. Answer those, and run this again.',
