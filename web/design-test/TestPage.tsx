@@ -3,14 +3,19 @@ import { ArrowLeft, ArrowRight } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { Link, useParams, useSearchParams } from 'wouter';
 import type { DesignTest, SubmissionDetails } from '../../src/features/design/api.ts';
-import { getAnswerPrompt, getWorkspacePath, isOwnProblemId } from '../../src/features/design/browser.ts';
+import {
+  ANSWERED_TEST_LABEL,
+  getAnswerPrompt,
+  getWorkspacePath,
+  isOwnProblemId,
+} from '../../src/features/design/browser.ts';
 import { designApi } from '../api/design.ts';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { Loading, PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { isRefusal } from '../lib/api.ts';
 import { useTestActivity } from './activity.ts';
 import { Prediction } from './Prediction.tsx';
-import { parseTestOrigin, type TestOrigin } from './paths.ts';
+import { formatTestUrl, parseTestOrigin, type TestOrigin } from './paths.ts';
 import { RunOffer } from './RunOffer.tsx';
 import { useShownPart } from './shown-part.ts';
 import { TestResult } from './TestResult.tsx';
@@ -22,7 +27,7 @@ const TestReadback = lazy(() => import('./TestReadback.tsx'));
 /** One run of Test my design. Opening it sends nothing to a model. */
 export default function TestPage() {
   const { id = '' } = useParams();
-  const query = designApi.useQuery('design/test', { id: Number(id) });
+  const query = designApi.useQuery('design/test', { id: /^\d{1,15}$/.test(id) ? Number(id) : 0 });
   // The cache may hold a test that an exam or an interview has since put out of reach.
   if (!query.data || isRefusal(query.error)) return <PendingPage query={query} />;
   return <Test key={id} test={query.data} />;
@@ -37,7 +42,7 @@ function findWayBack(test: DesignTest, origin: TestOrigin | undefined) {
 }
 
 function Test({ test }: { readonly test: DesignTest }) {
-  const { id, title, problem, words, notice, challenge, run, opinion, isComplete } = test;
+  const { id, title, problem, words, notice, challenge, run, opinion, isComplete, answeredTest } = test;
   useDocumentTitle(`${title}: your test`);
   const [params, setParams] = useSearchParams();
   const [shown, show] = useShownPart();
@@ -86,6 +91,12 @@ function Test({ test }: { readonly test: DesignTest }) {
         <h1>{title}</h1>
       </header>
       {renderState()}
+      {answeredTest && (
+        <p className="hint">
+          <Link href={formatTestUrl(answeredTest.id, origin)}>{ANSWERED_TEST_LABEL}</Link>, which has your
+          answers
+        </p>
+      )}
       <details className="own-words">
         <summary>Your words</summary>
         {words.map((text, i) => (

@@ -1,5 +1,5 @@
 import './design-test.css';
-import type { SubmitEvent } from 'react';
+import { type SubmitEvent, useState } from 'react';
 import { useLocation } from 'wouter';
 import { MAX_WORDS_LENGTH, TEST_DESIGN_LABEL } from '../../src/features/design/browser.ts';
 import { Dialog } from '../components/Dialog.tsx';
@@ -32,7 +32,9 @@ export function WordsDialog(props: WordsDialogProps) {
   const { prompt, draftName, defaultText = '', submitLabel, notice, origin, onStart, onClose } = props;
   const [, navigate] = useLocation();
   const [text = defaultText, setText] = useDraft(draftName);
+  const [sentText, setSentText] = useState<string>();
   const { run, isBusy, error } = usePendingAction<void>(async () => {
+    setSentText(text);
     const { id } = await onStart(text);
     await beginTest(id, notice);
     onClose();
@@ -63,7 +65,7 @@ export function WordsDialog(props: WordsDialogProps) {
         <p className="hint">
           <InlineCode text={notice ?? CHATBOT_NOTICE} />
         </p>
-        {error !== undefined && <ErrorMessage error={error} />}
+        {error !== undefined && text === sentText && <ErrorMessage error={error} />}
         <div className="toolbar">
           <button type="submit" className="primary" aria-busy={isBusy}>
             {submitLabel}

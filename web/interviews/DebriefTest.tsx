@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import type { DescriptionRequest } from '../../src/features/interview/api.ts';
 import { interviewApi } from '../api/interviews.ts';
 import { TestDesignButton } from '../design-test/TestDesignButton.tsx';
 import { WordsDialog } from '../design-test/WordsDialog.tsx';
@@ -10,26 +11,27 @@ interface DebriefTestProps {
 
 /** Tests the candidate's words, and asks for a description if the interview has none or too many. */
 export function DebriefTest({ interviewId, notice }: DebriefTestProps) {
-  const [prompt, setPrompt] = useState<string>();
+  const [request, setRequest] = useState<DescriptionRequest>();
   const origin = `interview-${interviewId}` as const;
   async function start() {
     const started = await interviewApi.call('mock/test-interview', { interviewId });
     if ('id' in started) return started;
-    setPrompt(started.prompt);
+    setRequest(started);
     return undefined;
   }
   return (
     <>
       <TestDesignButton notice={notice} origin={origin} onStart={start} />
-      {prompt && (
+      {request && (
         <WordsDialog
-          prompt={prompt}
+          prompt={request.prompt}
+          defaultText={request.description}
           draftName={`description/${origin}`}
           submitLabel="Test it"
           notice={notice}
           origin={origin}
           onStart={(description) => interviewApi.call('mock/test-description', { interviewId, description })}
-          onClose={() => setPrompt(undefined)}
+          onClose={() => setRequest(undefined)}
         />
       )}
     </>

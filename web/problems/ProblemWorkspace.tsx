@@ -319,6 +319,12 @@ export function ProblemWorkspace({
             notice || (
               <>
                 {isWide ? latest && renderTask() : renderTask(() => selectTab('design'))}
+                {/* A phone's toolbar is on another tab, and has room only for the icon. */}
+                {!isWide && !judged.isTutorial && (
+                  <div className="toolbar">
+                    <DescribeButton judged={judged} />
+                  </div>
+                )}
                 {tutorialOffer}
               </>
             )

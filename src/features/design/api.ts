@@ -53,6 +53,8 @@ export interface DesignTest extends JudgeTarget {
   readonly words: readonly string[];
   /** What they added after earlier results. Testing the same notes again keeps these. */
   readonly answers: readonly string[];
+  /** The test before this one, if it has answers that were left behind when the notes changed. */
+  readonly answeredTest?: { readonly id: number; readonly answerCount: number };
   /** If the judge doesn't have the problem, the opinion is the whole result. */
   readonly isJudged: boolean;
   /** Whether there is nothing more to ask a model for. */

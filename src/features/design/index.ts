@@ -22,7 +22,7 @@
 
 export type { DesignSubmission, ProvedMistake, TranslationReview } from './api.ts';
 export { revealListedDesignInChat } from './flows/answers.ts';
-export { runTestInChat } from './flows/design-test/chat.ts';
+export { findLatestDescription, runTestInChat } from './flows/design-test/chat.ts';
 export { startTest } from './flows/design-test/tests.ts';
 export { importDrawingIntoDraft, saveDesign } from './flows/drafts.ts';
 export { judgeSubmission } from './flows/submissions.ts';

@@ -597,7 +597,13 @@ export interface QuizStep {
 }
 
 /** The ID for `design/test`, or a request for a description if the interview has no words or too many. */
-export type InterviewTestStart = { readonly id: number } | { readonly prompt: string };
+export type InterviewTestStart = { readonly id: number } | DescriptionRequest;
+
+export interface DescriptionRequest {
+  readonly prompt: string;
+  /** The member's latest description of this problem, which may be empty. */
+  readonly description: string;
+}
 
 /** Only the candidate may call these for a round. */
 export type DebriefApi = {

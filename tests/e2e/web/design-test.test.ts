@@ -291,6 +291,20 @@ describe('without a model', () => {
     await page.getByRole('region', { name: 'Debrief' }).waitFor();
   });
 
+  it('names its button on a phone’s first tab, and drops an error once the words change', async () => {
+    const page = await workspace.openPage('Hal', '/problems/checkout', { viewport: NARROW_PHONE });
+    await page.getByRole('tabpanel').getByText('Test my design').click();
+    const box = page.getByRole('dialog').getByRole('textbox');
+    await box.fill(' ');
+    await press(page, 'Test it');
+    await page.getByText('nothing to test yet').waitFor();
+    await box.fill(NOTES);
+    await page.getByText('nothing to test yet').waitFor({ state: 'hidden' });
+    await page.goto('/tests/abc');
+    await page.getByText('That test isn’t yours or no longer exists.').waitFor();
+    expect(workspace.pageErrors).toEqual([]);
+  });
+
   it('asks a candidate who wrote nothing for a description', async () => {
     const page = await workspace.openPage('Gil', '/interviews?problem=checkout');
     for (const name of ['Start interview', 'End', 'End interview', 'Test my design']) await press(page, name);

@@ -1,7 +1,7 @@
 /** Each time that a member has had their own words tested. The words are saved before any model is asked. */
 import { hash } from 'node:crypto';
 import { getElementOrThrow } from '@quorum/util';
-import { and, desc, eq, isNotNull, isNull } from 'drizzle-orm';
+import { and, desc, eq, isNotNull, isNull, lt } from 'drizzle-orm';
 import { isEqual } from 'es-toolkit';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -115,6 +115,17 @@ export function createDesignTestRepository(database: Database) {
       database.read((db) =>
         fetchFirstRow(
           db.select().from(tests).where(matchTarget(learner, target)).orderBy(desc(tests.id)).limit(1),
+        ),
+      ),
+    findPrevious: (test: StoredTest): Promise<Pick<StoredTest, 'id' | 'words'> | undefined> =>
+      database.read((db) =>
+        fetchFirstRow(
+          db
+            .select({ id: tests.id, words: tests.words })
+            .from(tests)
+            .where(and(matchTarget(test.learner, test), lt(tests.id, test.id)))
+            .orderBy(desc(tests.id))
+            .limit(1),
         ),
       ),
     /** Lists the tests that proved a mistake or found no race, oldest first. */

@@ -2,6 +2,7 @@
 
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { getFormFieldValue } from '../../../bot/command.ts';
+import { cacheFormText, getFormDraft } from '../../../bot/form-drafts.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { buildDescriptionForm, buildTestOffer, MAX_WORDS_LENGTH, runTestInChat } from '../../design/index.ts';
 import { type MockPress, mockInterviewActions } from '../actions.ts';
@@ -32,6 +33,7 @@ export async function testInterview(
   const started = await startInterviewTest(interviewId, context);
   if ('id' in started) return runTestInChat(started.id, noticeId, context);
   const action = mockInterviewActions.describe.id({ interviewId });
+  cacheFormText(action, started.description, context);
   return privateReply(text(started.prompt), buttons({ action, label: 'Describe it', style: 'primary' }));
 }
 
@@ -42,8 +44,12 @@ export const describeInterviewHandler: ActionHandlers<
   policy: interviewCandidatePolicy,
   ackMode: 'form',
   maxFieldLength: MAX_WORDS_LENGTH,
-  form: ({ args }, services) =>
-    buildDescriptionForm((noticeId) => mockInterviewActions.describe.id({ ...args, noticeId }), services),
+  form: ({ args: { interviewId } }, services, user) =>
+    buildDescriptionForm(
+      (noticeId) => mockInterviewActions.describe.id({ interviewId, noticeId }),
+      services,
+      getFormDraft(user, mockInterviewActions.describe.id({ interviewId }))?.text,
+    ),
   async run(interaction, context) {
     const { interviewId, noticeId } = interaction.args;
     const id = await startDescriptionTest(interviewId, getFormFieldValue(interaction, 'words'), context);

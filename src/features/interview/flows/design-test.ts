@@ -3,7 +3,7 @@
 import { formatThousands } from '@quorum/util';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { getDrawing } from '../../../lib/drawing.ts';
-import { MAX_WORDS_LENGTH, startTest } from '../../design/index.ts';
+import { findLatestDescription, MAX_WORDS_LENGTH, startTest } from '../../design/index.ts';
 import type { InterviewTestStart } from '../api.ts';
 import type { InterviewContext } from '../services.ts';
 import { listCandidateMessages } from '../store/interviews.ts';
@@ -23,10 +23,6 @@ export async function startSketchTest(problemId: string, context: InterviewConte
   return startTest({ problem: id, followUp: 0 }, notes, context);
 }
 
-const askForDescription = (reason: string): InterviewTestStart => ({
-  prompt: `${reason} Describe your design now, and have that tested.`,
-});
-
 /**
  * Saves what the candidate wrote and drew, and nothing that an interviewer said. The caller checks that the member was
  * the candidate.
@@ -42,13 +38,18 @@ export async function startInterviewTest(
   const { drawing } = await describeDrawingForModel(record, context);
   const texts = listCandidateMessages(await context.store.interviews.getTranscript(record.id));
   const whole = [drawing, ...texts].join('');
+  const target = { problem, followUp: 0 };
+  const askForDescription = async (reason: string) => ({
+    prompt: `${reason} Describe your design now, and have that tested.`,
+    description: await findLatestDescription(target, context),
+  });
   // A team may have talked on a call.
   if (whole.trim() === '') return askForDescription('You wrote and drew nothing in this interview.');
   if (whole.length > MAX_WORDS_LENGTH)
     return askForDescription(
       `You wrote more in this interview than the ${formatThousands(MAX_WORDS_LENGTH)} characters that a test holds.`,
     );
-  return { id: await startTest({ problem, followUp: 0 }, { texts, drawing, question }, context) };
+  return { id: await startTest(target, { texts, drawing, question }, context) };
 }
 
 /**

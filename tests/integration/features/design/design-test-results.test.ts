@@ -2,9 +2,12 @@
 
 /** What Test my design concludes from a model's replies, honest or not. The judge is real. */
 
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { findInterviewProblem } from '../../../../src/content/problems/index.ts';
 import type { DesignTest } from '../../../../src/features/design/api.ts';
+import { readNotes } from '../../../../tools/eval/design-tests.ts';
 import { type Member, openSampleGroup } from '../../../support/group/index.ts';
 import {
   changeLines,
@@ -54,6 +57,18 @@ describe('a model’s recorded replies', () => {
     expect(finding?.words).toEqual([expect.stringContaining(words)]);
     expect(finding?.paragraphs.join(' ')).toContain(harm);
     expect(model.server.requests).toHaveLength(2);
+  });
+
+  it('say what a wrong reply should have been', async () => {
+    const folder = new URL('../../../../tools/eval/design-notes/', import.meta.url);
+    const { notes } = readNotes(fileURLToPath(new URL('notes.jsonl', folder))).find(
+      ({ id }) => id === 'inventory',
+    )!;
+    const translation = JSON.parse(
+      readFileSync(new URL('write_design/inventory.1.reply.json', folder), 'utf8'),
+    );
+    const finding = await find({ ...readRecordedTest('inventory'), notes, translation });
+    expect(finding?.paragraphs.join(' ')).toContain('returned 3. Expected: `available` returns 2.');
   });
 
   it.each([

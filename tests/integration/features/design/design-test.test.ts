@@ -1,8 +1,10 @@
 /** The steps of Test my design: who may take them, what is sent and kept, and the way through a chatbot. */
 
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { findInterviewProblem } from '../../../../src/content/problems/index.ts';
 import type { DesignTest, PastedReplyResult } from '../../../../src/features/design/api.ts';
+import { judgeJob } from '../../../../src/features/design/jobs.ts';
+import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { play } from '../../../support/group/steps.ts';
 import {
@@ -86,6 +88,35 @@ describe('with a model', () => {
     await ana.fill('Say how you’d fix it', { words: repair });
     expect(await describeDesign()).toMatch(/Nothing failed.*With your 1 later answer/s);
     expect(await ana.press('Details')).toContain(repair);
+  });
+
+  it('leads back to the answers that changed notes leave behind', async () => {
+    await describeDesign();
+    await ana.press('Skip');
+    model.replies.write_design = [repaired];
+    await ana.fill('Say how you’d fix it', { words: repair });
+    model.replies.write_design = [translation];
+    await describeDesign(`${notes} OK.`);
+    expect(await ana.press('Skip')).toContain('Without the 1 answer to your earlier notes');
+    expect(await play(ana, 'Details', 'Test of your earlier notes')).toMatch(
+      /Nothing failed.*1 later answer/s,
+    );
+  });
+
+  it('lets the judge go on once if it runs out of time, without another translation', async () => {
+    const { workers } = group.services;
+    const run = workers.run.bind(workers);
+    let timeouts = 1;
+    const spy = vi
+      .spyOn(workers, 'run')
+      .mockImplementation((job, ...rest) =>
+        job === judgeJob && timeouts-- > 0 ? Promise.reject(new JobTimeoutError(10_000)) : run(job, ...rest),
+      );
+    onTestFinished(() => spy.mockRestore());
+    expect(await describeDesign()).toContain('Before you see the result');
+    expect(model.listRequests('write_design')).toHaveLength(1);
+    timeouts = 2;
+    expect(await describeDesign(`${notes} OK.`)).toContain('The judge ran out of time');
   });
 
   it('asks the model once if a test is run twice at the same time', async () => {
@@ -237,6 +268,7 @@ describe('without a model', () => {
   it.each([
     ['is prose', 'Your design can charge twice.', 'has no JSON'],
     ['is cut off', JSON.stringify(REPLY).slice(0, 900), 'cut off'],
+    ['has curly quotes', JSON.stringify(REPLY).replace(/"(.*?)"/g, '“$1”'), 'curly'],
     ['has no opinion', translation, 'doesn’t have the shape'],
     ['has a mistake', changeLines(REPLY, /call unlock/, () => ({ code: '  unlock it' })), 'in the notation'],
   ])('has a message for the chatbot if its reply %s, and takes the next', async (_, reply, cause) => {
@@ -245,6 +277,22 @@ describe('without a model', () => {
       correction: expect.stringContaining('again'),
     });
     expect(await paste(REPLY)).toMatchObject({ test: { words: [notes], challenge: expect.any(String) } });
+  });
+
+  it('refuses the reply from before an answer, and takes the new one', async () => {
+    await paste(REPLY);
+    ({ id } = await ana.callEndpoint<DesignTest>('design/answer-test', { id, text: repair }));
+    await expect(paste(REPLY)).rejects.toThrow('nothing about your latest answer');
+    expect(await paste({ ...repaired, ...opinion })).toMatchObject({ test: { run: { canReadBack: true } } });
+  });
+
+  it.each([
+    ['is one word', 'Yes.'],
+    ['repeats the notes', "Receipts counts the reader's PAID rows."],
+  ])('takes the same reply after an answer that %s', async (_, text) => {
+    await paste(REPLY);
+    ({ id } = await ana.callEndpoint<DesignTest>('design/answer-test', { id, text }));
+    expect(await paste(REPLY)).toMatchObject({ test: { answers: [text] } });
   });
 
   it('refuses a reply that quotes other notes', async () => {

@@ -58,12 +58,16 @@ it('leaves the rest of a long opinion to Details', async () => {
 
 it('asks a candidate who wrote and drew nothing for a description, and tests that', async () => {
   await startInterview(ana, 'past-project', ben);
-  expect(await play(ana, '/mock end', 'My debrief', 'Test my design')).toContain('wrote and drew nothing');
+  await play(ana, '/mock end', 'My debrief');
+  const test = ana.findControl('Test my design');
+  expect(await ana.press(test)).toContain('wrote and drew nothing');
   const describeIt = ana.findControl('Describe it');
   await ana.press(describeIt);
   expect(ana.form.about).toContain('are sent to a model server');
   expect(server.requests).toEqual([]);
   expect(await ana.fill(describeIt, { words: WORDS })).toContain('That is simple.');
+  await play(ana, test, 'Describe it');
+  expect(ana.form.fields[0]).toMatchObject({ value: WORDS });
 });
 
 it('asks for a description if the candidate wrote more than a test holds', async () => {

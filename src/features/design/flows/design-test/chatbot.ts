@@ -6,8 +6,13 @@ import { createQuoteFinder } from '../../../../lib/quotes.ts';
 import type { PastedReplyResult, TestStage } from '../../api.ts';
 import { checkOpinion } from '../../rules/design-test/opinion.ts';
 import { CHATBOT_REPLY_HEADING, formatChatbotPrompt } from '../../rules/design-test/prompts.ts';
-import { opinionSchema, sourcedTranslationSchema } from '../../rules/design-test/replies.ts';
+import {
+  opinionSchema,
+  type SourcedTranslation,
+  sourcedTranslationSchema,
+} from '../../rules/design-test/replies.ts';
 import { type DesignWords, listSentences } from '../../rules/design-test/words.ts';
+import { needsAccount } from '../../rules/untested.ts';
 import type { DesignTestContext } from '../../services.ts';
 import { runTranslation } from './run.ts';
 import { openTest, presentTest, saveRun } from './tests.ts';
@@ -38,11 +43,35 @@ function assertQuotesWords(
     );
 }
 
+/** After an answer, the chatbot's earlier reply is still at hand, and would pass every other check. */
+function assertCoversLatestAnswer(
+  { lines, untested, remarks }: SourcedTranslation,
+  words: DesignWords,
+): void {
+  const latest = listSentences(words).flatMap(({ text, source }, i) =>
+    source === words.answers.length - 1 && needsAccount(text, false) ? { text, number: i + 1 } : [],
+  );
+  const find = createQuoteFinder(latest.map(({ text }) => text));
+  const isQuoted = [...lines, ...untested].some(({ quote }) => quote && find(quote).length > 0);
+  if (latest.length > 0 && !isQuoted && !latest.some(({ number }) => remarks.includes(number)))
+    throw new UserError(
+      'That reply has nothing about your latest answer, so it seems to be an earlier one. Send the chatbot the new prompt, and paste its reply.',
+    );
+}
+
+function describeMissingJson(reply: string): string {
+  if (/\{\s*[“”„«]/.test(reply))
+    return 'The reply’s quotation marks have become curly ones, which JSON can’t have. Copy it with the button on its code block.';
+  return reply.includes('{')
+    ? 'The reply is cut off, or isn’t valid JSON. Check that you copied all of it.'
+    : 'The reply has no JSON in it. Copy it with the button on its code block.';
+}
+
 /**
  * Gives a pasted reply the checks that the operator's model gets. If the chatbot could fix it, nothing is kept, and the
  * result has a message to send it.
  *
- * @throws UserError if it is the prompt or about other notes, or like `openTest`.
+ * @throws UserError if it is the prompt or about other words, or like `openTest`.
  */
 export async function receiveChatbotReply(
   id: number,
@@ -56,9 +85,7 @@ export async function receiveChatbotReply(
   const json = [...findJsonObjects(reply)].find((one) => outlineSchema.safeParse(one).success);
   if (json === undefined)
     return {
-      cause: reply.includes('{')
-        ? 'The reply is cut off, or isn’t valid JSON. Check that you copied all of it.'
-        : 'The reply has no JSON in it. Copy it with the button on its code block.',
+      cause: describeMissingJson(reply),
       correction: `Your reply wasn’t a complete, valid JSON object. ${RESEND}`,
     };
   const opinion = opinionSchema.safeParse(json);
@@ -72,6 +99,7 @@ export async function receiveChatbotReply(
   assertQuotesWords([...(translation?.data?.lines ?? []), ...opinion.data.points], stored.words);
   let failure: string | undefined;
   if (target && translation?.data && !stored.run) {
+    assertCoversLatestAnswer(translation.data, stored.words);
     const { result, correction } = await runTranslation(
       translation.data,
       { target, words: stored.words, onStage },

@@ -1,5 +1,6 @@
 /** Turns a model's translation into a run, and asks the operator's model for a translation or an opinion. Nothing is saved. */
 import { formatNotationErrors } from '@quorum/judge/report';
+import { isTimeoutVerdict } from '@quorum/judge/verdict';
 import { InvalidInputError } from '@quorum/util';
 import { union } from 'es-toolkit';
 import type * as z from 'zod';
@@ -62,7 +63,9 @@ export async function runTranslation(
   if (!attribution.written) return correct(attribution.errors, attribution.text);
   const { written, complaints } = attribution;
   onStage?.('running');
-  const first = await judgeInWorker(target, written.text, services, { alwaysFinishesRaces: true });
+  const judge = () => judgeInWorker(target, written.text, services, { alwaysFinishesRaces: true });
+  // A translation is too costly to discard, and the judge goes on from the last stage of Races that it finished.
+  const first = await judge().then((verdict) => (isTimeoutVerdict(verdict) ? judge() : verdict));
   const mistakes = listTranslatorMistakes(first);
   if (mistakes.length > 0) return correct(mistakes, written.text);
   const { verdict } = await fitRejectedDesign(target, { text: written.text, verdict: first }, services);

@@ -192,11 +192,18 @@ export async function runTest(
 }
 
 /** @throws UserError like `openTest`. */
-export const presentTest = async (
+export async function presentTest(
   id: number,
   context: DesignTestContext,
   failure?: string,
-): Promise<DesignTest> => describeTest(await openTest(id, context), failure, context);
+): Promise<DesignTest> {
+  const open = await openTest(id, context);
+  const test = describeTest(open, failure, context);
+  const previous =
+    test.answers.length === 0 ? await context.store.designTests.findPrevious(open.stored) : undefined;
+  const answerCount = previous?.words.answers.length;
+  return previous && answerCount ? { ...test, answeredTest: { id: previous.id, answerCount } } : test;
+}
 
 /** @param prediction It is empty if the member skips the question. */
 export async function savePrediction(

@@ -92,8 +92,17 @@ function listBlamedWords(run: DesignRun): string[] {
   ]);
 }
 
-const describeRun = ({ summary, headline }: Verdict): string =>
-  summary ? compact([summary.story, summary.conditions, summary.happened]).join(' ') : headline;
+/** Unlike the headline, `happened` may leave the right answer to `expected`. */
+function describeEnding({ summary, headline }: Verdict): string {
+  if (!summary) return headline;
+  const { happened, expected } = summary;
+  return expected && !headline.includes(happened) ? `${happened} Expected: ${expected}` : happened;
+}
+
+function describeRun(verdict: Verdict): string {
+  const { summary } = verdict;
+  return compact([summary?.story, summary?.conditions, describeEnding(verdict)]).join(' ');
+}
 
 export const describeProvedRace = (verdict: Verdict, words: readonly string[]): TestOutcome => ({
   kind: 'proved',
@@ -140,7 +149,7 @@ function askAboutRace({ verdict }: DesignRun, doubt: Doubt): TestFinding {
     title: QUESTION_TITLE,
     question,
     words,
-    paragraphs: [`${reason} ${verdict.summary?.happened ?? verdict.headline}`],
+    paragraphs: [`${reason} ${describeEnding(verdict)}`],
   });
   const question = verdict.requirement
     ? `How does your design keep this promise? ${verdict.requirement}`

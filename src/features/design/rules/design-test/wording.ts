@@ -65,13 +65,14 @@ export function listLeadingPoints({ run, opinion }: DesignTest): readonly Opinio
 
 /** Says what the result rests on and what the details add to its first screen, or returns an empty text. */
 export function countTestDetails(test: DesignTest): string {
-  const { run, opinion, answers, isJudged } = test;
+  const { run, opinion, answers, answeredTest, isJudged } = test;
   const shownCount = listLeadingPoints(test).length;
   const format = (count: number | undefined, noun: string, before = '', after = '') =>
     count && `${before}${formatCountWithNoun(count, noun)}${after}`;
   return compact([
     opinion && !isJudged && 'Not run, because the judge doesn’t have this problem',
     format(answers.length, 'later answer', 'With your '),
+    format(answeredTest?.answerCount, 'answer', 'Without the ', ' to your earlier notes'),
     format(
       (opinion?.points.length ?? 0) - shownCount,
       shownCount > 0 ? 'more point' : 'point',
@@ -82,6 +83,8 @@ export function countTestDetails(test: DesignTest): string {
     format(run?.assumptions.length, 'assumption'),
   ]).join(' · ');
 }
+
+export const ANSWERED_TEST_LABEL = 'Test of your earlier notes';
 
 export function getAnswerLabel({ run }: DesignTest): string {
   if (run?.finding.kind === 'proof') return 'Say how you’d fix it';

@@ -11,8 +11,13 @@ import {
   type Reply,
   text,
 } from '../../../../chat/index.ts';
+import { designTestActions } from '../../actions.ts';
 import type { DesignTest, TestRun } from '../../api.ts';
-import { NOTATION_EXPLANATION, TEST_SECTION_TITLES } from '../../rules/design-test/wording.ts';
+import {
+  ANSWERED_TEST_LABEL,
+  NOTATION_EXPLANATION,
+  TEST_SECTION_TITLES,
+} from '../../rules/design-test/wording.ts';
 import type { DesignTestViewContext } from '../../services.ts';
 import {
   buildJudgeText,
@@ -59,6 +64,14 @@ export function buildTestDetailsReply(test: DesignTest): Reply {
     buttons(
       { ...createAnswerButton(test), style: 'primary' },
       ...(test.run ? [createTraceButton(test)] : []),
+      ...(test.answeredTest
+        ? [
+            {
+              action: designTestActions['test-run'].id({ id: test.answeredTest.id }),
+              label: ANSWERED_TEST_LABEL,
+            },
+          ]
+        : []),
     ),
   );
 }
