@@ -259,9 +259,7 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
       'Writing the design down is optional.',
     downtimeMs > 0 && `${describeOutage(downtimeMs)} while the timer ran.`,
   ].flatMap((note) => note || []);
-  const firstMove = isFirst
-    ? '\nIf you’re an interviewer, press **Interviewer guide** to see what to ask.'
-    : '';
+  const firstMove = isFirst ? '\nFor interviewers, **Interviewer guide** shows what to ask.' : '';
   const askedIds = (state.postedCues ?? []).flatMap(({ id }) => (id.endsWith('.question') ? id : []));
   const isReturn = askedIds.slice(0, -1).includes(`${topic}.question`);
   return {
