@@ -76,6 +76,15 @@ it.each([
   expect(steps.length).toBeLessThanOrEqual(10);
 });
 
+it('shows the delete, and the write that takes its key', async () => {
+  const { verdict, steps, story } = await judgeSlip('url-shortener--delete-frees-the-code');
+  expect(story).toMatch(/deletes from `links`.*\(for C\) writes `code = code-A/s);
+  expect(steps.at(-1)?.event?.kind).toBe('reply');
+  expect(buildSequenceView(verdict)?.rows.map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(['request', 'write', 'reply']),
+  );
+});
+
 it('leaves out refused requests that change nothing', async () => {
   expect((await judgeSlip('url-shortener--delete-frees-the-code')).story).not.toContain('taken');
 });
