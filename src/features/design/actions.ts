@@ -100,7 +100,7 @@ const testArgs = z.object({ id: integerArg });
 const noticeIdArg = z.string().optional();
 
 export const designTestActions = defineActions('design', {
-  /** Opens the form with the latest description, to which a member adds any answer or change, whatever the `step`. */
+  /** Opens the form with the latest description. A form that is submitted with a `step` adds to that description. */
   describe: judgedProblemArgs.extend({
     step: z.enum(['answer', 'change']).optional(),
     noticeId: noticeIdArg,

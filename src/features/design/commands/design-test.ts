@@ -66,7 +66,12 @@ export const designTestActionHandlers: ActionHandlers<typeof designTestActions, 
           text('Your words have been reloaded. Press the button to continue.'),
           ...(await cacheDescriptionForm(target, context)).map((button) => buttons(button)),
         );
-      const id = await startTest(target, { texts: [getFormFieldValue(interaction, 'words')] }, context);
+      const earlier = interaction.args.step ? `${await findLatestDescription(target, context)}\n\n` : '';
+      const id = await startTest(
+        target,
+        { texts: [earlier + getFormFieldValue(interaction, 'words')] },
+        context,
+      );
       await cacheDescriptionForm(target, context);
       return runTestInChat(id, interaction.args.noticeId, context);
     },

@@ -42,6 +42,15 @@ it('opens its form with a description that was waiting for an answer in 6.0', as
   });
 });
 
+it('adds an answer from a form that 6.0 opened to its description', async () => {
+  const messages = ['I charge the card, and then save the payment.'];
+  const words = 'A retry has the same key.';
+  await group.store.designTranslations.replace(await ana.getLearnerId(), PAYMENTS, { messages });
+  await ana.forge({ kind: 'submit', action: 'design:describe:payments::answer', fields: { words } });
+  const test = await group.store.designTests.findLatest(await ana.getLearnerId(), PAYMENTS);
+  expect(test?.words.texts).toEqual([`${messages[0]}\n\n${words}`]);
+});
+
 describe('with a model', () => {
   let model: Awaited<ReturnType<typeof connectReplayingModel>>;
   beforeEach(async () => {
