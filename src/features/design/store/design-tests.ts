@@ -117,17 +117,17 @@ export function createDesignTestRepository(database: Database) {
           db.select().from(tests).where(matchTarget(learner, target)).orderBy(desc(tests.id)).limit(1),
         ),
       ),
-    findPrevious: (test: StoredTest): Promise<Pick<StoredTest, 'id' | 'words'> | undefined> =>
-      database.read((db) =>
-        fetchFirstRow(
-          db
-            .select({ id: tests.id, words: tests.words })
-            .from(tests)
-            .where(and(matchTarget(test.learner, test), lt(tests.id, test.id)))
-            .orderBy(desc(tests.id))
-            .limit(1),
-        ),
-      ),
+    /** Finds the problem's latest test that has answers and came before this one. */
+    async findAnsweredBefore(test: StoredTest): Promise<Pick<StoredTest, 'id' | 'words'> | undefined> {
+      const earlier = await database.read((db) =>
+        db
+          .select({ id: tests.id, words: tests.words })
+          .from(tests)
+          .where(and(matchTarget(test.learner, test), lt(tests.id, test.id)))
+          .orderBy(desc(tests.id)),
+      );
+      return earlier.find(({ words }) => words.answers.length > 0);
+    },
     /** Lists the tests that proved a mistake or found no race, oldest first. */
     listOutcomes(learner: number) {
       const { id, problem, followUp, at, notesHash, outcome } = tests;

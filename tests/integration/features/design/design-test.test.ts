@@ -105,8 +105,10 @@ describe('with a model', () => {
     model.replies.write_design = [repaired];
     await ana.fill('Say how you’d fix it', { words: repair });
     model.replies.write_design = [translation];
-    await describeDesign(`${notes} OK.`);
-    expect(await ana.press('Skip')).toContain('Without the 1 answer to your earlier notes');
+    for (const addition of ['OK.', 'Done.']) {
+      await describeDesign(`${notes} ${addition}`);
+      expect(await ana.press('Skip')).toContain('Without the 1 answer to your earlier notes');
+    }
     expect(await play(ana, 'Details', 'Test of your earlier notes')).toMatch(
       /Nothing failed.*1 later answer/s,
     );

@@ -199,10 +199,10 @@ export async function presentTest(
 ): Promise<DesignTest> {
   const open = await openTest(id, context);
   const test = describeTest(open, failure, context);
-  const previous =
-    test.answers.length === 0 ? await context.store.designTests.findPrevious(open.stored) : undefined;
-  const answerCount = previous?.words.answers.length;
-  return previous && answerCount ? { ...test, answeredTest: { id: previous.id, answerCount } } : test;
+  if (test.answers.length > 0) return test;
+  const answered = await context.store.designTests.findAnsweredBefore(open.stored);
+  if (!answered) return test;
+  return { ...test, answeredTest: { id: answered.id, answerCount: answered.words.answers.length } };
 }
 
 /** @param prediction It is empty if the member skips the question. */
