@@ -192,6 +192,8 @@ it('keeps the focus on Join when someone else’s join moves the button', {
   await early.getByRole('button', { name: 'Join', exact: true }).click();
   await late.getByText('Ben will interview').waitFor();
   expect(await late.locator(':focus').textContent()).toBe('Join');
+  // Two who join at the same instant are named in the order in which their pages opened.
+  await group.advance({ minutes: 1 });
   await late.keyboard.press('Enter');
   await candidate.getByText('Ben and Cho will interview').waitFor();
 });
