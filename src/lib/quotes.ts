@@ -18,11 +18,13 @@ export function containsQuote(messages: readonly string[], quote: string): boole
   return words !== '' && messages.some((message) => ` ${normalizeQuote(message)} `.includes(` ${words} `));
 }
 
+export type QuoteFinder = (quote: string) => number[];
+
 /**
  * Creates a search that works like `containsQuote`, but returns the indexes of the sentences that a quote runs through.
  * It takes the last occurrence, because later words correct earlier ones. Each part of a quote with an ellipsis must be found.
  */
-export function createQuoteFinder(sentences: readonly string[]): (quote: string) => number[] {
+export function createQuoteFinder(sentences: readonly string[]): QuoteFinder {
   let text = ' ';
   const spans = sentences.map((sentence) => {
     const start = text.length;

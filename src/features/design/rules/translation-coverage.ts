@@ -59,7 +59,7 @@ export function checkCoverage(
   const findMessages = (indexes: readonly number[]) =>
     new Set(indexes.map((i) => getElementOrThrow(sentences, i).message));
 
-  const { admitted, complaints } = checkClaims(claims, texts, brief);
+  const { admitted, complaints } = checkClaims(claims, texts, find, brief);
   const listed = admitted.flatMap(({ stated }) => stated);
   const quoted = quotes.flatMap(find);
   const remarked = remarks.flatMap(find);

@@ -3,7 +3,7 @@ import type { Brief } from '@quorum/judge/notation';
 import { truncateAtWord } from '@quorum/util';
 import { at, partition, uniq } from 'es-toolkit';
 import { isBareShape } from '../../../lib/drawing.ts';
-import { containsQuote, createQuoteFinder, normalizeQuote } from '../../../lib/quotes.ts';
+import { containsQuote, normalizeQuote, type QuoteFinder } from '../../../lib/quotes.ts';
 import type { UntestedSentence } from '../api.ts';
 
 /** What a translator names to say that a sentence is about capacity, cost, latency or losing a server. */
@@ -68,9 +68,9 @@ interface AdmittedClaim {
 export function checkClaims(
   claims: readonly UntestedClaim[],
   sentences: readonly string[],
+  find: QuoteFinder,
   brief: Brief,
 ): { admitted: AdmittedClaim[]; complaints: string[] } {
-  const find = createQuoteFinder(sentences);
   const [found, misquoted] = partition(
     claims.map((claim) => ({ claim, stated: find(claim.quote) })),
     ({ stated }) => stated.length > 0,

@@ -17,14 +17,14 @@ import {
   findTableName,
   isTableWrite,
   isUnchecked,
+  listAttemptStatements,
   listCommittedRows,
-  listStatements,
 } from './evidence.ts';
 
 type Part = { readonly line: number } | undefined;
 
 export const listEarlierStatements = (evidence: Evidence, one: TraceEvent): StatementEvent[] =>
-  listStatements(evidence, one).filter(({ index }) => index < one.index);
+  listAttemptStatements(evidence, one).filter(({ index }) => index < one.index);
 
 /** Lists the statements before an event in its run that could have sent the run another way. */
 export const listGuards = (evidence: Evidence, one: TraceEvent): StatementEvent[] =>

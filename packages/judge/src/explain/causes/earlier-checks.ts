@@ -18,7 +18,7 @@ import {
   isRefused,
   isTableWrite,
   isUnchecked,
-  listStatements,
+  listAttemptStatements,
   type Read,
   readCommitted,
 } from './evidence.ts';
@@ -28,7 +28,7 @@ function listEarlierRuns(evidence: Evidence, effect: TraceEvent): StatementEvent
   const sender = findSender(evidence, effect);
   if (sender) return [sender, ...listEarlierRuns(evidence, sender)];
   const client = effect.attempt?.client;
-  return listStatements(evidence, effect)
+  return listAttemptStatements(evidence, effect)
     .flatMap((one) => listInputs(evidence, one))
     .filter(({ attempt }) => client && attempt?.client === client && attempt.flow !== effect.attempt?.flow);
 }
@@ -115,7 +115,7 @@ export function findUnrepeatedCheck(evidence: Evidence): Cause | undefined {
   if (!last || isRefused(evidence, last)) return undefined;
   const at = isNewCall(last)
     ? last
-    : listStatements(evidence, last).findLast((one) => hasEffect(evidence, one));
+    : listAttemptStatements(evidence, last).findLast((one) => hasEffect(evidence, one));
   if (!at) return undefined;
   for (const earlier of listEarlierRuns(evidence, at))
     for (const check of listChecks(evidence, earlier)) {

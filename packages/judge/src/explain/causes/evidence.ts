@@ -173,7 +173,7 @@ export function findVictim(evidence: Evidence, write: StatementEvent): Statement
   const last = evidence.observed.at(-1);
   const commit = findCommit(evidence, write);
   if (!last || !commit || last.attempt === write.attempt) return undefined;
-  return listStatements(evidence, last)
+  return listAttemptStatements(evidence, last)
     .filter(isTableEvent)
     .filter((one) => one.index > commit.index && one.event.statement.verb !== 'insert')
     .find((one) => {
@@ -189,7 +189,7 @@ export function classifyFault(evidence: Evidence, ...kinds: readonly CauseKind[]
   return evidence.disturbances.map(classifyDisturbance).find((kind) => kind && kinds.includes(kind));
 }
 
-export function listStatements(evidence: Evidence, { attempt }: TraceEvent): StatementEvent[] {
+export function listAttemptStatements(evidence: Evidence, { attempt }: TraceEvent): StatementEvent[] {
   return evidence.events.filter(isStatementEvent).filter((one) => one.attempt === attempt);
 }
 

@@ -23,8 +23,8 @@ import {
   isSameWork,
   isTableWrite,
   isUnchecked,
+  listAttemptStatements,
   listCommittedRows,
-  listStatements,
   listWrittenRows,
   takesExit,
 } from './evidence.ts';
@@ -126,7 +126,7 @@ export function findRepeatedEffect(evidence: Evidence): Cause | undefined {
   const hasNewKey =
     isKeyed && statement.idempotencyKey && first.event.values?.key !== second.event.values?.key;
   // The repeat may be harmless if the second attempt also leaves some of the work undone.
-  const stop = listStatements(evidence, second).find(takesExit);
+  const stop = listAttemptStatements(evidence, second).find(takesExit);
   const isDoubtful = !evidence.observed.includes(second) && stop && findMissingEffect(evidence, stop);
   const kind = hasNewKey ? 'new-key-retry' : classifyRepeat(second);
   const guard = findIgnoredGuard(evidence, second);
@@ -177,7 +177,7 @@ export function findLateEffect(evidence: Evidence): Cause | undefined {
 export function findAbandonedRepeat(evidence: Evidence): Cause | undefined {
   const [first, second] = listRepeats(evidence).find(([a, b]) => !takesExit(a) && takesExit(b)) ?? [];
   if (!first || !second) return undefined;
-  const effects = listStatements(evidence, first).filter(
+  const effects = listAttemptStatements(evidence, first).filter(
     (one) => one.index < second.index && hasEffect(evidence, one),
   );
   const marks = effects.filter((one) => findTableName(one) === findTableName(second));
@@ -256,7 +256,7 @@ export function findInterruption(evidence: Evidence): Cause | undefined {
     (one) => one.attempt === crash?.attempt && (one.event.kind === 'reply' || hasEffect(evidence, one)),
   );
   if (!crash || !last) return undefined;
-  const done = listStatements(evidence, crash).findLast(
+  const done = listAttemptStatements(evidence, crash).findLast(
     (one) => hasEffect(evidence, one) || one.event.statement.verb === 'send',
   );
   const missing = done && findMissingEffect(evidence, done);
@@ -333,7 +333,7 @@ export function findRepeatedCopy(evidence: Evidence): Cause | undefined {
   if (one?.event.kind !== 'reply' || other?.event.kind !== 'reply') return undefined;
   if (!comparesPair(evidence, one, other) || isEqual(one.event.reply, other.event.reply)) return undefined;
   const effects = [one, other]
-    .flatMap((reply) => listStatements(evidence, reply))
+    .flatMap((reply) => listAttemptStatements(evidence, reply))
     .filter((step) => hasEffect(evidence, step));
   for (const at of effects) {
     const first = effects.find(

@@ -22,8 +22,8 @@ import {
   isRead,
   isSameRequest,
   isTableWrite,
+  listAttemptStatements,
   listRowWriters,
-  listStatements,
 } from './evidence.ts';
 import { isRequest } from './kinds.ts';
 
@@ -43,7 +43,7 @@ export function findMissingStateCheck(evidence: Evidence): Cause | undefined {
     const change = writers.at(-1);
     if (at.event.statement.verb !== 'update' || change?.event.statement.verb !== 'update') continue;
     if (change.attempt?.origin === at.attempt?.origin) continue;
-    const own = listStatements(evidence, at).filter(
+    const own = listAttemptStatements(evidence, at).filter(
       (one) => one.index <= at.index && findTableName(one) === findTableName(at),
     );
     const victim = findVictim(evidence, at);
@@ -70,7 +70,7 @@ export function findMissingStateCheck(evidence: Evidence): Cause | undefined {
 /** The run that breaks the rule subtracts from a column without a condition, and takes it below zero. */
 export function findOverdraft(evidence: Evidence): Cause | undefined {
   const last = evidence.observed.at(-1);
-  for (const at of last ? listStatements(evidence, last).filter(isTableWrite) : []) {
+  for (const at of last ? listAttemptStatements(evidence, last).filter(isTableWrite) : []) {
     const { statement, writtenRows: [row] = [] } = at.event;
     if (statement.verb !== 'update' || !row || isConditional(evidence, at)) continue;
     const address = getAddress(getTable(evidence.machine.program.design, statement.table), row);

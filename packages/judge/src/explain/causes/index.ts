@@ -14,9 +14,9 @@ import {
   isRead,
   isTableWrite,
   isUnchecked,
+  listAttemptStatements,
   listChanges,
   listCommittedRows,
-  listStatements,
 } from './evidence.ts';
 import {
   findAbandonedRepeat,
@@ -222,7 +222,9 @@ function findSource(evidence: Evidence, one: StatementEvent): TraceEvent | undef
 export function listSourceWrites({ at, cited }: Cause, evidence: Evidence): TraceEvent[] {
   if (!isStatementEvent(at)) return [];
   // A branch or a call has no rows, so it meets those of the access before it.
-  const access = listStatements(evidence, at).findLast((one) => one.index <= at.index && findTableName(one));
+  const access = listAttemptStatements(evidence, at).findLast(
+    (one) => one.index <= at.index && findTableName(one),
+  );
   const reads = cited.filter(isRead).filter(({ attempt }) => attempt === at.attempt);
   return [...(access ? [access] : []), ...reads].flatMap((one) => findSource(evidence, one) ?? []);
 }

@@ -9,8 +9,8 @@ import {
   isNewCall,
   isRead,
   isTableWrite,
+  listAttemptStatements,
   listChanges,
-  listStatements,
 } from './evidence.ts';
 import { isRequest } from './kinds.ts';
 
@@ -61,14 +61,14 @@ export function findUnfinishedWork(evidence: Evidence): Cause | undefined {
   const last = evidence.observed.at(-1);
   if (last?.event.kind !== 'reply') return undefined;
   const start = evidence.events.find(({ attempt }) => attempt === last.attempt)?.index ?? 0;
-  for (const read of listStatements(evidence, last).filter(isRead))
+  for (const read of listAttemptStatements(evidence, last).filter(isRead))
     for (const change of listChanges(evidence, read).filter(({ index }) => index > read.index)) {
       const at = findChangingStep(evidence, read, change);
       const reply = evidence.events.find(
         ({ event, attempt }) => event.kind === 'reply' && attempt?.origin === at.attempt?.origin,
       );
       // A request that has made a call may have announced the work, and then that is the mistake.
-      if (!reply || reply.index > start || listStatements(evidence, reply).some(isNewCall)) continue;
+      if (!reply || reply.index > start || listAttemptStatements(evidence, reply).some(isNewCall)) continue;
       if (isTableWrite(at) && !isRequest(at))
         return {
           at,

@@ -33,8 +33,8 @@ import {
   isSameWork,
   isTableWrite,
   isUnchecked,
+  listAttemptStatements,
   listRowWriters,
-  listStatements,
   readCommitted,
 } from './evidence.ts';
 import { isRequest } from './kinds.ts';
@@ -156,7 +156,7 @@ export function findDroppedInsert(evidence: Evidence): Cause | undefined {
 /** Whether another table decides what a read looks up, or what comes of it, so that the mistake may as well be there. */
 function dependsOnOtherTable(evidence: Evidence, read: StatementEvent): boolean {
   const written = evidence.events.filter(isTableWrite).map(findTableName);
-  return listStatements(evidence, read)
+  return listAttemptStatements(evidence, read)
     .filter((one) => findTableName(one) && findTableName(one) !== findTableName(read))
     .some((one) =>
       one.index < read.index ? one.event.isFound && written.includes(findTableName(one)) : !isRead(one),

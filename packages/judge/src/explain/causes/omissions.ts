@@ -2,7 +2,7 @@
 import { isEqual } from 'es-toolkit';
 import { getContents } from '../../interpreter/world.ts';
 import { endsFlow } from '../../notation/branches.ts';
-import { findStore, findTable } from '../../notation/names.ts';
+import { findStore, findTable, listStatements } from '../../notation/names.ts';
 import {
   flattenStatements,
   isTableStatement,
@@ -24,7 +24,7 @@ import {
   isSameRequest,
   isTableWrite,
   isUnchecked,
-  listStatements,
+  listAttemptStatements,
   takesExit,
 } from './evidence.ts';
 import { isEffect, isUnconditional, listLaterStatements } from './kinds.ts';
@@ -74,7 +74,7 @@ function lacksCompensation(evidence: Evidence, failed: StatementEvent): boolean 
   return (
     isEffect(statement) &&
     !flattenStatements(statement.exit ?? []).some(isEffect) &&
-    listStatements(evidence, failed).some(
+    listAttemptStatements(evidence, failed).some(
       (one) => one.index < failed.index && isNewCall(one) && evidence.observed.includes(one),
     )
   );
@@ -84,7 +84,7 @@ function lacksCompensation(evidence: Evidence, failed: StatementEvent): boolean 
 export function findUncompensatedCall(evidence: Evidence): Cause | undefined {
   const call = evidence.observed.at(-1);
   if (!call || !isNewCall(call) || evidence.rule.checked !== 'at the end') return undefined;
-  const at = listStatements(evidence, call).at(-1);
+  const at = listAttemptStatements(evidence, call).at(-1);
   if (!at || at.index <= call.index || !takesExit(at) || !lacksCompensation(evidence, at)) return undefined;
   const skipsCall = listLaterStatements(at.attempt?.flow, at.event.statement).some(
     (one) => one.verb === 'call' && evidence.callNames.has(one.name),
@@ -156,7 +156,7 @@ export function findPartialRefusal(evidence: Evidence): Cause | undefined {
   const statements = evidence.events.filter(isStatementEvent);
   for (const reply of evidence.events) {
     if (reply.event.kind !== 'reply' || reply.event.reply.status === 'ok') continue;
-    const own = listStatements(evidence, reply);
+    const own = listAttemptStatements(evidence, reply);
     const at = own.findLast(takesExit);
     const write = own.filter(isTableWrite).findLast((one) => hasEffect(evidence, one));
     if (
@@ -206,7 +206,7 @@ export function findUnindexedRow({ machine, events, disturbances }: Evidence): C
 /** An update matches nothing, because its table has no rows at all, or none with its key. */
 export function findMissingRow(evidence: Evidence, scope?: 'never created'): Cause | undefined {
   const { program, layout } = evidence.machine;
-  const all = program.design.flows.flatMap((flow) => flattenStatements(flow.statements));
+  const all = listStatements(program.design);
   const statements = evidence.events.filter(isStatementEvent);
   const at = statements.find((one) => {
     const { statement, isFound, violation } = one.event;

@@ -23,9 +23,9 @@ import {
   isRead,
   isResultUsed,
   isTableWrite,
+  listAttemptStatements,
   listChanges,
   listRowWriters,
-  listStatements,
   readCommitted,
   takesExit,
 } from './evidence.ts';
@@ -67,7 +67,7 @@ export function findOverwrite(evidence: Evidence): Cause | undefined {
         ),
     );
     // A run that has looked since is right to fill a column that was emptied.
-    const hasLooked = listStatements(evidence, write).some(
+    const hasLooked = listAttemptStatements(evidence, write).some(
       (one) => isRead(one) && findTableName(one) === findTableName(write) && one.index > earlier.index,
     );
     const written = listAssignments(earlier.event.statement)
@@ -183,7 +183,7 @@ export function findEarlyPublication(evidence: Evidence): Cause | undefined {
   const statements = evidence.events.filter(isStatementEvent);
   for (const read of statements.filter(isRead).filter((one) => isResultUsed(one) && !one.event.note)) {
     const { table } = read.event.statement;
-    const own = listStatements(evidence, read).filter(({ index }) => index < read.index);
+    const own = listAttemptStatements(evidence, read).filter(({ index }) => index < read.index);
     const trigger = read.attempt?.flow.trigger;
     const isAnnouncement = (one: StatementEvent): boolean => {
       const { statement } = one.event;
@@ -207,9 +207,11 @@ export function findEarlyPublication(evidence: Evidence): Cause | undefined {
     };
     const isPending = (one: StatementEvent, write: Statement): boolean => {
       if (!isEffect(write) || !isTableStatement(write) || write.table !== table) return false;
-      const made = listStatements(evidence, one).find(({ event }) => event.statement === write);
+      const made = listAttemptStatements(evidence, one).find(({ event }) => event.statement === write);
       if (!made)
-        return isUnconditional(one.attempt?.flow, write) && !listStatements(evidence, one).some(takesExit);
+        return (
+          isUnconditional(one.attempt?.flow, write) && !listAttemptStatements(evidence, one).some(takesExit)
+        );
       return listChanges(evidence, read).some(
         (change) => change.attempt === one.attempt && change.index > read.index,
       );
@@ -250,7 +252,7 @@ export function findEarlyUpdate(evidence: Evidence): Cause | undefined {
     );
     const insert =
       at &&
-      listStatements(evidence, at).find(
+      listAttemptStatements(evidence, at).find(
         (one) =>
           one.index > update.index &&
           isTableWrite(one) &&
@@ -308,7 +310,7 @@ export function findOvertakenMessage(evidence: Evidence): Cause | undefined {
 export function findEarlyCall(evidence: Evidence): Cause | undefined {
   const reads = evidence.observed
     .filter(({ event }) => event.kind === 'reply')
-    .flatMap((one) => listStatements(evidence, one))
+    .flatMap((one) => listAttemptStatements(evidence, one))
     .filter(isRead);
   const listOwnChanges = memoize((read: (typeof reads)[number]) => listChanges(evidence, read));
   for (const at of evidence.observed.filter(isNewCall))
@@ -327,7 +329,7 @@ export function findEarlyCall(evidence: Evidence): Cause | undefined {
         };
       const trigger = at.attempt?.flow.trigger;
       for (const late of changes) {
-        const send = listStatements(evidence, late).find(
+        const send = listAttemptStatements(evidence, late).find(
           ({ event: { statement }, index }) =>
             index < at.index &&
             statement.verb === 'send' &&

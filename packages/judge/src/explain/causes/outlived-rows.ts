@@ -1,8 +1,8 @@
 /** The causes in which requests take turns, and a row is found after its time, or is gone while it is still needed. */
 import { isEqual, without } from 'es-toolkit';
 import { getAddress } from '../../interpreter/storage.ts';
-import { getTable } from '../../notation/names.ts';
-import { flattenStatements, isTableStatement, listAssignments } from '../../notation/queries.ts';
+import { getTable, listStatements } from '../../notation/names.ts';
+import { isTableStatement, listAssignments } from '../../notation/queries.ts';
 import type { Statement } from '../../notation/syntax.ts';
 import { formatValue } from '../stored-values.ts';
 import type { StatementEvent } from '../trace.ts';
@@ -16,8 +16,8 @@ import {
   isRefused,
   isTableWrite,
   isUnchecked,
+  listAttemptStatements,
   listRowWriters,
-  listStatements,
   type Read,
   readCommitted,
 } from './evidence.ts';
@@ -28,7 +28,7 @@ import { listReturnedLookups } from './wrong-replies.ts';
 export function findReusedKey(evidence: Evidence): Cause | undefined {
   const last = evidence.observed.at(-1);
   if (!last || isRefused(evidence, last)) return undefined;
-  for (const insert of listStatements(evidence, last).filter(isTableWrite)) {
+  for (const insert of listAttemptStatements(evidence, last).filter(isTableWrite)) {
     const { statement } = insert.event;
     if (statement.verb !== 'insert' || isUnchecked(insert)) continue;
     const at = listRowWriters(evidence, insert).at(-1);
@@ -58,9 +58,9 @@ function changesResult(evidence: Evidence, write: StatementEvent, read: Read): b
 
 /** Lists the design's statements that write a table, whether or not they ran. */
 const listTableWrites = ({ machine }: Evidence, table: string): Statement[] =>
-  machine.program.design.flows
-    .flatMap(({ statements }) => flattenStatements(statements))
-    .filter((one) => isTableStatement(one) && one.table === table && one.verb !== 'select');
+  listStatements(machine.program.design).filter(
+    (one) => isTableStatement(one) && one.table === table && one.verb !== 'select',
+  );
 
 /** A value that is part of a copy's key has changed at its source. The copy gets a second row, and a read finds the first. */
 export function findLeftoverRow(evidence: Evidence): Cause | undefined {

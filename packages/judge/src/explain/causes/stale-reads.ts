@@ -26,9 +26,9 @@ import {
   isResultUsed,
   isSameWork,
   isTableWrite,
+  listAttemptStatements,
   listChanges,
   listCommittedRows,
-  listStatements,
   type Read,
   readCommitted,
   takesExit,
@@ -75,7 +75,7 @@ export function findPlainRead(evidence: Evidence, trace: readonly TraceEvent[]):
 function listStalenessSources(evidence: Evidence, read: Read, change: TraceEvent): Cause['blamed'] {
   const { design } = evidence.machine.program;
   if (classifyStaleRead(design, read) !== 'stale-cache') return [];
-  const early = listStatements(evidence, change)
+  const early = listAttemptStatements(evidence, change)
     .filter(({ index, event }) => index < change.index && changesCache(design, event.statement))
     .map(({ event }) => event.statement);
   if (early.length > 0) return early;
@@ -195,7 +195,7 @@ function classifyOutdatedCheck(
   if (!isTableWrite(action) || !isTableWrite(change)) return 'check-then-act';
   const rows = listCommittedRows(evidence, action);
   // A write of the value that the other run has just written changes no row.
-  const overwrites = listStatements(evidence, change).some((one) =>
+  const overwrites = listAttemptStatements(evidence, change).some((one) =>
     rows.length === 0
       ? one.event.statement === action.event.statement
       : listCommittedRows(evidence, one).some((row) => rows.includes(row)),
@@ -302,7 +302,8 @@ export function findWriteSkew(evidence: Evidence): Cause | undefined {
     .filter((read) => isInTransaction(read) && isResultUsed(read))
     .flatMap((read) => {
       const since =
-        (read.event.note === 'snapshot' && listStatements(evidence, read).find(isInTransaction)) || read;
+        (read.event.note === 'snapshot' && listAttemptStatements(evidence, read).find(isInTransaction)) ||
+        read;
       return listChanges(evidence, read)
         .filter(({ index }) => index > since.index)
         .map((change) => findChangingStep(evidence, read, change))
@@ -342,11 +343,11 @@ export function findDoubleCall(evidence: Evidence): Cause | undefined {
   const later = listLaterStatements(at.attempt?.flow, at.event.statement)
     .filter(isTableStatement)
     .filter(isEffect);
-  const check = listStatements(evidence, at)
+  const check = listAttemptStatements(evidence, at)
     .filter(isRead)
     .find((read) => isResultUsed(read) && later.some(({ table }) => table === findTableName(read)));
   if (!first || !check) return undefined;
-  const isRecorded = listStatements(evidence, first).some(
+  const isRecorded = listAttemptStatements(evidence, first).some(
     (one) =>
       one.index < check.index && one.index > first.index && findTableName(one) === findTableName(check),
   );
@@ -364,7 +365,7 @@ export function findDoubleCall(evidence: Evidence): Cause | undefined {
 /** A reply comes from a table that the flow fills like a cache, and the source has changed since the entry was loaded. */
 export function findStaleEntry(evidence: Evidence): Cause | undefined {
   const { design } = evidence.machine.program;
-  for (const at of evidence.observed.flatMap((one) => listStatements(evidence, one)).filter(isRead)) {
+  for (const at of evidence.observed.flatMap((one) => listAttemptStatements(evidence, one)).filter(isRead)) {
     const { statement, isFound } = at.event;
     const fill =
       at.attempt && listManualFills(design, at.attempt.flow).find(({ lookup }) => lookup === statement);
@@ -373,7 +374,7 @@ export function findStaleEntry(evidence: Evidence): Cause | undefined {
       .filter(isTableWrite)
       .findLast((one) => findTableName(one) === fill.table && readsFrom(evidence.machine, at, one));
     if (!write || !fill.writes.some((one) => one === write.event.statement)) continue;
-    for (const load of listStatements(evidence, write).filter(isRead)) {
+    for (const load of listAttemptStatements(evidence, write).filter(isRead)) {
       if (!fill.loads.includes(load.event.statement)) continue;
       const change = listChanges(evidence, load).find(({ index }) => index > load.index && index < at.index);
       if (change)
@@ -392,7 +393,7 @@ export function findStaleEntry(evidence: Evidence): Cause | undefined {
 /** Of two reads behind one reply, the first is from before another run's change, and the second from after it. */
 export function findReadSkew(evidence: Evidence): Cause | undefined {
   for (const reply of evidence.observed.filter(({ event }) => event.kind === 'reply')) {
-    const own = listStatements(evidence, reply);
+    const own = listAttemptStatements(evidence, reply);
     if (own.some((one) => isEffect(one.event.statement))) continue;
     const reads = own.filter(isRead);
     for (const first of reads)

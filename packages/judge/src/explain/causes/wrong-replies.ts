@@ -26,8 +26,8 @@ import {
   isRead,
   isRefused,
   isTableWrite,
+  listAttemptStatements,
   listRowWriters,
-  listStatements,
   type Read,
   takesExit,
 } from './evidence.ts';
@@ -155,7 +155,7 @@ function setsDeadline({ event: write }: StatementEvent, checks: readonly Stateme
 export function findWrongRefusal(evidence: Evidence): Cause | undefined {
   const reply = evidence.observed.at(-1);
   if (reply?.event.kind !== 'reply' || !isRefused(evidence, reply)) return undefined;
-  const at = listStatements(evidence, reply).findLast(takesExit);
+  const at = listAttemptStatements(evidence, reply).findLast(takesExit);
   if (!at) return undefined;
   const checks = [at, ...listInputs(evidence, at).filter(isRead)];
   const writes = checks.flatMap((one) => listInputs(evidence, one)).filter(isTableWrite);

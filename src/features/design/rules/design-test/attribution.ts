@@ -6,8 +6,8 @@
 import {
   type Brief,
   type FlowDesign,
-  flattenStatements,
   isTableStatement,
+  listStatements,
   type NotationError,
   readFlowDesign,
 } from '@quorum/judge/notation';
@@ -15,7 +15,7 @@ import { createReadback, listDecisions, summarizeDesign } from '@quorum/judge/re
 import { getElementOrThrow } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
 import { countWords } from '../../../../content/questions/index.ts';
-import { createQuoteFinder, normalizeQuote } from '../../../../lib/quotes.ts';
+import { createQuoteFinder, normalizeQuote, type QuoteFinder } from '../../../../lib/quotes.ts';
 import type { Assumption, DesignReadback, UntestedSentence } from '../../api.ts';
 import { isDeferral } from '../translation.ts';
 import {
@@ -73,9 +73,6 @@ export type Attribution =
   /** `complaints` tell the translator what it could account for better. */
   | { readonly written: WrittenDesign; readonly complaints: readonly string[] };
 
-const listStatements = ({ flows }: FlowDesign) =>
-  flows.flatMap(({ statements }) => flattenStatements(statements));
-
 /** Lists the lines that decide something, and so must be stated or assumed. */
 const listDecidingLines = (design: FlowDesign): number[] =>
   uniq(
@@ -108,9 +105,9 @@ interface QuotedLine {
 function checkQuotes(
   lines: readonly Omit<QuotedLine, 'stated'>[],
   texts: readonly string[],
+  find: QuoteFinder,
   stepLines: readonly number[],
 ): { lines: QuotedLine[]; complaints: string[] } {
-  const find = createQuoteFinder(texts);
   const found = lines.map((one) => ({ ...one, stated: find(one.quote) }));
   const steps = found.filter(({ line, assumption }) => stepLines.includes(line) && assumption === undefined);
   const isOverused = (index: number) =>
@@ -176,8 +173,9 @@ export function attributeTranslation({
 
   const texts = sentences.map((one) => one.text);
   const pick = (indexes: readonly number[]) => indexes.map((i) => getElementOrThrow(texts, i));
-  const { lines, complaints } = checkQuotes(entries, texts, listStepLines(design));
-  const { admitted, complaints: misquotes } = checkClaims(translation.untested, texts, brief);
+  const find = createQuoteFinder(texts);
+  const { lines, complaints } = checkQuotes(entries, texts, find, listStepLines(design));
+  const { admitted, complaints: misquotes } = checkClaims(translation.untested, texts, find, brief);
   const mentioned = new Set([...lines, ...admitted].flatMap(({ stated }) => stated));
   const others = sentences.flatMap(({ text, source }, i) =>
     !mentioned.has(i) && needsAccount(text, source === 'drawing') ? i : [],
