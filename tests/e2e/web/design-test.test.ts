@@ -293,6 +293,8 @@ describe('without a model', () => {
 
   it('names its button on a phone’s first tab, and drops an error once the words change', async () => {
     const page = await workspace.openPage('Hal', '/problems/checkout', { viewport: NARROW_PHONE });
+    await page.getByRole('tabpanel').getByText('Test my design').waitFor();
+    expect(await auditView(page, 'test-first-tab')).toEqual([]);
     await page.getByRole('tabpanel').getByText('Test my design').click();
     const box = page.getByRole('dialog').getByRole('textbox');
     await box.fill(' ');
@@ -312,6 +314,7 @@ describe('without a model', () => {
       .getByRole('dialog')
       .getByLabel('You wrote and drew nothing')
       .fill('We talked about an outbox.');
+    expect(await auditView(page, 'test-debrief-description')).toEqual([]);
     await press(page, 'Test it');
     await page.getByText('Your words', { exact: true }).click();
     await page.locator('.own-words').getByText('We talked about an outbox.').waitFor();

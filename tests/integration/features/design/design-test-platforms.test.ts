@@ -3,6 +3,7 @@
 /** Test my design from a sketch to Weak spots, on the strict local Discord and Slack servers. */
 import { expect, it, onTestFinished } from 'vitest';
 import type { OpinionReply } from '../../../../src/features/design/rules/design-test/replies.ts';
+import { startFromLobby } from '../../../support/app/interviews.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
 import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
 import {
@@ -13,6 +14,7 @@ import {
   run,
   waitForChange,
 } from '../../../support/platforms/guest-bot.ts';
+import type { VisibleMessage } from '../../../support/platforms/test-chat.ts';
 import {
   AS_SAID,
   FLAWED_WORDS,
@@ -87,5 +89,36 @@ it.each(GUEST_PLATFORMS)(
     expect(requests).toHaveLength(4);
     expect((await listMessages(member)).filter((one) => !one.private || one.notified?.length)).toEqual([]);
     expect(await listMessages(organizer)).toEqual([]);
+  },
+);
+
+it.each(GUEST_PLATFORMS)(
+  'tests a description from an empty debrief, and leads back to its answer once it changes, on %s',
+  async (_, start) => {
+    const { services } = await openSampleGroup();
+    (await connectModel(services)).release();
+    const { member } = await start(services);
+    await member.command('/mock start past-project');
+    await startFromLobby(member, 'Ben');
+    await member.waitForMessages((all) => all.some(({ text }) => text.includes('in progress')));
+    await member.command('/mock end');
+    const hasDebrief = ({ buttons }: VisibleMessage) => buttons.includes('My debrief');
+    const closing = (await member.waitForMessages((all) => all.some(hasDebrief))).findLast(hasDebrief)!;
+    const debrief = await press(member, closing, 'My debrief', /are sent to/);
+    const offer = await press(member, debrief, 'Test my design', /wrote and drew nothing/);
+
+    const first = await fill(member, offer, 'Describe it', { words: 'One table.' }, /Stuck workflows/);
+    await fill(member, first, 'Add to it', { words: 'A timer resumes them.' }, /1 later answer/);
+    const again = await press(member, debrief, 'Test my design', /wrote and drew nothing/);
+    const changed = await fill(
+      member,
+      again,
+      'Describe it',
+      { words: 'Two tables.' },
+      /Without the 1 answer/,
+    );
+    const details = await press(member, changed, 'Details', /Two tables|Opinion/);
+    const earlier = await press(member, details, 'Test of your earlier notes', /1 later answer/);
+    expect([offer, first, changed, earlier].filter((one) => !one.private)).toEqual([]);
   },
 );
