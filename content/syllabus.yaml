@@ -63,6 +63,7 @@ units:
 
   - id: queues-and-bulkheads
     title: Queues, retries and bulkheads
+    buildsOn: files-and-jobs
     problem: notifications
     background: [bulkhead#why-a-slow-dependency-is-dangero, bulkhead#one-pool-per-dependency]
     questions:
@@ -78,6 +79,7 @@ units:
 
   - id: sagas
     title: Sagas and the outbox
+    buildsOn: queues-and-bulkheads
     problem: checkout
     background: [saga#saga, saga#step-order-and-the-pivot, saga#when-the-compensation-arrives-fi, saga#the-transactional-outbox, saga#worked-example-a-day-of-orders, saga#pitfall-publishing-too-early]
     questions:
@@ -93,6 +95,7 @@ units:
 
   - id: feeds-and-consistency
     title: Fan-out and consistency
+    buildsOn: estimation-and-caching
     problem: news-feed
     background: [consistency#strong-eventual-and-weak-consist, consistency#read-your-writes, event-sourcing#commands-queries-and-cqrs, event-sourcing#recovering-a-projection-after-a-]
     questions:
@@ -107,6 +110,7 @@ units:
 
   - id: real-time-delivery
     title: Real-time delivery
+    buildsOn: queues-and-bulkheads
     problem: chat
     background: [real-time-delivery#long-polling-sse-and-websockets, real-time-delivery#finding-the-user-s-connection, real-time-delivery#store-first-then-push, timeout-retry#jitter, clocks-overview#wall-clocks-and-monotonic-clocks]
     questions:
@@ -137,6 +141,7 @@ units:
 
   - id: idempotency-and-ledgers
     title: Idempotency and ledgers
+    buildsOn: queues-and-bulkheads
     problem: payments
     background: [event-sourcing#event-sourcing-and-cqrs, api-design#making-post-safe-to-retry]
     questions:
@@ -152,6 +157,7 @@ units:
 
   - id: quorums-and-hashing
     title: Quorums and consistent hashing
+    buildsOn: data-and-failover
     problem: key-value-store
     background: [quorum#quorum-reads-and-writes, quorum#why-r-w-n-works, quorum#worked-example-choosing-w-and-r, quorum#read-repair-and-anti-entropy, sharding#the-hash-ring, sharding#virtual-nodes, quorum#pitfall-stale-quorum-reads]
     questions:
@@ -168,6 +174,7 @@ units:
 
   - id: consensus
     title: Consensus and locks
+    buildsOn: data-and-failover
     problem: metadata-service
     background: [consensus-overview#majority-quorums, consensus-overview#raft-and-paxos, paxos#the-two-phases, raft#split-votes-and-election-timeout, lock#fencing-tokens]
     questions:
@@ -194,6 +201,12 @@ units:
     simulation: dns-race/empty-record
     puzzle: pallet-count
     secondProblem: error-alerts
+
+# A season with a date keeps as many units from the top as it has weeks, and posts them in the order above.
+ranking: [
+  data-and-failover, sagas, idempotency-and-ledgers, estimation-and-caching, consensus, files-and-jobs,
+  queues-and-bulkheads, streams, quorums-and-hashing, rate-limits, feeds-and-consistency, real-time-delivery, operations,
+  ]
 
 # What a plan assigns at each level, most important first. A plan keeps as many entries as fit its time.
 # What precedes lesson/leadership-principles is done before the last week of any plan that is longer than two weeks.

@@ -6,7 +6,12 @@ import type { AssistantTokens } from '../chat/assistant-tokens.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
 import type { AccountServices } from '../features/account/index.ts';
 import type { CourseServices } from '../features/course/index.ts';
-import type { DailyServices, ReminderPlanSource, UnitQuestionSource } from '../features/daily/index.ts';
+import type {
+  DailyServices,
+  ReminderPlanSource,
+  UnitCostSource,
+  UnitQuestionSource,
+} from '../features/daily/index.ts';
 import type { DesignServices } from '../features/design/index.ts';
 import type { CertificateKeyStore, ExamServices } from '../features/exam/index.ts';
 import type { ExerciseServices } from '../features/exercises/index.ts';
@@ -61,7 +66,11 @@ export interface AppServices extends ProcessServices {
   readonly subjects: SubjectResolver;
   readonly followGroupTimezone: BotServices['followGroupTimezone'];
   readonly reminders: BotServices['reminders'];
-  readonly planAdvisor: StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource;
+  readonly planAdvisor: StudyPlanAdvisor &
+    ReminderPlanSource &
+    InterviewUnitSource &
+    UnitQuestionSource &
+    UnitCostSource;
   /** An optional language model. Its judgments are always shown apart from verified results. */
   readonly model?: LanguageModel;
   /** The same model, with the time and tools to write down a design that a learner describes. */

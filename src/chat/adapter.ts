@@ -282,7 +282,7 @@ export interface Messenger {
    */
   edit(posted: PostedMessage, reply: Reply): Promise<void>;
   /**
-   * Deletes one of the bot's messages, which should have no thread under it. It resolves if the message is already
+   * Deletes one of the bot's messages. Any replies under it stay. It resolves if the message is already
    * gone, so it is safe to repeat, and it rejects if the platform refuses.
    */
   delete(posted: PostedMessage): Promise<void>;

@@ -26,6 +26,8 @@ export interface Unit {
   /** The ID is permanent, but the unit's position is not. */
   readonly id: string;
   readonly title: string;
+  /** An earlier unit that explains something that this one uses. A season that leaves it out links to it. */
+  readonly buildsOn?: string;
   /** The problem to study. The rest of the unit may give away its answer. */
   readonly problem: string;
   /** Everything to read, in order. It includes the sections of `questions`. */
@@ -82,6 +84,7 @@ const unitSchema = z
   .strictObject({
     id: slugSchema.max(24, 'at most 24 characters'),
     title: z.string().min(1).max(40, 'at most 40 characters'),
+    buildsOn: slugSchema.optional(),
     problem: slugSchema,
     background: z.array(sectionSchema).default([]),
     questions: z
@@ -108,6 +111,7 @@ const readSyllabus = once(() => {
     join(projectRoot, SYLLABUS_FILE),
     z.strictObject({
       units: z.array(unitSchema).min(1),
+      ranking: z.array(slugSchema),
       priorities: z.strictObject({ 3: list, 4: list, 5: list }),
     }),
   );
@@ -119,6 +123,9 @@ const readSyllabus = once(() => {
  * @throws ContentFileError if the file is malformed.
  */
 export const listUnits = (): readonly Unit[] => readSyllabus().units;
+
+/** Lists the units' IDs, starting with those that even the shortest season should have. */
+export const listRankedUnitIds = (): readonly string[] => readSyllabus().ranking;
 
 /** Lists what a plan for this level can assign, most important first. */
 export const listPriorities = (level: InterviewLevel): readonly Priority[] =>

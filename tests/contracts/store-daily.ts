@@ -31,6 +31,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       expect(replaced).toEqual({
         ...createScheduleSettings({ creator: ana.id, minuteOfDay: 600 }),
         id: first.id,
+        countsRightAnswers: false,
         nextDueAt: TEST_NOON_MS + 1,
       });
       const reminderSettings = createScheduleSettings({
@@ -196,7 +197,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
         for (const post of posts)
           await discussions.saveAnswer(post.id, {
             learner,
-            text: name,
+            text: `${name} has the ten words that it needs to appear.`,
             isShared: true,
             mayBePosted: name !== 'A',
             at,
@@ -208,8 +209,8 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       const listChosen = async (post: number) =>
         (await discussions.listShared(post, 'page:page')).filter(({ isInThread }) => isInThread).reverse();
       const chosen = await listChosen(postId);
-      expect(chosen.map(({ text }) => text).join('')).toBe('CDEFG');
-      expect((await listChosen(otherPostId)).map(({ text }) => text).join('')).toBe('BCDEF');
+      expect(chosen.map(({ text }) => text[0]).join('')).toBe('CDEFG');
+      expect((await listChosen(otherPostId)).map(({ text }) => text[0]).join('')).toBe('BCDEF');
 
       const enqueue = (index: number) =>
         outbox.enqueue({

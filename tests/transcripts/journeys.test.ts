@@ -51,6 +51,8 @@ it('plays a season’s week', async () => {
   const [mia, ben] = [group.join('Mia', { isManager: true }), group.join('Ben')];
   await mia.run('/setup');
   await mia.submit({ at: '09:00', timezone: 'UTC' });
+  await mia.fill('Set the date', { date: 'in 6 weeks' });
+  await mia.press('Start the season');
   await group.advance({ hours: 2 });
   for (const day of ['Mon', 'Tue', 'Wed', 'Thu', 'Fri']) {
     await answerPost(mia);
@@ -59,8 +61,8 @@ it('plays a season’s week', async () => {
     if (day === 'Tue') {
       await ben.press(/^Review: /);
       await answerQuestion(ben);
-      await mia.fill(SAY, { answer: 'Ten times the average, because everyone orders at noon.' });
-      await ben.fill(SAY, { answer: 'Five times, and I’d scale up before lunch.' });
+      await mia.fill(SAY, { answer: 'Ten times the average, because almost everyone orders at noon.' });
+      await ben.fill(SAY, { answer: 'Five times, and I’d scale up an hour before lunch.' });
     }
     if (day === 'Wed') await mia.press('Previous');
     await group.advance({ days: 1 });
@@ -69,8 +71,8 @@ it('plays a season’s week', async () => {
   await group.advance({ days: 2 });
   await finishJourney(
     'season-week',
-    [mia, { points: 100, interviewCount: 0 }],
-    [ben, { points: 67, interviewCount: 0 }],
+    [mia, { points: 60, interviewCount: 0 }],
+    [ben, { points: 52, interviewCount: 0 }],
   );
 });
 

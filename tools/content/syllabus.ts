@@ -10,6 +10,7 @@ import {
   findUnitOfPriority,
   isGradedByCode,
   listPriorities,
+  listRankedUnitIds,
   listUnits,
   PREDICTION_SLOT,
   type Priority,
@@ -26,9 +27,24 @@ const MAX_DESIGN_REVIEW_WORDS = 90;
 /** Checks the units, every level's priorities and the sections that other questions name, and returns one message per mistake. */
 export async function checkSyllabus(bank: QuestionBank, scenarios: ScenarioRegistry): Promise<string[]> {
   const messages = findSyllabusProblems(listUnits(), bank, scenarios);
+  messages.push(...findSeasonProblems(listUnits(), listRankedUnitIds()));
   for (const level of INTERVIEW_LEVELS)
     messages.push(...(await findPriorityProblems(level, listPriorities(level), bank, scenarios)));
   return [...messages, ...findQuestionSectionProblems(bank.allQuestions, loadCurriculum(scenarios, bank))];
+}
+
+/** Returns one message per mistake in what a shorter season is chosen by. */
+export function findSeasonProblems(units: readonly Unit[], ranking: readonly string[]): string[] {
+  const unitIds = units.map(({ id }) => id);
+  return [
+    ...checkIds('unit', ranking, unitIds),
+    ...units.flatMap(({ id, buildsOn }, index) => [
+      ...(ranking.includes(id) ? [] : [`${id}: add it to \`ranking\``]),
+      ...(!buildsOn || unitIds.slice(0, index).includes(buildsOn)
+        ? []
+        : [`${id}: \`buildsOn\` must name an earlier unit`]),
+    ]),
+  ];
 }
 
 /** Returns one message for each `section` header that leads nowhere or would be ignored. */
@@ -189,7 +205,7 @@ function checkQuestion(id: string, day: number, unit: Unit, bank: QuestionBank):
   const companion = isReview ? bank.getFix(id) : bank.getTwin(id);
   const limit = isReview ? MAX_DESIGN_REVIEW_WORDS : MAX_PROMPT_WORDS;
   for (const one of companion ? [question, companion] : [question]) {
-    const wordCount = one.prompt.split(/\s+/).length;
+    const wordCount = one.prompt.replace(/^- /gm, '').split(/\s+/).length;
     if (wordCount > limit)
       return [`the prompt of \`${one.id}\` has ${wordCount} words, and the limit is ${limit}`];
     if (!one.subject || !one.followUp) return [`the question \`${one.id}\` needs a subject and a follow-up`];

@@ -1,6 +1,6 @@
 import type { ToldStory } from '@quorum/sim';
 import { ArrowRight, ScanSearch, Zap } from 'lucide-react';
-import { type ReactNode, use, useEffect, useRef } from 'react';
+import { type ReactNode, use, useEffect, useRef, useState } from 'react';
 import type { QuizItemRef } from '../../src/features/practice/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
@@ -47,12 +47,16 @@ export function UnfoldingStory(props: UnfoldingStoryProps) {
     shownStage.current = stage;
   }, [stage]);
 
+  /** Why the story's prediction isn't asked. */
+  const [notice, setNotice] = useState<string>();
   const finishing = usePendingAction<void>(async () => {
-    let item = props.prediction ?? undefined;
-    if (isMember && isPresetRun)
-      item ??= (await simulateApi.call('simulate/predict', { scenarioId, preset })).item;
+    const { item, notice: reason } =
+      isMember && isPresetRun && !props.prediction && !notice
+        ? await simulateApi.call('simulate/predict', { scenarioId, preset })
+        : { item: props.prediction, notice: undefined };
+    if (reason) setNotice(reason);
     // The learner may have gone elsewhere in the meantime.
-    if (nextButton.current) onStageChange(item ?? 'takeaway');
+    else if (nextButton.current) onStageChange(item ?? 'takeaway');
   });
   const showTakeaway = () => onStageChange('takeaway');
 
@@ -103,6 +107,7 @@ export function UnfoldingStory(props: UnfoldingStoryProps) {
       {isAtMoments && (
         <div className="step" data-playing={isPlaying}>
           {momentList}
+          {notice && !next && <p role="status">{notice}</p>}
           <div className="toolbar">
             <button
               type="button"
@@ -112,7 +117,7 @@ export function UnfoldingStory(props: UnfoldingStoryProps) {
               aria-busy={finishing.isBusy}
               onClick={goOn}
             >
-              Next <ArrowRight />
+              {notice && !next ? 'Skip to the takeaway' : 'Next'} <ArrowRight />
             </button>
             <button type="button" className="ghost" disabled={!previous} data-repeatable onClick={goBack}>
               Back

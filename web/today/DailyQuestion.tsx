@@ -73,6 +73,9 @@ export function DailyQuestion({ query: { data, error, mutate }, onAnswered }: Da
   return <PostCard key={data.post.id} {...data} onAnswer={answer} />;
 }
 
+const describePoints = ({ countsRightAnswers }: GroupPost): string =>
+  countsRightAnswers ? ' · Right answers count, so the board shows them' : '';
+
 const describePlace = ({ channel, platformName }: GroupPost) => (channel ? `#${channel}` : platformName);
 
 function PostCard({
@@ -90,6 +93,7 @@ function PostCard({
           <h2>{TITLE}</h2>
           <span className="hint">
             From {describePlace(post)} · Open until <LocalTime epochMs={post.closesAt} />
+            {describePoints(post)}
           </span>
         </div>
       </header>
@@ -180,7 +184,11 @@ function PuzzleOffer({ post, puzzleId, title, isEntered }: PostedPuzzle) {
     <Panel title="Daily puzzle">
       <footer>
         <p>
-          {title} <span className="hint">· From {describePlace(post)}</span>
+          {title}{' '}
+          <span className="hint">
+            · From {describePlace(post)}
+            {describePoints(post)}
+          </span>
         </p>
         <RequestButton onPress={enter}>{isEntered ? 'My attempt' : 'Play'}</RequestButton>
       </footer>

@@ -39,7 +39,7 @@ export default function LeaderboardPage() {
     { ...ALWAYS_RELOAD, keepPreviousData: true },
   );
   if (!query.data) return <PendingPage query={query} />;
-  const { subtitle, hasSeason, rules, days, rows } = query.data;
+  const { subtitle, accuracy, hasSeason, rules, days, rows } = query.data;
   return (
     <Page title="Leaderboard" description={subtitle} className="today">
       <nav className="link-tabs" aria-label="Period">
@@ -49,6 +49,7 @@ export default function LeaderboardPage() {
           </Link>
         ))}
       </nav>
+      {accuracy && <p>{accuracy}</p>}
       {rows.length === 0 ? (
         (period !== 'season' || hasSeason) && (
           <p>

@@ -3,6 +3,7 @@ import { type ActionArgs, defineAction, defineActions, integerArg, noArgs } from
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
 import type { Unit } from '../../content/syllabus.ts';
+import { POINTS_CHOICES } from './rules/schedule.ts';
 
 const dailyPostArgs = z.object({ postId: integerArg });
 export type DailyPostArgs = z.output<typeof dailyPostArgs>;
@@ -20,6 +21,8 @@ const optionalScheduleId = z.union([z.literal(''), integerArg]).default('');
 
 /** The hashes of the values that a submitted form opened with. See `rules/edited-fields.ts`. */
 const shown = z.string().optional();
+
+const pointsArg = z.enum(POINTS_CHOICES).optional();
 
 export const dailyActions = {
   ...crossFeatureActions.daily,
@@ -54,9 +57,17 @@ export const dailyActions = {
     /** A select supplies the member, unless the button names them. */
     'stop-sharing': sharingArgs,
     'allow-sharing': sharingArgs,
-    /** Shows the menu that supplies the value of `next-unit`. */
+    /** Shows the season's units, with the menus that supply the values of the next three. */
     season: scheduleArgs,
     'next-unit': scheduleArgs,
+    'add-units': scheduleArgs,
+    'leave-out': scheduleArgs,
+    /** The button carries the settings that its form opens with. */
+    date: scheduleArgs.extend({ lastInterviewOn: z.string().optional(), points: pointsArg, shown }),
+    /** Sends a new season's first post. With `date`, it first removes any date. */
+    begin: scheduleArgs.extend({ date: z.literal('none').optional() }),
+    /** Sets up the season that follows one that has ended. */
+    another: scheduleArgs,
     /** Withdraws a pending restart or choice of the next unit. */
     cancel: scheduleArgs,
     /** These three name the schedule that is to have the season. `restarted` confirms `restart`. */
@@ -95,7 +106,12 @@ export const dailyActions = {
   content: defineAction(
     'daily',
     'content',
-    scheduleArgs.extend({ content: z.string().optional(), roleId: z.string().optional(), shown }),
+    scheduleArgs.extend({
+      content: z.string().optional(),
+      roleId: z.string().optional(),
+      shown,
+      points: pointsArg,
+    }),
   ),
   more: {
     // The unused field keeps `shown` in its place in the ID.
@@ -127,6 +143,11 @@ export const QUIZ_BUTTON: Button = { action: crossFeatureActions.quiz.start.id()
 export const createRestartButton = (scheduleId: number): Button => ({
   action: dailyActions.restart.id({ scheduleId }),
   label: 'Restart the season',
+});
+
+export const createAnotherSeasonButton = (scheduleId: number): Button => ({
+  action: dailyActions.another.id({ scheduleId }),
+  label: 'Start another season',
 });
 
 export const createReadButton = (postId: number): Button => ({

@@ -11,6 +11,8 @@ export interface GroupPost {
   /** When it closes, in epoch milliseconds. */
   readonly closesAt: number;
   readonly isOpen: boolean;
+  /** Whether the board shows who was right. */
+  readonly countsRightAnswers: boolean;
 }
 
 export interface UnansweredPost extends Pick<QuestionView, 'prompt' | 'input'> {

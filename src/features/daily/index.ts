@@ -31,6 +31,7 @@ export type { DailySchedule, PersonalScheduleKind } from './rules/schedule.ts';
 export type {
   DailyServices,
   ReminderPlanSource,
+  UnitCostSource,
   UnitQuestionSource,
 } from './services.ts';
 export type { DailyAnswerRepository } from './store/daily-answers.ts';

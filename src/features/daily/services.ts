@@ -66,6 +66,12 @@ export interface UnitQuestionSource {
   savePlanAndListQuestions(learner: Learner, now: number): Promise<readonly Question[]>;
 }
 
+/** What setup reads from the study plan. */
+export interface UnitCostSource {
+  /** Returns the minutes that a unit's five marks take, on average. */
+  getUnitMinutes(learner: Learner, now: number): Promise<number>;
+}
+
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface DailyServices extends ProcessServices {
   readonly store: DailyStore &
@@ -76,7 +82,7 @@ export interface DailyServices extends ProcessServices {
   readonly learning: LearningService;
   /** The language model, if one is configured. A written answer offers its feedback. */
   readonly model?: LanguageModel;
-  readonly planAdvisor: ReminderPlanSource & UnitQuestionSource & ReviewPuzzleSource;
+  readonly planAdvisor: ReminderPlanSource & UnitQuestionSource & UnitCostSource & ReviewPuzzleSource;
 }
 
 /** What this feature's handlers receive: the request and the services. */

@@ -9,6 +9,8 @@ export type LeaderboardApi = {
     input: { period: 'week' | 'season' | 'all' };
     output: {
       subtitle: string;
+      /** How many daily questions the requester got right. It is empty if they played none. */
+      accuracy: string;
       hasSeason: boolean;
       rules: readonly string[];
       /** The week's days that had a post, such as `Mon`. A member's `marks` has one for each. A longer period has none. */

@@ -6,7 +6,7 @@
  * 1. `rules/`: `points.ts` has every rule for points, and `streak.ts` counts days of practice.
  * 2. `store/`: `review-tables.ts` defines the log, `leaderboards.ts` sums a board, and `merge.ts` keeps linked accounts
  *    within the limits.
- * 3. `views/`: `ranking.ts` leaves out former members, `boards.ts` shows a board, and `week-board.ts` marks who took part on
+ * 3. `views/`: `ties.ts` breaks ties, `ranking.ts` leaves out former members, `boards.ts` shows a board, and `week-board.ts` marks who took part on
  *    each day.
  * 4. `commands/` has the command and its endpoint. Both only read, so there are no flows.
  */
@@ -18,6 +18,7 @@ export {
   describeAward,
   type EarlierCredit,
   LIMIT_NOTICE,
+  type OpenPost,
   type PointRule,
   TEAM_INTERVIEW_MINUTES,
   type Work,

@@ -19,5 +19,4 @@
 
 export { createStudyPlanAdvisor } from './flows/advisor.ts';
 export { saveStudyGoal } from './flows/goal.ts';
-export { parseInterviewDate } from './rules/goal.ts';
 export type { PlanServices } from './services.ts';

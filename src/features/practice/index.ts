@@ -18,6 +18,7 @@ export {
   recordDeepDiveResult,
   recordFinishedProblem,
   recordPractice,
+  recordSharedAnswer,
 } from './flows/achievements.ts';
 export { requestFollowUpFeedback } from './flows/follow-up-feedback.ts';
 export { createLearningService } from './flows/learning.ts';
@@ -59,7 +60,7 @@ export { AI_FEEDBACK_LABEL, findFeedbackModel, formatFeedbackNotice } from './vi
 export { formatAnkiExport } from './views/anki.ts';
 export { buildDraftAnswerBlocks } from './views/draft.ts';
 export { findDuePuzzle } from './views/due-reviews.ts';
-export { buildFixStepBlocks, offerFix } from './views/fix.ts';
+export { offerFix } from './views/fix.ts';
 export {
   buildComparisonBlocks,
   buildSayItForm,

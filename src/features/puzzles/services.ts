@@ -28,6 +28,7 @@ interface PuzzlePostSource {
       channelRef: ChannelRef;
       isEntered: boolean;
       isSeason: boolean;
+      rewardsTakingPart: boolean;
     }[]
   >;
 }

@@ -3,7 +3,7 @@
  *
  * Reading order:
  * 1. `rules/`: `position.ts` says where a season stands and how a delivered post moves it, and `calendar.ts` fits the
- *   units to the calendar weeks of `week.ts`.
+ *   units to the calendar weeks of `week.ts`, and to the organizer's date.
  * 2. `store/`: `seasons.ts` holds the position, and reads it together with the schedule that posts it. That is why
  *   `schedule-tables.ts` defines the table of schedules here, although `daily` owns and writes it.
  * 3. `views/`: `exposure.ts` says what a member has seen, and what their season is saving for later.
@@ -11,6 +11,10 @@
 
 export {
   DESIGN_REVIEW_SLOT,
+  findFinaleDay,
+  formatUnitNumber,
+  hasUnitsLeft,
+  listSeasonUnitIds,
   listUnitsAhead,
   PUZZLE_SLOT,
   planSeasonPost,
@@ -21,9 +25,17 @@ export {
   isRestartPending,
   type Season,
   type SeasonChoice,
+  type SeasonPlan,
   type SeasonPost,
+  type SeasonSpan,
 } from './rules/position.ts';
-export { DEFAULT_SEASON_WEEKDAYS, getWeekSpan, isScheduledOn, type PostingDays } from './rules/week.ts';
+export {
+  DEFAULT_SEASON_WEEKDAYS,
+  getEndOfDay,
+  getWeekSpan,
+  isScheduledOn,
+  type PostingDays,
+} from './rules/week.ts';
 export type { ExposureServices, ExposureStore, ExposureViewServices } from './services.ts';
 export {
   DAILY_CONTENTS,

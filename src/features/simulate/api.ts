@@ -5,8 +5,11 @@ import type { QuizItemRef } from '../practice/api.ts';
 export type SimulateApi = {
   'simulate/recordings': { input: Record<string, never>; output: readonly RecordingSummary[] };
   'simulate/recording': { input: { id: string; theme: 'light' | 'dark' }; output: RecordingComparison };
-  /** Starts a story's prediction as a quiz of one question. There is no item if it has none to ask of this learner. */
-  'simulate/predict': { input: { scenarioId: string; preset: string }; output: { item?: QuizItemRef } };
+  /** Starts a story's prediction as a quiz of one question. `notice` says why, if it has one that this learner isn't asked. */
+  'simulate/predict': {
+    input: { scenarioId: string; preset: string };
+    output: { item?: QuizItemRef; notice?: string };
+  };
 };
 
 interface RecordingComparison {

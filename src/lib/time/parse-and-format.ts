@@ -94,6 +94,16 @@ export const formatLongDate = (day: string): string =>
     timeZone: 'UTC',
   });
 
+const DAY_FORMAT = new Intl.DateTimeFormat('en-US', {
+  weekday: 'short',
+  month: 'short',
+  day: 'numeric',
+  timeZone: 'UTC',
+});
+
+/** Formats `2027-03-14` as `Sun, Mar 14`. */
+export const formatDay = (day: string): string => DAY_FORMAT.format(new Date(day));
+
 /** Parses a date such as `2026-12-25`, or returns an error message. */
 export function parseIsoDate(input: string): { readonly day: string } | string {
   const normalized = input.trim();

@@ -14,7 +14,7 @@ import { projectRoot } from '../../../src/infra/content-loader.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { startScriptedModelServer } from '../../support/models/llm-server.ts';
 import { KEY, PROVIDERS, serve } from '../../support/models/providers.ts';
-import { fill, waitForChange } from '../../support/platforms/guest-bot.ts';
+import { fill, press, waitForChange } from '../../support/platforms/guest-bot.ts';
 import type { TestChatUser } from '../../support/platforms/test-chat.ts';
 import { BotProcess, findFreePort, runCliAsync, WITHOUT_JAVA } from '../../support/processes/process.ts';
 import { createSlackTestChat, MAIN_SLACK_CHANNEL_ID } from '../../support/slack/driver.ts';
@@ -160,7 +160,8 @@ async function expectFirstDailyPost(env: object, organizer: TestChatUser, invite
   await bot.start(LAUNCHER);
   await expect.poll(() => bot.output).toMatch(/(Discord|Slack) is connected/);
   const greeting = await waitForChange(organizer, /I’m Quorum/, invite);
-  await fill(organizer, greeting, 'Set up', { timezone: 'Lisbon' }, /Play privately/);
+  const question = await fill(organizer, greeting, 'Set up', { timezone: 'Lisbon' }, /last interview/);
+  await press(organizer, question, 'Start without a date', /Play privately/);
 }
 
 const hasScript = String(spawnSync('script', ['--version']).stdout).includes('util-linux');

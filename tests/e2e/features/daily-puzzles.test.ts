@@ -35,7 +35,6 @@ it.each(['Discord', 'Slack'])(
     );
 
     const titles = new Set<string>();
-    let questionPoints = 0;
     for (let day = 0; day < 7; day++) {
       const post = await waitForChange(ana, /Play privately · closes/, () =>
         group.advance({ hours: day === 0 ? 1 : 16 }),
@@ -43,8 +42,7 @@ it.each(['Discord', 'Slack'])(
       const close = () => waitForChange(ben, /Closed · \d played/, () => group.advance({ hours: 8 }));
       if (day % 2 === 1) {
         expect(post.text).not.toContain('Ana');
-        const verdict = await press(ana, post, 'A', /streak is/);
-        questionPoints += verdict.text.includes('Correct.') ? 20 : 5;
+        await press(ana, post, 'A', /streak is/);
         expect((await close()).text).toContain('Question of the day');
         continue;
       }
@@ -61,7 +59,7 @@ it.each(['Discord', 'Slack'])(
         turn = await press(ana, turn, getMoveButton(turn, move), /Break it/);
       }
       turn = await press(ana, turn, 'Fix it', /Which change fixes it/);
-      expect(await press(ana, turn, fix, /You earned 20 points/)).toMatchObject({
+      expect(await press(ana, turn, fix, /You earned 10 points/)).toMatchObject({
         id: opened.id,
         private: true,
       });
@@ -69,7 +67,7 @@ it.each(['Discord', 'Slack'])(
         turn = await press(ben, post, 'Play', /Call it/);
         for (const label of [wrongCall, 'Give up', 'Fix it', fix])
           turn = await press(ben, turn, label, / it/);
-        expect(turn.text).toContain('You earned 5 points');
+        expect(turn.text).toContain('You earned 10 points');
       }
       const result = await press(ben, await close(), 'See the answer', /shortest attack/);
       expect(result.text).toContain(`takes ${puzzle.answer.par} move`);
@@ -83,8 +81,6 @@ it.each(['Discord', 'Slack'])(
     );
     await waitForChange(ben, /puzzle is due/, () => ben.command('/review'));
     const board = await waitForChange(ana, /points/, () => ana.command('/leaderboard all'));
-    expect(board.text).toMatch(
-      new RegExp(`1\\W*Ana\\W*${4 * 20 + questionPoints}\\W*7 days.*2 learners with`, 's'),
-    );
+    expect(board.text).toMatch(/1\W*Ana\W*70\W*7 days.*2 learners with/s);
   },
 );

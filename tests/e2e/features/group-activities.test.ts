@@ -131,8 +131,8 @@ describe.each(['Slack', 'Discord', 'the web app'])('group activities on %s', (pl
     await store.schedules.setContent(id, 'season');
     await advanceHours(0);
     for (const [member, answer] of [
-      [ana, 'I would fail over, @everyone.'],
-      [ben, 'I would wait.'],
+      [ana, 'I would fail over, and then tell @everyone what was lost.'],
+      [ben, 'I would wait for the Region, and so lose no writes.'],
     ] as const) {
       await member.press(await waitForText(member, 'One more question to ask'), 'A');
       await member.press(await waitForText(member, 'An interviewer might ask'), 'Say it in two sentences');

@@ -17,7 +17,7 @@ import {
 const openServices = async () => (await openSampleGroup()).services;
 
 describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
-  it('leads from one greeting to the first daily post with one press and one form', async () => {
+  it('leads from one greeting to the first daily post with one form and two presses', async () => {
     const { organizer, member, invite } = await start(await openServices());
     const greeting = await waitForChange(member, /I’m Quorum/, () => invite().then(invite));
     expect(greeting.buttons).toEqual(['Set up']);
@@ -33,7 +33,8 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
       { at: '7:30', timezone: 'Lisbn' },
       /Unknown time zone/,
     );
-    const done = await fill(organizer, refusal, 'Back to form', { timezone: 'Lisbon' }, /You’re set up/);
+    const question = await fill(organizer, refusal, 'Back to form', { timezone: 'Lisbon' }, /last interview/);
+    const done = await press(organizer, question, 'Start without a date', /You’re set up/);
     expect(done).toMatchObject({ private: true, text: expect.stringContaining('07:30 (Europe/Lisbon)') });
 
     await organizer.command('/setup');
@@ -115,12 +116,12 @@ it('shows today’s post, the streak, the rank and an interview on Slack’s Hom
   await run(organizer, '/daily post at=23:00 level=2 runs=0', /Schedule created/);
   const post = await waitForChange(member, /Play privately/, () => organizer.command('/daily'));
   await waitForOutcome(member.openHome);
-  await waitForChange(member, /You earned 20/, () =>
+  await waitForChange(member, /You earned 10/, () =>
     member.pressHome(/([A-E])\W* One$/m.exec(post.text)![1]!),
   );
   await waitForOutcome(member.openHome);
   expect(member.home()).toEqual({
-    text: expect.stringMatching(/#1.*20 points.*1 day.*Play privately/s),
+    text: expect.stringMatching(/#1.*10 points.*1 day.*Play privately/s),
     buttons: ['My result', 'Simulate', 'Start an interview', 'Leaderboard', 'Course'],
   });
   for (const label of member.home()!.buttons)

@@ -55,7 +55,15 @@ async function shareAnswers(deployment: TestDeployment, platformName: string, wr
   const mentions = `@everyone @here <!channel> <@${members.get('Mia')!.id}> https://example.org`;
   for (const name of writers) {
     const verdict = await press(name, post, 'A', 'An interviewer might ask');
-    receipts.set(name, await write(name, verdict, 'Say it in two sentences', `${name} says so. ${mentions}`));
+    receipts.set(
+      name,
+      await write(
+        name,
+        verdict,
+        'Say it in two sentences',
+        `${name} says so, and tells all of you. ${mentions}`,
+      ),
+    );
   }
   await deployment.stop();
   await query(deployment.url, 'update daily_posts set "closesAt" = at');

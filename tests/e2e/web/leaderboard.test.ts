@@ -50,14 +50,14 @@ it('draws a week of seven posts as a table whose marks have names, on its page a
     'Played and shared an answer',
     'Played',
     ...Array(5).fill('Didn’t play'),
-    '25',
+    '30',
   ]);
   expect(await auditView(page, 'leaderboard-week')).toEqual([]);
 
   await page.goto('/chat');
   await page.locator('textarea').fill('/leaderboard week');
   await page.keyboard.press('Enter');
-  const row = page.getByRole('row', { name: /^Ana shared an answer played (didn’t play ){5}25$/ });
+  const row = page.getByRole('row', { name: /^Ana shared an answer played (didn’t play ){5}30$/ });
   await row.getByRole('rowheader').waitFor();
   expect(await auditView(page, 'leaderboard-in-chat')).toEqual([]);
   await page.locator('textarea').fill('/progress me');
@@ -73,6 +73,7 @@ it('draws a week of seven posts as a table whose marks have names, on its page a
   await daily.locator('.verdict').waitFor();
   await page.getByRole('link', { name: 'Leaderboard' }).click();
   await table.getByRole('row', { name: 'Viewer' }).getByRole('cell', { name: 'Played' }).waitFor();
+  await page.getByText(/You got \d of 1 daily question right/).waitFor();
 
   await page.goto('/');
   await daily.getByRole('button', { name: 'My result' }).click();

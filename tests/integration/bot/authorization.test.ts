@@ -363,7 +363,7 @@ const WARNINGS: Record<string, () => Promise<() => Promise<unknown>>> = {
     return () => ana.run(`/assess revoke ${code}`);
   },
   async 'daily:restarted'() {
-    await play(ana, '/daily post at=23:00', 'Next unit or restart');
+    await play(ana, '/daily post at=23:00', '/daily now', '/daily post', 'Dates and units');
     return () => ana.press('Restart the season');
   },
   async 'daily:stopped'() {

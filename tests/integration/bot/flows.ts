@@ -83,9 +83,9 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await ana.run('/daily stop');
   },
   async 'a season'(_group, ana) {
-    await play(ana, '/daily post at=23:00 days=thu', '/daily now', 'Next unit or restart');
+    await play(ana, '/daily post at=23:00 days=thu', '/daily now', 'Dates and units');
     await ana.choose('Choose the next unit', /./);
-    await play(ana, 'Cancel', 'Next unit or restart', 'Restart the season');
+    await play(ana, 'Cancel', 'Dates and units', 'Restart the season');
     await play(ana.visit({ channel: 'new-season' }), '/daily post at=23:00', 'Move the season here');
   },
   async 'a solo interview'(group, ana) {

@@ -6,6 +6,7 @@ import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts
 import {
   checkSyllabus,
   findPriorityProblems,
+  findSeasonProblems,
   findSyllabusProblems,
 } from '../../../tools/content/syllabus.ts';
 
@@ -85,4 +86,13 @@ describe('a level’s priorities', () => {
       expect.stringContaining(message),
     ]);
   });
+});
+
+it('names a unit that isn’t ranked, and one that builds on a later one', () => {
+  const [first, second] = listUnits() as [Unit, Unit];
+  expect(findSeasonProblems([{ ...first, buildsOn: second.id }, second], [first.id, 'gone'])).toEqual([
+    'no unit has the ID `gone`',
+    `${first.id}: \`buildsOn\` must name an earlier unit`,
+    `${second.id}: add it to \`ranking\``,
+  ]);
 });

@@ -1,6 +1,7 @@
 /** Saves what a learner changes in `/settings`. */
 
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
+import { parseInterviewDate } from '../../../bot/interview-date.ts';
 import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import type { Reply } from '../../../chat/index.ts';
 import { findCityTimeZones, resolveTimeZone } from '../../../lib/time/index.ts';
@@ -11,7 +12,7 @@ import {
   refreshThreadAnswers,
   stopPersonalSchedule,
 } from '../../daily/index.ts';
-import { parseInterviewDate, saveStudyGoal } from '../../plan/index.ts';
+import { saveStudyGoal } from '../../plan/index.ts';
 import {
   type LearnerSettingsInput,
   OFF_KEYWORD_PATTERN,

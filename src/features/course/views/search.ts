@@ -1,19 +1,43 @@
 /** Searches for a learner, without giving away an answer that counts toward a ranking or a certificate. */
+
 import { DAY_MS } from '@quorum/util';
+import { intersection, uniq } from 'es-toolkit';
+import { UserError } from '../../../bot/command.ts';
 import { loadExposure } from '../../season/index.ts';
 import type { LessonSearchResults } from '../api.ts';
 import { getGlossary, getLessonSearch } from '../rules/curriculum.ts';
 import type { Answer } from '../rules/search/answers.ts';
 import type { LessonSearchResult } from '../rules/search/lesson-search.ts';
+import { extractSearchStems, toBigrams } from '../rules/search/terms.ts';
 import type { AnswerPolicyViewStore, CourseViewContext } from '../services.ts';
 
 export const WITHHELD_ANSWER_MESSAGE =
   'That answer is unavailable while it’s part of an exam, an interview or an open question.';
 
+/** This many pairs of adjacent words, apart from the most common ones, are about a sentence. */
+const MIN_COPIED_BIGRAMS = 5;
+
+/** @throws UserError if the words repeat an open daily question, which the best passage of a lesson would answer. */
+async function assertNotOpenQuestion(
+  words: string,
+  { store, learning, now }: CourseViewContext,
+): Promise<void> {
+  const listBigrams = (text: string) => uniq(toBigrams(extractSearchStems(text)));
+  const asked = listBigrams(words);
+  if (asked.length < MIN_COPIED_BIGRAMS) return;
+  for (const id of await store.dailyPosts.listOpenQuestions(now()))
+    if (intersection(asked, listBigrams(learning.bank.get(id)?.prompt ?? '')).length >= MIN_COPIED_BIGRAMS)
+      throw new UserError(
+        'That is from a daily question that is still open, so I won’t give it away. Play it with `/daily`, and its verdict will explain it.',
+      );
+}
+
+/** @throws UserError if the question is an open post's. */
 export async function searchForLearner(
   question: string,
   context: CourseViewContext,
 ): Promise<LessonSearchResult> {
+  await assertNotOpenQuestion(question, context);
   const search = await getLessonSearch(context);
   const maySee = await loadAnswerPolicy(context);
   const { reservedQuestionIds } = await loadExposure({ learner: context.learner }, context, context.now());

@@ -10,6 +10,7 @@ import { snoozeUntilTomorrow, stopPersonalSchedule } from '../flows/personal.ts'
 import { saveChannelSchedule, setPause } from '../flows/setup.ts';
 import { askOrPostTodaysQuestion } from '../flows/today.ts';
 import { refreshPostAndListSchedules } from '../flows/update.ts';
+import { POINTS_CHOICES } from '../rules/schedule.ts';
 import type { DailyServices } from '../services.ts';
 import { buildScheduleStoppedBlocks, buildSnoozedBlocks } from '../views/reminder.ts';
 import { resolveNamedOrCurrentChannel } from '../views/setup/find-schedule.ts';
@@ -107,6 +108,10 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
           .enum(DAILY_CONTENTS)
           .optional()
           .describe('Follow the season (the default), or post mixed questions, puzzles or both'),
+        points: z
+          .enum(POINTS_CHOICES)
+          .optional()
+          .describe('Reward taking part (the default), or right answers, which the board then shows'),
       }),
       run: ({ channel, ...input }, context) =>
         saveChannelSchedule(input, resolveNamedOrCurrentChannel(channel, context), context),

@@ -1,19 +1,32 @@
-/** An organizer's buttons for the season: joining, moving and restarting it, and choosing its next unit. */
+/** An organizer's buttons for the season: choosing its date and units, and starting, moving and restarting it. */
 
 import { isWorkspaceAdmin } from '../../../bot/access.ts';
-import { type ActionHandler, PermissionError, UserError } from '../../../bot/command.ts';
+import type { ActionArgs } from '../../../bot/action-id.ts';
+import {
+  type ActionHandler,
+  type ActionInteraction,
+  PermissionError,
+  UserError,
+} from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { buttons, privateReply, text } from '../../../chat/index.ts';
 import { dailyActions, type ScheduleArgs } from '../actions.ts';
 import { moveSeasonAndPost, restartSeason, saveSeasonChoice } from '../flows/season.ts';
+import {
+  addUnits,
+  assertOffered,
+  beginSeason,
+  leaveOutUnits,
+  saveDateAndPoints,
+  setUpAnotherSeason,
+  showSeasonUnits,
+} from '../flows/season-plan.ts';
+import { keepEditedFields } from '../rules/edited-fields.ts';
 import type { DailyServices } from '../services.ts';
 import { requireScheduleById } from '../views/setup/find-schedule.ts';
-import {
-  buildSeasonChoices,
-  describeRestart,
-  listUnstartedUnits,
-  requireSeason,
-} from '../views/setup/season.ts';
+import { buildSeasonDateForm } from '../views/setup/forms.ts';
+import { describeRestart, requireSeason } from '../views/setup/season.ts';
+import { listEditableUnits } from '../views/setup/season-units.ts';
 import { scheduleManagerPolicy } from './setup.ts';
 
 type ScheduleHandler = ActionHandler<DailyServices, ScheduleArgs>;
@@ -36,18 +49,48 @@ export const seasonHandlers = {
   season: {
     policy: scheduleManagerPolicy,
     ackMode: 'private',
-    run: async ({ args }, context) =>
-      buildSeasonChoices(await requireSeason(context, args.scheduleId), context),
+    run: ({ args }, context) => showSeasonUnits(args.scheduleId, context),
+  },
+  date: {
+    policy: scheduleManagerPolicy,
+    ackMode: 'form',
+    form: buildSeasonDateForm,
+    run: (interaction: ActionInteraction<ActionArgs<typeof dailyActions.date>>, context) =>
+      saveDateAndPoints(
+        interaction.args.scheduleId,
+        keepEditedFields(interaction, interaction.args.shown ?? ''),
+        context,
+      ),
+  },
+  'add-units': {
+    policy: scheduleManagerPolicy,
+    ackMode: 'update',
+    run: ({ args, selectedValues }, context) => addUnits(args.scheduleId, selectedValues, context),
+  },
+  'leave-out': {
+    policy: scheduleManagerPolicy,
+    ackMode: 'update',
+    run: ({ args, selectedValues }, context) => leaveOutUnits(args.scheduleId, selectedValues, context),
   },
   'next-unit': {
     policy: scheduleManagerPolicy,
-    ackMode: 'private',
-    async run({ args: { scheduleId }, selectedValues: [unitId] }, context) {
+    ackMode: 'update',
+    async run({ args: { scheduleId }, selectedValues }, context) {
       const season = await requireSeason(context, scheduleId);
-      if (!listUnstartedUnits(season, context).some(({ id }) => id === unitId))
-        throw new UserError('Choose a unit that the season hasn’t started yet.');
-      return privateReply(...(await saveSeasonChoice(scheduleId, { unitId }, context)));
+      assertOffered(selectedValues, listEditableUnits(season, context.now()).unstarted);
+      await context.store.schedules.setSeasonChoice(scheduleId, { unitId: selectedValues[0] });
+      return showSeasonUnits(scheduleId, context);
     },
+  },
+  begin: {
+    policy: scheduleManagerPolicy,
+    ackMode: 'private',
+    run: ({ args }, context) => beginSeason(args, context),
+  },
+  another: {
+    policy: scheduleManagerPolicy,
+    ackMode: 'private',
+    run: ({ args }, context) => setUpAnotherSeason(args.scheduleId, context),
   },
   cancel: {
     policy: scheduleManagerPolicy,

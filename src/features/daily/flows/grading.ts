@@ -12,7 +12,7 @@ import {
 } from '../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { recordPractice } from '../../practice/index.ts';
-import { type DailyAnswer, type DailyPost, getPostShuffleSeed } from '../rules/post.ts';
+import { type DailyAnswer, type DailyPost, getPostShuffleSeed, toOpenPost } from '../rules/post.ts';
 import type { DailyContext, DailyPostingServices } from '../services.ts';
 import { assertNotOpenAgain, findOwnPlay, getPostedQuestion, type Play } from '../views/find-post.ts';
 
@@ -47,7 +47,7 @@ async function gradeDailyAnswer(
     {
       shuffleSeed: getPostShuffleSeed(post.id),
       isLate: answer.isLate,
-      post: answer.isLate ? undefined : { at: post.at, isSeason: post.season !== undefined },
+      post: answer.isLate ? undefined : toOpenPost(post),
       nextButton: createContinueButton(post.season?.unitId),
     },
     answer.at,

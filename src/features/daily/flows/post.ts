@@ -11,13 +11,14 @@ import { computeRetryDelayMs, deliverMessage } from '../../../bot/outbox.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { isGeneratedQuestionId, toReviewCardId } from '../../../content/questions/index.ts';
 import type { LearningService } from '../../practice/index.ts';
+import type { SeasonPost } from '../../season/index.ts';
 import {
   DAILY_POST_LEASE_MS,
   type DailyPost,
   findSkipReason,
   getPostDedupeKey,
   getPostedPuzzle,
-  isPostOpen,
+  isOpening,
   type NewDailyPost,
   type PostClaim,
 } from '../rules/post.ts';
@@ -25,18 +26,20 @@ import type { DailySchedule } from '../rules/schedule.ts';
 import {
   computePostClosingTime,
   findNextUnclaimedOccurrence,
+  getDueTime,
   isTooLateToPostOccurrence,
   type ScheduleOccurrence,
 } from '../rules/timing.ts';
 import type { DailyPostingServices } from '../services.ts';
 import { ANNOUNCEMENTS, listAnnouncements } from '../views/announcements.ts';
 import type { Announcement } from '../views/boards.ts';
-import { computeNextDueTime, getClaimedDays } from '../views/due-time.ts';
+import { computeNextDueTime, findFinale, getClaimedDays } from '../views/due-time.ts';
 import { getPostedQuestion } from '../views/find-post.ts';
+import { pointsNotice } from '../views/notices.ts';
 import { loadSeasonContent, pickPuzzle, pickQuestion } from '../views/pick.ts';
 import { buildChannelPost } from '../views/post.ts';
 import { buildPersonalQuestion, buildReminder } from '../views/reminder.ts';
-import { gradeLeftoverAnswers } from './grading.ts';
+import { closePreviousPost, settleUnitBands } from './closing.ts';
 import { reportBlockedChannel, stopIfChannelIsGone } from './pauses.ts';
 import { followGroupTimezone } from './personal.ts';
 import { recordReminder } from './reminder.ts';
@@ -66,13 +69,17 @@ export async function startDailyPost(
       ? undefined
       : { day: today, at: now }
     : findNextUnclaimedOccurrence(schedule, now, claimedDays);
-  if (due === undefined || due.at > now) return { nextDueAt: due?.at };
-  const nextDueAt = findNextUnclaimedOccurrence(schedule, now, new Set([...claimedDays, due.day]))?.at;
+  const finale = await findFinale(schedule, services);
+  if (due === undefined || due.at > now || (finale && due.day >= finale.day))
+    return { nextDueAt: getDueTime(due, finale) };
+  const following = findNextUnclaimedOccurrence(schedule, now, new Set([...claimedDays, due.day]));
+  const nextDueAt = getDueTime(following, finale);
   const planned = await loadSeasonContent(schedule, due.day, services);
   const common = {
     schedule: schedule.id,
     ...due,
     ...(planned.season && { season: planned.season }),
+    rewardsTakingPart: await rewardsTakingPart(schedule, due.day, planned.season, services),
     leaseExpiresAt: now + DAILY_POST_LEASE_MS,
   };
   if (schedule.kind === 'reminder') return { post: common, nextDueAt };
@@ -102,6 +109,18 @@ export async function startDailyPost(
   const filter = { post: { at: now, isSeason: false } };
   const item = owner && (await services.learning.startDrill(owner, [instanceId], now, filter));
   return { post: item ? { ...post, session: item.sessionItem.session.id } : common, nextDueAt };
+}
+
+/** A season changes its rule for points only at an opening, so that a week's board has one rule. */
+async function rewardsTakingPart(
+  { id, kind, countsRightAnswers }: DailySchedule,
+  day: string,
+  season: SeasonPost | undefined,
+  { store }: DailyPostingServices,
+): Promise<boolean> {
+  const previous = season && (await store.dailyPosts.findPrevious(id, day));
+  if (season && !isOpening(season, previous)) return previous?.rewardsTakingPart === true;
+  return kind === 'channel' && !countsRightAnswers;
 }
 
 /** A learner can get a time zone without choosing one, from a browser or a linked account. Their reminder follows it, and until then their group's. */
@@ -172,8 +191,11 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
       return await drop(skipReason);
     }
     let content: MessageBlock[] | string;
+    let previous: DailyPost | undefined;
     if (!owner) {
-      await closePreviousPost(post, services);
+      previous = await closePreviousPost(post, services);
+      if (post.season && isOpening(post.season, previous))
+        await settleUnitBands(schedule, post.season, services);
       content = await buildChannelPost(post, schedule, services);
     } else if (schedule.kind === 'reminder') {
       const plan = await services.planAdvisor.savePlanAndListTasks(owner, now());
@@ -193,6 +215,8 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
       return await drop('direct messages are closed');
     }
     await store.dailyPosts.markPosted(post.id, posted.messageId);
+    if (previous && !previous.rewardsTakingPart && post.rewardsTakingPart)
+      await store.outbox.enqueue({ kind: pointsNotice.name, subject: schedule.id, place: channelRef });
     if (schedule.lastError !== undefined) await store.schedules.setLastError(schedule.id, undefined);
   } catch (error) {
     const reason = await platformMessenger.checkCanPost(channelRef).catch(() => undefined);
@@ -206,18 +230,6 @@ export async function deliverDailyPost(post: DailyPost, services: DailyPostingSe
     );
     if (reason !== undefined) await reportBlockedChannel(schedule, reason, services);
   }
-}
-
-/** A channel has one open question, so a post that comes early ends the previous one. */
-async function closePreviousPost(
-  { schedule, day }: DailyPost,
-  services: DailyPostingServices,
-): Promise<void> {
-  const { store, now } = services;
-  const previous = await store.dailyPosts.findPrevious(schedule, day);
-  if (!previous) return;
-  if (isPostOpen(previous, now())) await store.dailyPosts.setClosingTime(previous.id, now());
-  if (previous.revealedAt === undefined) await gradeLeftoverAnswers(previous, services);
 }
 
 /** A question waits for a failed announcement only if it could still be posted this much later. */

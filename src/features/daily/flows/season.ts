@@ -35,7 +35,11 @@ function moveSeason(season: Season, target: DailySchedule, context: DailyContext
     const source = await requireScheduleById(season.schedule, context);
     const settings = parseScheduleSettings({ content: 'season' }, target.channelRef, target, context, now());
     const holidays = union(source.holidays, target.holidays).sort();
-    const saved = await saveSchedule({ ...settings, holidays }, target, context);
+    const saved = await saveSchedule(
+      { ...settings, holidays, countsRightAnswers: source.countsRightAnswers },
+      target,
+      context,
+    );
     if (source.id === target.id) return saved;
     if (!season.isStopped)
       await store.outbox.enqueue({ kind: moveNotice.name, subject: target.id, place: season.channelRef });

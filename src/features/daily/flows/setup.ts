@@ -14,7 +14,7 @@ import { hashShownFields, keepEditedFields } from '../rules/edited-fields.ts';
 import { type DailySchedule, isStopped, type ScheduleSettings } from '../rules/schedule.ts';
 import { type DailySetupCommandInput, parsePauseEndDate, parseScheduleSettings } from '../rules/settings.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
-import { computeNextDueTime } from '../views/due-time.ts';
+import { computeNextDueTime, findFinale } from '../views/due-time.ts';
 import {
   buildAlreadySetUpReply,
   buildPauseReply,
@@ -26,6 +26,7 @@ import {
 import { requireScheduleForChannel } from '../views/setup/find-schedule.ts';
 import { buildSetupForm, parseScheduleForm } from '../views/setup/forms.ts';
 import { buildSeasonConflict } from '../views/setup/season.ts';
+import { buildDateQuestion } from '../views/setup/season-units.ts';
 import { startPersonalSchedule } from './personal.ts';
 import { assertCanPost, postTodaysQuestionNow } from './post-now.ts';
 
@@ -40,7 +41,13 @@ export async function saveSchedule(
   services: DailyServices,
   isEdit = false,
 ): Promise<DailySchedule> {
-  const next = await computeNextDueTime({ ...settings, id: existing?.id }, services);
+  const unsaved = { ...settings, id: existing?.id };
+  if (existing && isStopped(existing) && !isEdit) {
+    // A season whose date passed while it was stopped gives way to a new one, without a finale.
+    const finale = await findFinale(unsaved, services);
+    if (finale && finale.at <= services.now()) await services.store.seasons.end(existing.id, services.now());
+  }
+  const next = await computeNextDueTime(unsaved, services);
   if (next === undefined)
     throw new UserError('This schedule would never post because every day in the next year is a day off.');
   const nextDueAt = isEdit && existing?.nextDueAt === undefined ? undefined : next;
@@ -67,7 +74,10 @@ export async function saveChannelSchedule(
   if (channelRef.isDirect) return savePersonalSchedule(input, channelRef, context);
   const existing = await store.schedules.findByChannel(channelRef);
   if (!existing && Object.values(input).every((value) => value === undefined))
-    return privateReply(text('Choose a time, and I’ll post the first question now.'), buttons(SET_UP_BUTTON));
+    return privateReply(
+      text('Choose a time, and I can post the first question now.'),
+      buttons(SET_UP_BUTTON),
+    );
   const settings = parseScheduleSettings(input, channelRef, existing, context, context.now());
   const isEdit = existing !== undefined && (isForm || !isStopped(existing));
   const schedule = await saveSchedule(settings, existing, context, isEdit);
@@ -129,6 +139,9 @@ export async function startSchedule(
     await setLearnerTimezone(context.learner, schedule.timezone, context.store);
   const conflict = settings.content === 'season' ? await buildSeasonConflict(schedule, context) : [];
   if (conflict.length > 0) return privateReply(...conflict);
+  const season = await context.store.seasons.findBySchedule(schedule.id);
+  if (season && !season.isStopped && season.startedAt === undefined)
+    return buildDateQuestion(season, schedule, context);
   return buildSetUpReply(schedule, await postTodaysQuestionNow(schedule, context), context);
 }
 

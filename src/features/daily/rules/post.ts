@@ -7,8 +7,10 @@ import { findPuzzle } from '../../../content/puzzles.ts';
 import { getShuffledOptionOrder, type Question } from '../../../content/questions/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { getLocalMinuteOfDay } from '../../../lib/time/index.ts';
+import type { OpenPost } from '../../leaderboard/index.ts';
 import { streakPreferences } from '../../leaderboard/rules/preferences.ts';
 import type { SeasonPost } from '../../season/index.ts';
+import type { UnitBand } from './bands.ts';
 import { findReminderSkipReason } from './reminder.ts';
 import type { DailySchedule } from './schedule.ts';
 import type { AnswerSplit } from './split.ts';
@@ -23,6 +25,8 @@ export interface NewDailyPost {
   readonly puzzle?: string;
   /** Exactly the season's posts have this, including those of its spare days. */
   readonly season?: SeasonPost;
+  /** Whether its points are the same for a right and a wrong answer. */
+  readonly rewardsTakingPart?: boolean;
   /** The id of the question or generator whose usage count this post increments. */
   readonly usageId?: string;
   readonly generatedQuestion?: unknown;
@@ -50,6 +54,8 @@ export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
   readonly revealedAt?: number;
   readonly threadOpenedAt?: number;
   readonly split?: AnswerSplit;
+  /** How the group did in the unit that ended with this post. */
+  readonly unitBand?: UnitBand;
 }
 
 export interface DailyAnswer {
@@ -84,6 +90,17 @@ export const getPostedPuzzle = ({ puzzle }: DailyPost): Puzzle | undefined =>
   puzzle === undefined ? undefined : findPuzzle(puzzle);
 
 export const isPostOpen = ({ closesAt = 0 }: DailyPost, now: number): boolean => closesAt > now;
+
+/** Returns what a post's points depend on. */
+export const toOpenPost = ({ at, season, rewardsTakingPart }: DailyPost): OpenPost => ({
+  at,
+  isSeason: season !== undefined,
+  rewardsTakingPart,
+});
+
+/** Whether a season's post starts a unit, or the season's time in a channel. */
+export const isOpening = (season: SeasonPost, previous: DailyPost | undefined): boolean =>
+  season.isFirst === true || season.unitId !== previous?.season?.unitId;
 
 /** Between 22:00 and 07:00, a learner gets only the messages that they scheduled for that time. */
 function isQuietHoursInTimezone(timezone: string, at: number): boolean {

@@ -3,6 +3,9 @@
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
 import type { DailyContent, DailyQuestionOrReminderKind, PostingDays } from '../../season/index.ts';
 
+export const POINTS_CHOICES = ['taking-part', 'right-answers'] as const;
+export type PointsChoice = (typeof POINTS_CHOICES)[number];
+
 export interface ScheduleSettings extends PostingDays {
   readonly kind: DailyQuestionOrReminderKind;
   readonly channelRef: ChannelRef;
@@ -20,6 +23,8 @@ export interface ScheduleSettings extends PostingDays {
   readonly timezone: string;
   /** What a channel gets. The default is questions. */
   readonly content?: DailyContent;
+  /** Whether a right answer to a channel's post earns more than a wrong one. */
+  readonly countsRightAnswers?: boolean;
   readonly topic?: string;
   readonly minLevel: number;
   readonly maxLevel: number;

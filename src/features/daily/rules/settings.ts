@@ -16,7 +16,7 @@ import {
   parseWeekdays,
 } from '../../../lib/time/parse-and-format.ts';
 import { type DailyContent, DEFAULT_SEASON_WEEKDAYS } from '../../season/index.ts';
-import { type DailySchedule, isStopped, type ScheduleSettings } from './schedule.ts';
+import { type DailySchedule, isStopped, type PointsChoice, type ScheduleSettings } from './schedule.ts';
 import { parseAnswerWindow, parseLevelRange } from './timing.ts';
 
 /** The settings as the user typed them. An omitted setting keeps its current or default value. */
@@ -24,6 +24,7 @@ export interface DailySetupCommandInput {
   readonly at?: string;
   readonly timezone?: string;
   readonly content?: DailyContent;
+  readonly points?: PointsChoice;
   readonly topic?: string;
   readonly level?: string;
   readonly days?: string;
@@ -146,6 +147,7 @@ export function parseScheduleSettings(
     holidays,
     ...(pausedUntil !== undefined && { pausedUntil }),
     ...(content !== undefined && { content }),
+    countsRightAnswers: input.points ? input.points === 'right-answers' : existing?.countsRightAnswers,
     topic,
     minLevel,
     maxLevel,

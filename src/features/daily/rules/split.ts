@@ -23,7 +23,8 @@ export interface AnswerSplit {
 }
 
 /** Batches grow with the split, because a larger one can more often be broken down by option. */
-const BATCH_SIZE = { first: 5, largest: 20 };
+export const FIRST_BATCH_SIZE = 5;
+const LARGEST_BATCH_SIZE = 20;
 const EMPTY_SPLIT: AnswerSplit = { total: 0, correct: 0, wrongByOption: {} };
 
 /** Checks that the values still differ when any one of them is taken away. */
@@ -39,7 +40,7 @@ export function addBatchToSplit(
   const responses = stored
     .map((one) => fromStoredResponse(question, one))
     .filter(({ kind }) => kind !== 'removed-option');
-  if (responses.length < clamp(split.total, BATCH_SIZE.first, BATCH_SIZE.largest)) return undefined;
+  if (responses.length < clamp(split.total, FIRST_BATCH_SIZE, LARGEST_BATCH_SIZE)) return undefined;
   const results = responses.map((response) => scoreResponse(question, response).outcome === 'right');
   if (!isMixed(results)) return undefined;
   const wrongKeys = responses.flatMap((response, index) =>

@@ -44,6 +44,12 @@ export function findNextUnclaimedOccurrence(
   return undefined;
 }
 
+/** A schedule wakes for its season's finale, even on a day without a post. */
+export const getDueTime = (
+  next: ScheduleOccurrence | undefined,
+  finale: ScheduleOccurrence | undefined,
+): number | undefined => next && Math.min(next.at, finale?.at ?? Infinity);
+
 /** Returns whether the occurrence's day is over, after which it is no longer posted. */
 export function isTooLateToPostOccurrence(
   timing: ScheduleTiming,

@@ -176,6 +176,7 @@ export function createDailyAnswerRepository(database: Database) {
             closesAt: dailyPosts.closesAt,
             channelRef: schedules.channelRef,
             season: dailyPosts.season,
+            rewardsTakingPart: dailyPosts.rewardsTakingPart,
             entrant: dailyAnswers.learner,
           })
           .from(dailyPosts)
@@ -228,6 +229,8 @@ export function createDailyAnswerRepository(database: Database) {
           .where(and(eq(dailyAnswers.postId, postId), inArray(dailyAnswers.learner, members)));
         return split;
       }),
+    /** Lists the answers that a post's split doesn't include, except those of hidden members. */
+    listOutsideSplit: (postId: number) => database.read((db) => selectOutsideSplit(db, { postId })),
     countAnswers: (postId: number): Promise<number> =>
       database.read(async (db) => (await fetchFirstRowOrThrow(selectCount(db, { postId }))).total),
     /** Records the session in which an answer is graded, unless it has one already. Returns the one that it has now. */

@@ -36,6 +36,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { recordSeasonPost } from '../../season/store/seasons.ts';
+import type { UnitBand } from '../rules/bands.ts';
 import type { DailyPost, PostClaim } from '../rules/post.ts';
 import type { QuestionUsage } from '../rules/schedule.ts';
 import { chooseThreadAnswers } from './discussions.ts';
@@ -50,6 +51,7 @@ const EMPTY_POST = {
   question: null,
   puzzle: null,
   season: null,
+  rewardsTakingPart: false,
   generatedQuestion: null,
   session: null,
 };
@@ -99,6 +101,7 @@ export function createDailyPostRepository(database: Database) {
           'question',
           'puzzle',
           'season',
+          'rewardsTakingPart',
           'generatedQuestion',
           'session',
           'leaseExpiresAt',
@@ -331,6 +334,28 @@ export function createDailyPostRepository(database: Database) {
           .limit(limit),
       );
       return rows.map(({ post, channelRef }) => ({ post: toPost(post), channelRef }));
+    },
+    /** Lists a workspace's delivered posts from a time on, oldest first, whichever channel had them. */
+    listSince: (workspace: WorkspaceIdentity, since: number): Promise<DailyPost[]> =>
+      readPosts((db) => {
+        const channels = db
+          .select({ id: schedules.id })
+          .from(schedules)
+          .where(and(matchWorkspace(database, workspace), eq(schedules.kind, 'channel')));
+        return db
+          .select()
+          .from(dailyPosts)
+          .where(and(inArray(dailyPosts.schedule, channels), isPosted, gte(dailyPosts.at, since)))
+          .orderBy(dailyPosts.at, dailyPosts.id);
+      }),
+    /** A unit keeps its first band, because a second one could show what has changed. */
+    async setUnitBand(id: number, unitBand: UnitBand): Promise<void> {
+      await database.write((db) =>
+        db
+          .update(dailyPosts)
+          .set({ unitBand })
+          .where(and(eq(dailyPosts.id, id), isNull(dailyPosts.unitBand))),
+      );
     },
     /** Returns the ids of the questions that can still be answered in any channel. */
     async listOpenQuestions(now: number): Promise<readonly string[]> {

@@ -2,6 +2,7 @@
 
 import { and, count, desc, eq, inArray, isNull, max, or, sql } from 'drizzle-orm';
 import type { PublishRefusal } from '../../../bot/publishing.ts';
+import { countWords } from '../../../content/questions/index.ts';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import { outboxTables } from '../../../infra/db/repositories/outbox.ts';
 import { purgeMemberData } from '../../../infra/db/repositories/purge.ts';
@@ -10,6 +11,7 @@ import { markDiscussionsStale, THREAD_ANSWER } from './stale-messages.ts';
 import { dailyPostTables, discussionTables } from './tables.ts';
 
 const MAX_THREAD_ANSWERS = 5;
+const MIN_THREAD_ANSWER_WORDS = 10;
 const PRIVATE = { isShared: false, mayBePosted: false, isInThread: false };
 
 /** Every query for other people's answers joins their authors on this condition. */
@@ -17,15 +19,26 @@ const IS_SHARED_BY = sql`learners.id = written_answers.learner and written_answe
   and not exists (select 1 from answer_removals removal
     where removal."postId" = written_answers."postId" and removal.learner = written_answers.learner)`;
 
-/** Gives the first answers that may be posted their places in the threads of posts that are closing. */
+/** Gives the first answers that may be posted and are long enough their places in the threads of posts that are closing. */
 export async function chooseThreadAnswers(tx: Transaction, postIds: readonly number[]): Promise<void> {
-  // Postgres checks the outer condition again for an answer that is being unshared at this moment.
-  await tx.execute(sql`update written_answers set "isInThread" = 1 where "mayBePosted" = 1 and id in (
-    select id from (
-      select written_answers.id, row_number() over (partition by "postId" order by written_answers.id) as place
-      from written_answers join learners on ${IS_SHARED_BY}
-      where "postId" in ${postIds} and "mayBePosted" = 1
-    ) candidates where place <= ${MAX_THREAD_ANSWERS})`);
+  const { writtenAnswers: answers } = discussionTables(tx);
+  const mayBePosted = eq(answers.mayBePosted, true);
+  const offered = await tx
+    .select({ id: answers.id, postId: answers.postId, text: answers.text })
+    .from(answers)
+    .innerJoin(learnerTables(tx).learners, IS_SHARED_BY)
+    .where(and(inArray(answers.postId, postIds), mayBePosted))
+    .orderBy(answers.id);
+  const worthReading = offered.filter(({ text }) => countWords(text) >= MIN_THREAD_ANSWER_WORDS);
+  const ids = [...Map.groupBy(worthReading, ({ postId }) => postId).values()].flatMap((own) =>
+    own.slice(0, MAX_THREAD_ANSWERS).map(({ id }) => id),
+  );
+  // Postgres checks the condition again for an answer that is being unshared at this moment.
+  if (ids.length > 0)
+    await tx
+      .update(answers)
+      .set({ isInThread: true })
+      .where(and(inArray(answers.id, ids), mayBePosted));
 }
 
 /** Takes a learner's answers out of their threads for good. Mark the learner's posts as stale in the same transaction. */

@@ -173,6 +173,7 @@ export function createScheduleRepository(database: Database) {
         creator: settings.creator ?? null,
         pausedUntil: settings.pausedUntil ?? null,
         content: settings.content ?? null,
+        countsRightAnswers: settings.countsRightAnswers ?? false,
         topic: settings.topic ?? null,
         closeAfterMinutes: settings.closeAfterMinutes ?? null,
         mention: settings.mention ?? null,
@@ -286,6 +287,8 @@ export function createScheduleRepository(database: Database) {
     pause: ({ id, pausedUntil, updatedAt }: DailySchedule, nextDueAt: number | undefined): Promise<void> =>
       update(id, { pausedUntil: pausedUntil ?? null, updatedAt, nextDueAt: nextDueAt ?? null }),
     setContent: (id: number, content: DailyContent): Promise<void> => update(id, { content }),
+    setCountsRightAnswers: (id: number, countsRightAnswers: boolean): Promise<void> =>
+      update(id, { countsRightAnswers }),
     setSeasonChoice: (id: number, choice: SeasonChoice | undefined): Promise<void> =>
       update(id, { seasonChoice: choice ?? null }),
     /** Changes the time zone but not the due time, which the caller has to update. */

@@ -15,7 +15,7 @@ export const DAILY_POST = 'daily-post';
 /** A message in a post's thread. Its subject is the post, and its occasion is a written answer's ID or `THREAD_OPENING`. */
 export const THREAD_ANSWER = 'thread-answer';
 /** The announcements that name members, and are therefore edited when one hides. Their subject is a schedule. */
-export const NAMING_KINDS = { opening: 'unit-opening', board: 'weekly-board' };
+export const NAMING_KINDS = { opening: 'unit-opening', board: 'weekly-board', finale: 'season-finale' };
 
 /** Enqueues an edit of each delivered post that matches, and returns those messages. */
 export async function markPostsStale(tx: Transaction, condition: SQL) {

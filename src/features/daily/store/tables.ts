@@ -6,6 +6,7 @@ import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners
 import { defineTables } from '../../../infra/db/sql/index.ts';
 import type { SeasonPost } from '../../season/rules/position.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
+import type { UnitBand } from '../rules/bands.ts';
 import type { AnswerSplit } from '../rules/split.ts';
 
 export const dailyPostTables = defineTables((schema) => {
@@ -31,6 +32,8 @@ export const dailyPostTables = defineTables((schema) => {
       question: text(),
       puzzle: text(),
       season: json<SeasonPost>(),
+      /** Whether its points are the same for a right and a wrong answer. */
+      rewardsTakingPart: flag(),
       /** A copy of a generated question, so that it stays the same when the simulator changes. */
       generatedQuestion: json<unknown>(),
       /** The practice session of a personal question. */
@@ -48,6 +51,8 @@ export const dailyPostTables = defineTables((schema) => {
       /** When the discussion thread was opened, or the post closed without needing one. */
       threadOpenedAt: integer(),
       split: json<AnswerSplit>(),
+      /** How the group did in the unit that ended with this post. */
+      unitBand: text().$type<UnitBand>(),
       /** When a stop ended the days off that follow this post. If it is null, they last until the next post. */
       daysOffEndAt: integer(),
     },

@@ -5,33 +5,27 @@
 
 import { MINUTE_MS } from '@quorum/util';
 import { compact } from 'es-toolkit';
-import { createSubcommandButton } from '../../../bot/command-buttons.ts';
-import { crossFeatureActions, SET_UP_PLAN_BUTTON } from '../../../bot/links.ts';
+import { createUnitButton, SET_UP_PLAN_BUTTON } from '../../../bot/links.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
-import { findUnit, listUnits, type Unit } from '../../../content/syllabus.ts';
+import { findUnit, type Unit } from '../../../content/syllabus.ts';
+import { formatUnitNumber, type SeasonPost } from '../../season/index.ts';
 import { createInterviewButton } from '../actions.ts';
-import type { DailyPost } from '../rules/post.ts';
+import { type DailyPost, isOpening } from '../rules/post.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
 import type { DailyViewServices } from '../services.ts';
 import { NAMING_KINDS } from '../store/stale-messages.ts';
-import {
-  type Announcement,
-  buildWeeklyBoard,
-  hasGroup,
-  loadLastBoard,
-  loadTopThree,
-  loadWeek,
-} from './boards.ts';
+import { type Announcement, buildWeeklyBoard, hasGroup, loadLastBoard, loadWeek } from './boards.ts';
+import { loadEnding, WEAK_SPOTS_BUTTON, WEAK_SPOTS_REMINDER } from './finale.ts';
 
 const INTRODUCTION =
   'Play each question privately, then explain your thinking in two sentences, and compare with the others.';
 const PLAN_OFFER = 'Studying on your own? A study plan fits the course to your interview date.';
 
-function describeUnit({ title, secondProblem }: Unit, number: number): string {
+function describeUnit({ title, secondProblem }: Unit, post: SeasonPost): string {
   const problem = getProblemCatalog().find(secondProblem)?.title ?? secondProblem;
-  return `**Unit ${number} of ${listUnits().length}: ${title}**\nThis unit’s interview: *${problem}*`;
+  return `**Unit ${formatUnitNumber(post)}: ${title}**\nThis unit’s interview: *${problem}*`;
 }
 
 /** Builds the message that opens a unit. After a season's last unit, it also names the winners. */
@@ -42,49 +36,29 @@ async function buildOpening(
 ): Promise<MessageBlock[]> {
   const { season, day } = announcement;
   const unit = season && findUnit(season.unitId);
-  const ending = await loadEnding(announcement, schedule, services);
+  const ending = season?.ending && (await loadEnding(season.ending, day, schedule, services));
+  const missing = season?.missingUnitId === undefined ? undefined : findUnit(season.missingUnitId);
   // Nobody can have played before a channel's first post, so that says nothing about who will.
   const isNewChannel = (await services.store.dailyPosts.findPrevious(schedule.id, day)) === undefined;
   const isAlone = !isNewChannel && !(ending?.isGroup ?? (await hasGroup(announcement, services)));
   const board = isAlone ? undefined : await loadLastBoard(announcement, schedule, services);
   const controls = compact([
     unit && { ...createInterviewButton(unit), style: 'primary' as const },
+    missing && { ...createUnitButton(missing.id), label: 'Study what it builds on' },
+    season?.isLast && WEAK_SPOTS_BUTTON,
     ...(ending?.buttons ?? [board?.rankButton]),
     isAlone && SET_UP_PLAN_BUTTON,
   ]);
   return compact([
     ending && text(ending.markdown),
-    unit && text(`${ending ? 'The next season starts now.\n' : ''}${describeUnit(unit, season.number)}`),
+    unit && text(`${ending ? 'The next season starts now.\n' : ''}${describeUnit(unit, season)}`),
+    missing && text(`It builds on *${missing.title}*, which this season leaves out.`),
+    season?.isLast && text(`This is the season’s last unit. ${WEAK_SPOTS_REMINDER}`),
     isNewChannel && text(INTRODUCTION),
     ...(board?.blocks ?? []),
     isAlone && text(PLAN_OFFER),
     controls.length > 0 && buttons(...controls),
   ]);
-}
-
-/** Returns what a message says and offers about the season that has just ended, if one has. */
-async function loadEnding(
-  announcement: Announcement,
-  { channelRef }: DailySchedule,
-  services: DailyViewServices,
-) {
-  const span = announcement.season?.ending;
-  if (!span) return undefined;
-  const { leaders, topThree } = await loadTopThree(span, channelRef, services);
-  // A group that has dwindled or has just moved still has its winners.
-  const isGroup = leaders.length > 1 || (await hasGroup(announcement, services));
-  return {
-    isGroup,
-    markdown: `**The season is complete.**${isGroup && topThree ? `\n**Winners:** ${topThree}` : ''}`,
-    buttons: compact([
-      { action: crossFeatureActions.plan.summary.id(span), label: 'My season' },
-      createSubcommandButton('/assess start', 'Take the exam'),
-      isGroup && {
-        action: crossFeatureActions.leaderboard.season.id({ from: span.from }),
-        label: 'Season leaderboard',
-      },
-    ]),
-  };
 }
 
 /** An empty board is never posted, but a posted one empties if everyone on it hides. */
@@ -138,8 +112,7 @@ export async function listAnnouncements(
   if (season) {
     // The post that replaces a lost one follows the same post, and so has the same occasion.
     const occasion = `${season.unitId} after ${previousDay}`;
-    const isOpening = season.isFirst || season.unitId !== previous?.season?.unitId;
-    return isOpening ? [{ kind: opening.name, occasion }] : [];
+    return isOpening(season, previous) ? [{ kind: opening.name, occasion }] : [];
   }
   const hasBoard =
     previous &&

@@ -1,6 +1,6 @@
 /** What a channel is told about its group: last week's board, and a season's top three. */
 
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
 import { buttons, type ChannelRef, type MessageBlock } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
@@ -39,8 +39,9 @@ export async function loadTopThree(
   const board = { scope: getWorkspaceScope(channelRef), ...span };
   const { rows } = await loadRanking(board, { store, now, messenger, channelRef }, TOP_THREE);
   const leaders = rows.flatMap(({ learner, name }) => (learner === undefined ? [] : [{ learner, name }]));
-  const topThree = [...Map.groupBy(rows, (row) => row.points)]
-    .map(([points, tied], index) => {
+  const topThree = [...Map.groupBy(rows, (row) => row.rank).values()]
+    .map((tied, index) => {
+      const { points } = getElementOrThrow(tied, 0);
       const isTie = tied.length > 1;
       return `${formatNames(tied)} (${index === 0 ? formatCountWithNoun(points, 'point') : points}${isTie ? ' each' : ''})`;
     })

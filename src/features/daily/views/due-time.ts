@@ -1,9 +1,15 @@
 /** Works out when a schedule is next due, given the dates on which it has posted, and whether it should pause instead. */
 
 import { getLocalDate } from '../../../bot/learner-days.ts';
-import { addDays } from '../../../lib/time/index.ts';
+import { addDays, localTimeToEpochMs } from '../../../lib/time/index.ts';
+import { findFinaleDay, getEndOfDay } from '../../season/index.ts';
 import { type DailySchedule, MAX_UNPLAYED_POSTS } from '../rules/schedule.ts';
-import { findNextUnclaimedOccurrence, type ScheduleTiming } from '../rules/timing.ts';
+import {
+  findNextUnclaimedOccurrence,
+  getDueTime,
+  type ScheduleOccurrence,
+  type ScheduleTiming,
+} from '../rules/timing.ts';
 import type { DailyViewServices, DailyViewStore } from '../services.ts';
 import { loadSeasonContent } from './pick.ts';
 
@@ -27,12 +33,29 @@ export async function getClaimedDays(
   return last ? new Set([...days, addDays(last, -1), last]) : days;
 }
 
-/** Returns when a schedule is next due, in epoch milliseconds, given what it has already posted. */
+/** Returns when a schedule's season names its winners, if it has a date. The schedule's settings may be unsaved. */
+export async function findFinale(
+  schedule: ScheduleWithOptionalId,
+  { store, now }: DueTimeViewServices,
+): Promise<ScheduleOccurrence | undefined> {
+  const { id, content, timezone, weekdays, holidays, pausedUntil, minuteOfDay } = schedule;
+  const season = id !== undefined && content === 'season' && (await store.seasons.findBySchedule(id));
+  const day = season && findFinaleDay({ ...season, timezone, weekdays, holidays, pausedUntil }, now());
+  if (!day) return undefined;
+  return { day, at: localTimeToEpochMs(timezone, day, minuteOfDay) ?? getEndOfDay(timezone, day) };
+}
+
+/** Returns when a schedule is next due for a post or its finale, in epoch milliseconds, given what it has already posted. */
 export async function computeNextDueTime(
   schedule: ScheduleWithOptionalId,
   services: DueTimeViewServices,
 ): Promise<number | undefined> {
-  return findNextUnclaimedOccurrence(schedule, services.now(), await getClaimedDays(schedule, services))?.at;
+  const next = findNextUnclaimedOccurrence(
+    schedule,
+    services.now(),
+    await getClaimedDays(schedule, services),
+  );
+  return getDueTime(next, await findFinale(schedule, services));
 }
 
 /** Whether nobody has played a channel's latest posts. A season's first post is sent even so. */

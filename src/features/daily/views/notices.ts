@@ -1,4 +1,4 @@
-/** The messages that tell a channel or an organizer why posts have stopped. `flows/pauses.ts` and `flows/season.ts` enqueue them. */
+/** The messages that tell a channel or an organizer why posts have stopped, moved or changed. */
 
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, footnote, formatChannelTag, text } from '../../../chat/index.ts';
@@ -46,4 +46,17 @@ export const moveNotice: MessageKind<DailyViewServices> = {
   },
   // A season often moves because its channel is gone.
   onUndeliverable: async () => {},
+};
+
+/** Tells the creator of a schedule that its posts have stopped paying more for a right answer. */
+export const pointsNotice: MessageKind<DailyViewServices> = {
+  name: 'points-changed',
+  async render({ subject }, { store }) {
+    const schedule = await store.schedules.get(Number(subject));
+    const to = schedule && !schedule.countsRightAnswers && (await store.schedules.findCreator(schedule));
+    if (!to) return undefined;
+    const news = `From today, the posts in ${formatChannelTag(schedule.channelRef.channel)} earn points for playing and for sharing two sentences, so the board no longer shows who was right. Everyone keeps their points.`;
+    const advice = 'To have right answers count again, use `/daily post points=right-answers` there.';
+    return { to, blocks: [text(news), footnote(advice)], isFinal: true };
+  },
 };

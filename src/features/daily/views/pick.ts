@@ -8,7 +8,7 @@ import { getQuestionKindHandler, type Question } from '../../../content/question
 import { findUnit, listUnits } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { PUZZLE_DIFFICULTIES } from '../../puzzles/index.ts';
-import { loadExposure, PUZZLE_SLOT, planSeasonPost } from '../../season/index.ts';
+import { findSeasonSpan, loadExposure, PUZZLE_SLOT, planSeasonPost } from '../../season/index.ts';
 import type { NewDailyPost } from '../rules/post.ts';
 import { type QuestionCandidate, rankQuestionsLeastUsedFirst } from '../rules/rotation.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
@@ -53,7 +53,7 @@ export async function pickQuestion(
     uses.set(question, { question, count: count + 1, lastUsedOn });
   }
   // So do the season's, or another channel would prefer the pair that the group played yesterday.
-  if (owner === undefined && exposure.season?.startedAt !== undefined)
+  if (owner === undefined && exposure.season && findSeasonSpan(exposure.season))
     for (const { id: question } of listUnits().flatMap((unit) => unit.questions))
       if (!uses.has(question)) uses.set(question, { question, count: 1, lastUsedOn: '' });
   if (personal) {

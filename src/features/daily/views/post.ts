@@ -47,6 +47,7 @@ export async function buildOpenPost(post: DailyPost, services: PostViewServices)
     isOpen: true,
     status: compact([
       'Play privately',
+      !post.rewardsTakingPart && 'right answers count, so the board shows them',
       ...turnout,
       isClosingEarly && `closes ${formatTimeTag(closesAt)}`,
     ]).join(' · '),

@@ -29,6 +29,7 @@ import {
 } from '../../practice/index.ts';
 import { dailyActions, QUIZ_BUTTON } from '../actions.ts';
 import { type DailyPost, getPostOptionOrder } from '../rules/post.ts';
+import { describeClosedSplit } from './split.ts';
 
 export const buildOwnAnswerButton = ({ id, puzzle }: DailyPost): Button => ({
   action: dailyActions.mine.id({ postId: id }),
@@ -76,6 +77,13 @@ export const buildPostedQuestionBlocks = async (
   services: QuestionViewServices,
 ): Promise<MessageBlock[]> => [
   ...buildQuestionText(post, question, status),
+  ...(!isOpen && post.split
+    ? [
+        footnote(
+          describeClosedSplit(post.split, { question, displayOrder: getPostOptionOrder(question, post.id) }),
+        ),
+      ]
+    : []),
   ...(await (isOpen ? renderRunUpToQuestionMoment : renderOldRun)(question, services)),
   ...(isOpen
     ? buildAnswerControls(post, question, otherButtons)

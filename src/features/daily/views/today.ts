@@ -86,6 +86,7 @@ export async function buildPostView(
     channel: platform === 'page' ? channel : undefined,
     closesAt,
     isOpen: isPostOpen(stored, context.now()),
+    countsRightAnswers: !stored.rewardsTakingPart,
   };
   const puzzle = getPostedPuzzle(stored);
   if (puzzle) {

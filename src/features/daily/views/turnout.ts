@@ -1,4 +1,4 @@
-/** Shows whether a group is taking part. Every member may see the counts, which the weekly board publishes too. */
+/** Shows how a group is doing, and whether it takes part. Every member may see the counts, which the weekly board publishes too. */
 
 import { canManageChannel, canModerateChannel } from '../../../bot/access.ts';
 import { createSubcommandButton } from '../../../bot/command-buttons.ts';
@@ -12,9 +12,10 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { getWeekSpan } from '../../season/index.ts';
+import { findSeasonSpan, getWeekSpan } from '../../season/index.ts';
 import { createModerateButton, dailyActions, SET_UP_BUTTON } from '../actions.ts';
 import type { DailyViewContext } from '../services.ts';
+import { buildGroupResults } from './group-results.ts';
 import { describeNextPostTime } from './setup/schedule.ts';
 import { describePosition } from './setup/season.ts';
 
@@ -37,7 +38,10 @@ function listWeeks(timezone: string, at: number, count: number): ReturnType<type
 export async function buildTurnoutReply(context: DailyViewContext): Promise<Reply> {
   const { store, channelRef, user, now } = context;
   const schedules = await store.schedules.listByWorkspace(channelRef.platform, channelRef.workspaceId);
-  if (schedules.length === 0) {
+  const scope = getWorkspaceScope(channelRef);
+  const { timezone, season } = await store.seasons.getGroup(scope);
+  // The results of a season outlast its posts.
+  if (schedules.length === 0 && !(season && findSeasonSpan(season))) {
     // On Discord, a direct message belongs to no server, so the member may well have a group.
     if (channelRef.isDirect)
       return privateReply(
@@ -48,17 +52,15 @@ export async function buildTurnoutReply(context: DailyViewContext): Promise<Repl
       ...(user.isManager ? [buttons(SET_UP_BUTTON)] : []),
     );
   }
-  const scope = getWorkspaceScope(channelRef);
-  const { timezone, season } = await store.seasons.getGroup(scope);
-  const weeks = await Promise.all(
-    listWeeks(timezone, now(), WEEK_COUNT).map((week) => store.leaderboards.countTurnout({ scope, ...week })),
-  );
+  const spans = listWeeks(timezone, now(), WEEK_COUNT);
+  const weeks = await Promise.all(spans.map((week) => store.leaderboards.countTurnout({ scope, ...week })));
   const lines = COUNTS.map(([key, label]) => `**${label}:** ${weeks.map((week) => week[key]).join(' · ')}`);
   const schedule =
     schedules.find((one) => one.channelRef.channel === channelRef.channel) ??
     schedules.find(({ id }) => id === season?.schedule);
   return privateReply(
     heading('Your group'),
+    ...(await buildGroupResults({ season, scheduleId: schedule?.id, since: spans[0]?.from ?? 0 }, context)),
     text(
       [`Members in each of the last ${WEEK_COUNT} weeks, ending with this week so far:`, ...lines].join('\n'),
     ),

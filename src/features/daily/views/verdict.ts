@@ -1,22 +1,15 @@
 /** What a member sees in private once they have played a post, or ask for its solution. */
 
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
-import { compact, sum } from 'es-toolkit';
+import { compact } from 'es-toolkit';
 import { crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import { buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
-import {
-  getOptionKeys,
-  getQuestionKindHandler,
-  OPTION_LETTERS,
-  type Question,
-  toQuestionAnswer,
-} from '../../../content/questions/index.ts';
+import { getQuestionKindHandler, type Question, toQuestionAnswer } from '../../../content/questions/index.ts';
 import { findQuestionSection, getCurriculum } from '../../course/index.ts';
 import { loadCurrentStreak } from '../../leaderboard/index.ts';
 import {
   type AnsweredQuizItem,
   buildAnswerResultBlocks,
-  buildFixStepBlocks,
   formatFollowUp,
   joinMarkdownLines,
   offerFix,
@@ -30,6 +23,7 @@ import type { AnswerSplit } from '../rules/split.ts';
 import type { DailyViewContext, DailyViewServices } from '../services.ts';
 import { offerFollowUp } from './discussion/answers.ts';
 import { buildOwnAnswerButton } from './question.ts';
+import { buildSplitBlocks } from './split.ts';
 
 interface Verdict {
   readonly post: DailyPost;
@@ -75,19 +69,6 @@ function buildVerdictBlocks(
   ];
 }
 
-function buildSplitBlocks({ split, answered: { question, displayOrder } }: Verdict): MessageBlock[] {
-  if (!split) return [];
-  const { total, correct, wrongByOption } = split;
-  const counts = displayOrder.map((option) => wrongByOption[String(getOptionKeys(question)[option])] ?? 0);
-  const otherCount = total - correct - sum(counts);
-  const parts = [
-    `${correct} got it`,
-    ...counts.map((count, index) => count > 0 && `${count} chose ${OPTION_LETTERS.charAt(index)}`),
-    otherCount > 0 && `${otherCount}${sum(counts) > 0 ? ' more' : ''} missed it`,
-  ];
-  return [footnote(`Of the first ${total} players in your group: ${parts.filter(Boolean).join(' · ')}`)];
-}
-
 const loadVerdictButtons = async ({ post, question, answered }: Verdict, context: DailyViewContext) => ({
   sectionButton: answered.outcome === 'right' ? undefined : findSectionLink(question, context)?.button,
   followUpButton: await offerFollowUp(post, question, context),
@@ -101,12 +82,13 @@ export async function buildVerdict(
   const { store, learner, learning, now } = context;
   const { post, question, answered } = verdict;
   const { sectionButton, followUpButton } = await loadVerdictButtons(verdict, context);
-  const fixes = buildFixStepBlocks(answered, learning.bank);
-  const next = await offerReviewsOrContinue(question, post.season?.unitId, context);
+  const fixButton = offerFix(answered, learning.bank);
+  const next = fixButton ?? (await offerReviewsOrContinue(question, post.season?.unitId, context));
   const others = compact([
     { ...next, ...(followUpButton && { style: undefined }) },
     { ...buildOwnAnswerButton(post), label: 'Details' },
-    sectionButton,
+    // A design review's verdict is long, so it leaves this to Details.
+    !fixButton && sectionButton,
     isReminderOffered && {
       action: dailyActions.remind.id({ postId: post.id }),
       label: 'Remind me to review',
@@ -115,14 +97,11 @@ export async function buildVerdict(
   return [
     ...buildVerdictBlocks(answered, (await loadCurrentStreak(store, learner, now())).lengthDays),
     ...(question.outcomes ? await renderFullQuestionRun(question, context) : []),
-    ...buildSplitBlocks(verdict),
+    ...buildSplitBlocks(verdict.split, answered),
     // The reminder is offered under a member's first verdict, which is also the time to mention the board.
     ...(isReminderOffered && !learner.hidden ? [footnote(BOARD_NOTICE)] : []),
     ...(question.followUp ? [text(formatFollowUp(question.followUp))] : []),
-    // Each question is directly above the buttons that answer it.
-    ...(followUpButton && fixes.length > 0
-      ? [buttons(followUpButton), ...fixes, buttons(...others)]
-      : [...fixes, buttons(...compact([followUpButton]), ...others)]),
+    buttons(...compact([followUpButton]), ...others),
   ];
 }
 
@@ -134,7 +113,7 @@ export async function buildDetailedVerdict(
   const { question, answered } = verdict;
   return [
     ...(await renderFullQuestionRun(question, context)),
-    ...buildSplitBlocks(verdict),
+    ...buildSplitBlocks(verdict.split, answered),
     ...buildAnswerResultBlocks(answered, context.now(), {
       ...(await loadVerdictButtons(verdict, context)),
       fixButton: offerFix(answered, context.learning.bank),

@@ -18,7 +18,7 @@ import {
 } from '../../../chat/index.ts';
 import { isGeneralProblem } from '../../../content/problems/index.ts';
 import type { OutboxMessage } from '../../../infra/db/index.ts';
-import type { Lobby, LobbyNotice } from '../rules/lobby.ts';
+import { hasClosedUnused, type Lobby, type LobbyNotice } from '../rules/lobby.ts';
 import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
 import { isOpenStage, lacksChannel } from '../rules/lobby-rules.ts';
 import type { InterviewServices } from '../services.ts';
@@ -95,7 +95,11 @@ export const publicNotice: NoticeMessageKind = {
     const notice = await loadNotice(message, services);
     if (!notice?.lobby.card || notice.lobby.channelRef.isDirect) return undefined;
     const blocks = [mention(notice.user), ...notice.blocks].map(markChatOnly);
-    return { to: await openLobbyThread(notice.lobby, services), blocks, isFinal: true };
+    if (!hasClosedUnused(notice.lobby))
+      return { to: await openLobbyThread(notice.lobby, services), blocks, isFinal: true };
+    // The card is gone. That it expired without a booking isn't worth a message in its channel.
+    if (message.details === 'missed' && notice.lobby.startsAt === null) return undefined;
+    return { to: notice.lobby.channelRef, blocks, isFinal: true };
   },
 };
 

@@ -6,7 +6,7 @@ import { findPublishRefusal } from '../../../bot/publishing.ts';
 import { MessageNotFoundError } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import type { Lobby, LobbyCard } from '../rules/lobby.ts';
+import { hasClosedUnused, type Lobby, type LobbyCard } from '../rules/lobby.ts';
 import { isOpenStage } from '../rules/lobby-rules.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
@@ -26,6 +26,11 @@ export const lobbyCard: MessageKind<InterviewServices, readonly number[] | null>
     if (!lobby) return { blocks: buildClosedCard(), isEditOnly: true, isFinal: true };
     const { id, card, channelRef, interviewers } = lobby;
     if (!card) return undefined;
+    if (hasClosedUnused(lobby)) {
+      // Slack keeps a placeholder for a deleted message that has replies.
+      for (const news of card.news ?? []) await services.messenger(channelRef.platform)?.delete(news);
+      return { blocks: [] };
+    }
     const blocks = await buildLobbyCard(lobby, services);
     if (messageId !== null) return { blocks, edit: { dedupeKey: getKeyForEdit(card) } };
     // The request checked the first attempt.

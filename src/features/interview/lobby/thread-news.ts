@@ -168,5 +168,6 @@ const replacePrompt = (id: number, prompt: LobbyCard['prompt'], services: Interv
     const lobby = await lobbies.get(id);
     if (!lobby?.card) return;
     await removeNamesFromPrompt(lobby, services);
-    await lobbies.update(id, { card: { ...lobby.card, prompt } });
+    const news = compact([...(lobby.card.news ?? []), prompt?.message]);
+    await lobbies.update(id, { card: { ...lobby.card, prompt, news } });
   });

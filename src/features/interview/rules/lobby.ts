@@ -46,6 +46,8 @@ export interface LobbyCard {
   /** The message began as a reply, and became known when someone pressed it. */
   readonly wasReply?: true;
   readonly thread?: ChannelRef;
+  /** Every piece of news in the thread, so that it can be deleted with an unused card. */
+  readonly news?: readonly PostedMessage[];
   /** The latest news, which alone has buttons and names. `words` are what it says once it has lost both. */
   readonly prompt?: { readonly message: PostedMessage; readonly words: string; readonly kind: NewsKind };
 }
@@ -110,6 +112,9 @@ export interface LobbyChange extends Partial<Omit<Lobby, 'id'>> {
 export const listRoundKeys = ({ setup, roundKey }: Lobby): string[] => [
   ...new Set([...(setup.earlierRoundKeys ?? []), ...(roundKey === null ? [] : [roundKey])]),
 ];
+
+export const hasClosedUnused = (lobby: Lobby): boolean =>
+  lobby.stage === 'closed' && listRoundKeys(lobby).length === 0;
 
 /** Whether the bot can post there by itself, as a booked card needs. */
 export const canBookIn = ({ platform, isBotAbsent }: ChannelRef): boolean =>

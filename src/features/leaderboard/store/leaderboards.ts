@@ -1,6 +1,6 @@
 /** Sums the points in the answer log, and reads who took part in a workspace's posts. */
 
-import { and, countDistinct, desc, eq, gte, isNull, lt, sql } from 'drizzle-orm';
+import { and, count, countDistinct, desc, eq, gte, isNull, lt, sql } from 'drizzle-orm';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import { type Database, fetchFirstRowOrThrow } from '../../../infra/db/sql/index.ts';
 import { reviewTables } from './review-tables.ts';
@@ -13,7 +13,7 @@ export interface Board {
   readonly to?: number;
 }
 
-interface LeaderboardRow {
+export interface LeaderboardRow {
   readonly learner: number;
   readonly name: string;
   readonly points: number;
@@ -102,6 +102,26 @@ export function createLeaderboardRepository(database: Database, turnout: PostTur
         await database.read((db) => fetchFirstRowOrThrow(db.select({ points }).from(reviews).where(isOwn)))
       ).points;
     },
+    /** Counts the daily questions and puzzles that earned a member points on a board, and those that they got right. */
+    countOwnPosts: (board: Board, learner: number): Promise<{ played: number; right: number }> =>
+      database.read((db) =>
+        fetchFirstRowOrThrow(
+          db
+            .select({
+              played: count(),
+              right: sql`count(*) filter (where ${reviews.score} >= 1)`.mapWith(Number),
+            })
+            .from(reviews)
+            .where(
+              and(
+                eq(reviews.learner, learner),
+                gte(reviews.at, board.from ?? 0),
+                isOnBoard(board),
+                eq(reviews.pointRule, 'post'),
+              ),
+            ),
+        ),
+      ),
     ...turnout,
     async countTurnout(board: Board): Promise<Turnout> {
       const players = await turnout.countPlayers(board);

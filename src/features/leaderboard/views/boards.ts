@@ -15,6 +15,7 @@ import type { Board } from '../store/leaderboards.ts';
 import {
   appendNeighbors,
   buildRankingTable,
+  describeAccuracy,
   describeStanding,
   loadNeighbors,
   loadRanking,
@@ -91,12 +92,17 @@ export async function resolveWeekBoard(
   return { board, week, phrase: `for ${formatDates(board, current.timezone)}` };
 }
 
+async function buildOwnStanding(view: BoardView, context: LeaderboardViewContext): Promise<MessageBlock> {
+  const accuracy = await describeAccuracy(view.board, context.learner.id, context.store);
+  return text(`${await describeStanding(context, view)} ${accuracy}`.trim());
+}
+
 /** Builds a member's rank with their neighbors, for a private reply. */
 export async function buildOwnRankBlocks(
   view: BoardView,
   context: LeaderboardViewContext,
 ): Promise<MessageBlock[]> {
-  const standing = text(await describeStanding(context, view));
+  const standing = await buildOwnStanding(view, context);
   const rows = await loadNeighbors(await loadRanking(view.board, context), context);
   if (rows.length === 0) return [standing];
   return view.week
@@ -162,7 +168,7 @@ export async function buildBoardBlocks(
       : [await buildRankingTable(shown.rows, context.now(), context.store)]),
     footnote(shown.subtitle),
     ...(isPrivate
-      ? [text(await describeStanding(context, shown)), buttons(...links)]
+      ? [await buildOwnStanding(shown, context), buttons(...links)]
       : [buttons({ ...ownRank, style: 'primary' }, ...links)]),
   ];
 }
@@ -186,5 +192,6 @@ export async function loadWebBoard(
       ...(owner === learner.id && { isViewer: true }),
     };
   });
-  return { subtitle, hasSeason, rules: POINT_RULES, days, rows: await Promise.all(described) };
+  const accuracy = await describeAccuracy(view.board, learner.id, store);
+  return { subtitle, accuracy, hasSeason, rules: POINT_RULES, days, rows: await Promise.all(described) };
 }

@@ -10,6 +10,7 @@ import type { LeaderboardViewServices, LeaderboardViewStore } from '../services.
 import type { Board } from '../store/leaderboards.ts';
 import { MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
 import { loadCurrentStreak, loadStreakDays } from './streak.ts';
+import { listWithTiesBroken } from './ties.ts';
 
 const MIN_NAMES_PER_TIE = 3;
 const NEIGHBORS_PER_SIDE = 2;
@@ -21,7 +22,7 @@ export interface RankingViewContext extends LeaderboardViewServices {
 }
 
 export interface RankingRow {
-  /** Equal points share a rank. */
+  /** Equal points and streaks share a rank. */
   readonly rank: number;
   /** Plain text. For the rest of a large tie, it is a count such as `23 others`, and there is no `learner`. */
   readonly name: string;
@@ -47,23 +48,28 @@ export async function loadRanking(
   context: RankingViewContext,
   { lastRank, maxRows } = { lastRank: 10, maxRows: 20 },
 ): Promise<Ranking> {
-  const { store, channelRef, learner } = context;
-  const all = await store.leaderboards.list(board);
-  const candidates = all.slice(0, maxRows + MAX_FORMER_MEMBERS);
+  const { channelRef, learner } = context;
+  const count = maxRows + MAX_FORMER_MEMBERS;
+  const all = await listWithTiesBroken(
+    board,
+    { count, around: learner?.id, perSide: NEIGHBORS_PER_SIDE },
+    context,
+  );
+  const candidates = all.slice(0, count);
   const own = all.find((row) => row.learner === learner?.id);
   const top = await takeCurrentMembers(candidates, lastRank, channelRef, context, learner?.id);
   const last = top.members.at(-1);
   if (!last) return { rows: [], standings: [] };
   const tied = candidates
     .slice(top.members.length + top.formerMembers.length)
-    .filter(({ points }) => points === last.points);
+    .filter(({ rank }) => rank === last.rank);
   const rest = await takeCurrentMembers(tied, maxRows + 1 - lastRank, channelRef, context, learner?.id);
   const members = [...top.members, ...rest.members];
   const former = [...top.formerMembers, ...rest.formerMembers];
   const current = all.filter((row) => !former.includes(row));
   const adjustRank = (row: Required<RankingRow>) => ({
     ...row,
-    rank: row.rank - former.filter(({ points }) => points > row.points).length,
+    rank: row.rank - former.filter(({ rank }) => rank < row.rank).length,
   });
   const everyone = own ? [...members, own] : members;
   const named = disambiguateNames(everyone).map(adjustRank);
@@ -71,7 +77,7 @@ export async function loadRanking(
   if (rows.length > maxRows) {
     const { rank, points } = adjustRank(last);
     const namedCount = Math.min(maxRows - 1, Math.max(lastRank, rank - 1 + MIN_NAMES_PER_TIE));
-    const otherCount = current.filter((row) => row.points >= points).length - namedCount;
+    const otherCount = current.filter((row) => row.rank <= last.rank).length - namedCount;
     rows.splice(namedCount, rows.length, { rank, points, name: formatCountWithNoun(otherCount, 'other') });
   }
   return { rows, standings: current.map(adjustRank), ownRow: named[members.length] };
@@ -136,6 +142,16 @@ export async function buildRankingTable(
   );
 }
 
+/** Returns how many of a board's daily questions a member got right, as plain text for them alone. It is empty if they played none. */
+export async function describeAccuracy(
+  board: Board,
+  learner: number,
+  store: LeaderboardViewStore,
+): Promise<string> {
+  const { played, right } = await store.leaderboards.countOwnPosts(board, learner);
+  return played > 0 ? `You got ${right} of ${formatCountWithNoun(played, 'daily question')} right.` : '';
+}
+
 /**
  * Returns a member's rank and streak as two sentences of Markdown, which only they should see.
  *
@@ -162,6 +178,6 @@ export async function describeStanding(
   const { ownRow, standings } = await loadRanking(board, context);
   if (!ownRow) return `You have no points ${phrase}. ${streak}`;
   const { rank, points } = ownRow;
-  const isOwnRankShared = standings.some((row) => row.learner !== learner.id && row.points === points);
+  const isOwnRankShared = standings.some((row) => row.learner !== learner.id && row.rank === rank);
   return `You’re ${isOwnRankShared ? 'tied for ' : ''}**#${rank}** of ${standings.length} ${phrase}, with ${formatThousands(points)} points. ${streak}`;
 }

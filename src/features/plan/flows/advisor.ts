@@ -1,10 +1,12 @@
 /** Serves quizzes, interviews and the daily messages, which can't depend on this feature. */
 
+import { meanBy, sumBy } from 'es-toolkit/math';
 import { describeQuizOutcome } from '../../course/index.ts';
-import type { ReminderPlanSource, UnitQuestionSource } from '../../daily/index.ts';
+import type { ReminderPlanSource, UnitCostSource, UnitQuestionSource } from '../../daily/index.ts';
 import type { InterviewUnitSource } from '../../interview/index.ts';
 import { countDaysUntil, type StudyPlanAdvisor } from '../../practice/index.ts';
 import { chooseInterviewUnit } from '../rules/interview-unit.ts';
+import { markUnits } from '../rules/marks.ts';
 import { listNextUnitQuestions } from '../rules/next-task.ts';
 import type { PlanSources } from '../services.ts';
 import { loadStudyHistory } from '../views/history.ts';
@@ -14,7 +16,7 @@ import { updateStudyPlan, updateStudyState } from './plan.ts';
 
 export const createStudyPlanAdvisor = (
   sources: PlanSources,
-): StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource => ({
+): StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource & UnitCostSource => ({
   getQuizOutcome: (answers) => describeQuizOutcome(answers, sources),
   findReviewPuzzleButton: (questionId, learner, now) =>
     findReviewPuzzleButton(questionId, learner, now, sources.store),
@@ -22,6 +24,10 @@ export const createStudyPlanAdvisor = (
     const history = await loadStudyHistory({ ...sources, learner, now: () => round.at });
     return chooseInterviewUnit(round, { ...history, interviews: [...history.interviews, round] });
   },
+  getUnitMinutes: async (learner, now) =>
+    meanBy(markUnits(await loadStudyHistory({ ...sources, learner, now: () => now })), ({ marks }) =>
+      sumBy(marks, ({ task }) => task.wholeMinutes ?? task.durationMinutes),
+    ),
   savePlanAndListQuestions: async (learner, now) =>
     listNextUnitQuestions(await updateStudyState({ ...sources, learner, now: () => now })),
   async savePlanAndListTasks(learner, now) {

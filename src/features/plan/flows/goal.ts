@@ -2,6 +2,7 @@
 
 import { requireDefined } from '@quorum/util';
 import { type ActionInteraction, getFormFieldValue, unwrapOrThrow } from '../../../bot/command.ts';
+import { parseInterviewDate } from '../../../bot/interview-date.ts';
 import { getLearnerStudyDate, getLearnerTimezone, getStudyDayStart } from '../../../bot/learner-days.ts';
 import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
@@ -16,7 +17,6 @@ import {
   findActiveGoal,
   isInLastWeek,
   parseHoursPerWeek,
-  parseInterviewDate,
   parseTargetLevel,
 } from '../rules/goal.ts';
 import { planPreferences } from '../rules/preferences.ts';

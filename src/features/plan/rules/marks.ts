@@ -1,9 +1,9 @@
 /** Derives each unit's five marks from the learner's records, so a mark is earned wherever the work was done. */
 
-import { capitalize } from '@quorum/util';
+import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { listUnits, type Unit } from '../../../content/syllabus.ts';
-import { getSeasonStatus } from '../../season/index.ts';
+import { getSeasonStatus, listSeasonUnitIds } from '../../season/index.ts';
 import type { MarkKind, UnitMark } from '../api.ts';
 import type { StudyHistory } from './history.ts';
 import { planPreferences } from './preferences.ts';
@@ -44,6 +44,24 @@ export function markUnits(history: StudyHistory): MarkedUnit[] {
     };
   });
 }
+
+/** Returns the units that a member's progress counts: those of their group's season if it is shortened, and otherwise all. */
+export function listCountedUnits(
+  units: readonly MarkedUnit[],
+  { exposure, now }: StudyHistory,
+): readonly MarkedUnit[] {
+  const { season } = exposure;
+  return keepUnits(units, season && !season.isStopped ? listSeasonUnitIds(season, now) : undefined);
+}
+
+export const keepUnits = (
+  units: readonly MarkedUnit[],
+  unitIds: readonly string[] | undefined,
+): readonly MarkedUnit[] => (unitIds ? units.filter(({ id }) => unitIds.includes(id)) : units);
+
+/** Returns words such as `of the 13 units`, or `of the season’s 6 units`. */
+export const describeUnitCount = ({ length }: readonly MarkedUnit[]): string =>
+  `of the ${length < listUnits().length ? 'season’s ' : ''}${formatCountWithNoun(length, 'unit')}`;
 
 /** Returns the share of all the marks that is earned, as a percentage that is rounded down. */
 export function measureMarks(units: readonly MarkedUnit[]): number {

@@ -1,13 +1,13 @@
 /** Chooses what a learner should do next. Every Continue leads here, so no two pages or messages disagree. */
 import { getElementOrThrow } from '@quorum/util';
-import { sortBy, uniqBy } from 'es-toolkit/array';
+import { sortBy, union, uniqBy } from 'es-toolkit/array';
 import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import type { Question } from '../../../content/questions/index.ts';
 import { listUnits, parseSimulation, type Unit } from '../../../content/syllabus.ts';
 import { listRoundKeys } from './cut.ts';
 import { createRereadTask } from './last-week.ts';
-import type { MarkedUnit } from './marks.ts';
+import { listCountedUnits, type MarkedUnit } from './marks.ts';
 import type { StudyState } from './plan.ts';
 import { getTaskKey, isCompleted, type StudyTask } from './task.ts';
 import { BEHAVIORAL_ROUND } from './tasks/behavioral.ts';
@@ -106,7 +106,7 @@ export function listSuggestions(state: StudyState, unitId?: string): StudyTask[]
     ...list.remedies,
     ...listOpenMarkTasks(findCurrentUnit(state)),
     ...puzzles.filter((task) => !isCompleted(task)),
-    ...units.flatMap(listOpenMarkTasks),
+    ...union(listCountedUnits(units, history), units).flatMap(listOpenMarkTasks),
     ...(history.hasPassedExam ? [] : [EXAM]),
   ];
 }

@@ -19,7 +19,7 @@ import type { ActiveGoal } from './goal.ts';
 import type { StudyHistory } from './history.ts';
 import { createRereadTask } from './last-week.ts';
 import { OPENING_LESSONS, type StudyList } from './list.ts';
-import { type MarkedUnit, measureMarks } from './marks.ts';
+import { describeUnitCount, listCountedUnits, type MarkedUnit, measureMarks } from './marks.ts';
 import { planPreferences } from './preferences.ts';
 import { buildSchedule, type ScheduledDay } from './schedule.ts';
 import { type CompletedStudyTask, getTaskKey, isCompleted, type StudyTask } from './task.ts';
@@ -178,10 +178,11 @@ export function measureProgress({
     .filter((one) => one < interviewDate)
     .sort()
     .at(-1);
+  const counted = listCountedUnits(units, history);
   return goal && day && history.today <= interviewDate
     ? {
         percent: createPlanCutter({ ...goal, interviewDate }, list, history).measure(day),
         caption: 'of your plan',
       }
-    : { percent: measureMarks(units), caption: `of the ${units.length} units` };
+    : { percent: measureMarks(counted), caption: describeUnitCount(counted) };
 }

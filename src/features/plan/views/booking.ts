@@ -9,12 +9,13 @@ import {
 import { buttons, footnote, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getUnitRound, listUnits } from '../../../content/syllabus.ts';
+import { formatDay } from '../../../lib/time/parse-and-format.ts';
 import { AMAZON_ROUND, getTargetLevel, MY_STORIES_BUTTON } from '../../interview/index.ts';
 import type { StudyPlan } from '../rules/plan.ts';
 import type { StudyTask } from '../rules/task.ts';
 import { MOCK_MINUTES } from '../rules/tasks/problems.ts';
 import type { PlanViewContext } from '../services.ts';
-import { findNextMock, formatDay } from './plan.ts';
+import { findNextMock } from './plan.ts';
 
 export const buildBehavioralIntro = ({ learner, channelRef }: PlanViewContext): MessageBlock[] => [
   heading('Behavioral round'),

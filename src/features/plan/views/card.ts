@@ -1,4 +1,5 @@
 /** A unit's card. Chat and the web app both show what `buildCard` returns. */
+
 import { chunk } from 'es-toolkit/array';
 import { isRequestFromChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
@@ -6,6 +7,7 @@ import { createBrowserButtons, createContinueButton, createUnitButton } from '..
 import { type Button, buttons, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
 import { findUnit, type Unit } from '../../../content/syllabus.ts';
+import { formatDay } from '../../../lib/time/parse-and-format.ts';
 import { buildResumeButton } from '../../daily/index.ts';
 import { getSeasonStatus } from '../../season/index.ts';
 import { planActions } from '../actions.ts';
@@ -24,7 +26,7 @@ import {
 import { listSeasonWeeks, trackSimulation } from '../rules/tasks/questions.ts';
 import type { PlanViewContext } from '../services.ts';
 import { createTaskButton } from './next-task.ts';
-import { buildMenu, formatDay } from './plan.ts';
+import { buildMenu } from './plan.ts';
 
 const BUTTONS_PER_ROW = 5;
 
@@ -58,10 +60,12 @@ function describeSeason(history: StudyHistory): string | undefined {
   if (!season) return undefined;
   const [week, next] = listSeasonWeeks(history);
   const group = history.isSeasonElsewhere ? 'There is no season here. Your other group' : 'Your group';
-  if (!week) return `${group}’s season is stopped.`;
+  const status = getSeasonStatus(season, history.now);
+  if (!week) return `${group}’s season ${status === 'ended' ? 'has ended' : 'is stopped'}.`;
   const unit = `unit ${week.number}, ${week.unit.title}`;
-  if (getSeasonStatus(season, history.now) === 'running')
-    return `${group} is on ${unit}, until ${formatDay(week.endsOn)}. ${next ? `Next: ${next.unit.title}.` : 'Then a new season starts.'}`;
+  const last = season.plan.lastInterviewOn ? 'Then the season ends.' : 'Then a new season starts.';
+  if (status === 'running')
+    return `${group} is on ${unit}, until ${formatDay(week.endsOn)}. ${next ? `Next: ${next.unit.title}.` : last}`;
   return season.isAutoPaused || !season.pausedUntil
     ? `${group}’s season is paused at ${unit}, because nobody played. Anyone can resume it in its channel.`
     : `${group}’s season is paused at ${unit}. It resumes on ${formatDay(season.pausedUntil)}.`;

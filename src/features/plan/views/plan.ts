@@ -19,7 +19,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
-import { formatLongDate } from '../../../lib/time/parse-and-format.ts';
+import { formatDay, formatLongDate } from '../../../lib/time/parse-and-format.ts';
 import { interviewPreferences, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil, practicePreferences } from '../../practice/index.ts';
 import { planActions, WEAK_SPOTS_BUTTON } from '../actions.ts';
@@ -39,15 +39,6 @@ const MAX_WEEK_LENGTH = 1900;
 /** A plan that uses less than this share of the learner's time says so. */
 const MIN_USED_SHARE = 0.8;
 const MAX_NAMED_PROBLEMS = 12;
-const DAY_FORMAT = new Intl.DateTimeFormat('en-US', {
-  weekday: 'short',
-  month: 'short',
-  day: 'numeric',
-  timeZone: 'UTC',
-});
-
-/** Formats `2027-03-14` as `Sun, Mar 14`. */
-export const formatDay = (day: string): string => DAY_FORMAT.format(new Date(day));
 
 export const WELCOME_BACK_TEXT = 'Welcome back. There’s nothing to catch up on.';
 

@@ -24,16 +24,23 @@ import { describeStanding } from '../../leaderboard/index.ts';
 import { isMiss, type LearnerProgress } from '../../practice/index.ts';
 import { WEAK_SPOTS_BUTTON } from '../actions.ts';
 import type { ProgressOverview, UnitProgress } from '../api.ts';
-import { markUnits, measureMarks } from '../rules/marks.ts';
+import {
+  describeUnitCount,
+  keepUnits,
+  listCountedUnits,
+  type MarkedUnit,
+  markUnits,
+  measureMarks,
+} from '../rules/marks.ts';
 import { chooseNextTask, findCurrentUnit } from '../rules/next-task.ts';
 import { measureProgress, type StudyState } from '../rules/plan.ts';
 import type { PlanViewContext } from '../services.ts';
 import { loadStudyHistory } from './history.ts';
 import { buildNextTaskBlocks } from './next-task.ts';
 
-function describeUnits(state: StudyState): UnitProgress[] {
+function describeUnits(state: StudyState, units: readonly MarkedUnit[]): UnitProgress[] {
   const current = findCurrentUnit(state);
-  return state.units.map(({ id, number, title, marks }) => ({
+  return units.map(({ id, number, title, marks }) => ({
     id,
     number,
     title,
@@ -48,7 +55,8 @@ export async function loadProgress(state: StudyState, context: PlanViewContext) 
   const memory = await learning.getProgress(learner, getWorkspaceScope(workspace), now());
   const overview: ProgressOverview = {
     ...measureProgress(state),
-    units: describeUnits(state),
+    // A member's own plan covers every unit.
+    units: describeUnits(state, state.plan ? state.units : listCountedUnits(state.units, state.history)),
     topics: memory.topics.map(({ topic, seenCount, questionCount }) => ({
       id: topic.id,
       name: topic.title,
@@ -116,13 +124,15 @@ export async function buildSeasonSummary(
   );
   const rightCount = answers.filter((answer) => !isMiss(answer)).length;
   const points = await store.leaderboards.sumPoints(board, learner.id);
+  const { season } = await store.seasons.getGroup(board.scope);
+  const units = keepUnits(state.units, season?.pastSpans.find((span) => span.from === from)?.unitIds);
   return [
-    heading(`Your season: ${measureMarks(state.units)}% of the ${state.units.length} units`),
+    heading(`Your season: ${measureMarks(units)}% ${describeUnitCount(units)}`),
     text(
       `You got **${rightCount}** of ${formatCountWithNoun(answers.length, 'answer')} right, and earned **${formatThousands(points)}** points.`,
     ),
     text(await describeStanding(context, { board, phrase: 'for the season' })),
-    ...buildMarkGrid(describeUnits(state)),
+    ...buildMarkGrid(describeUnits(state, units)),
     buttons(createContinueButton()),
   ];
 }
@@ -198,11 +208,12 @@ async function findMemberByName(name: string, context: PlanViewContext): Promise
 
 /** Shows how far another member has come, but not what they get wrong or whether they have an interview ahead. */
 export async function buildMemberProgressReply(other: Learner, context: PlanViewContext): Promise<Reply> {
-  const units = markUnits(await loadStudyHistory({ ...context, learner: other }));
+  const history = await loadStudyHistory({ ...context, learner: other });
+  const units = listCountedUnits(markUnits(history), history);
   const { learning, channelRef, now } = context;
   const memory = await learning.getProgress(other, getWorkspaceScope(channelRef), now());
   return privateReply(
-    heading(`${disambiguateName(other)}’s progress: ${measureMarks(units)}% of the ${units.length} units`),
+    heading(`${disambiguateName(other)}’s progress: ${measureMarks(units)}% ${describeUnitCount(units)}`),
     ...buildMarkGrid(units),
     text(formatPointsAndStreak(memory)),
   );

@@ -5,6 +5,7 @@ import { chunk } from 'es-toolkit/array';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { addDays, countDaysBetween } from '../../../lib/time/index.ts';
+import { formatDay } from '../../../lib/time/parse-and-format.ts';
 import { describeReminder } from '../../daily/index.ts';
 import { getTargetLevel, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil } from '../../practice/index.ts';
@@ -20,7 +21,6 @@ import {
   describeGoal,
   describeTimeBudget,
   describeTrade,
-  formatDay,
   WELCOME_BACK_TEXT,
 } from './plan.ts';
 

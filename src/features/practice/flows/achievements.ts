@@ -6,7 +6,7 @@ import type { RequestContext } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { getWorkspaceScope, type Learner, type LearnerRepository } from '../../../infra/db/index.ts';
-import { type Award, decideAward, type Work } from '../../leaderboard/index.ts';
+import { type Award, decideAward, type OpenPost, type Work } from '../../leaderboard/index.ts';
 import type { SeasonRepository } from '../../season/index.ts';
 import {
   type ACHIEVEMENT_TYPES,
@@ -93,6 +93,26 @@ export async function recordFinishedProblem(
   return recordAchievement(
     { ...row, id: `design:${problemId}:0`, eventKey: `${eventKey}:solved`, learner, channelRef, at },
     { kind: 'task' },
+    store,
+  );
+}
+
+/** Credits the first written answer that a member shares under an open post. It joins the caller's transaction. */
+export function recordSharedAnswer(
+  post: OpenPost & { readonly id: number },
+  {
+    learner,
+    channelRef,
+    eventKey,
+    store,
+  }: Pick<Achievement, 'learner' | 'channelRef' | 'eventKey'> & { readonly store: AchievementStore },
+  at: number,
+): Promise<Award> {
+  // This mode keeps it out of the member's count of answers.
+  const row = { mode: STREAK_MODE, detail: '', topic: '', level: 1, score: 0 };
+  return recordAchievement(
+    { ...row, id: `shared:${post.id}`, eventKey: `${eventKey}:shared`, learner, channelRef, at },
+    { sharedPost: post },
     store,
   );
 }

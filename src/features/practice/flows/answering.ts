@@ -94,7 +94,9 @@ export function createAnswerService(store: LearningStore, models: LearnerMemoryM
         },
         (history, earlier) => {
           const { card } = history;
-          const kind = isRight && !isOpinion && isNewOrDue(history, now) ? 'answer' : undefined;
+          // Even as practice, such a post's points must not show who was right.
+          const isEarning = isRight || post?.rewardsTakingPart;
+          const kind = isEarning && !isOpinion && isNewOrDue(history, now) ? 'answer' : undefined;
           const award = decideAward({ at: now, kind, post: post && { ...post, isRight } }, group, earlier);
           pointsNotice = award.hasReachedLimit ? LIMIT_NOTICE : undefined;
           const grade = selfGrade ?? deriveFsrsGrade(question, scoreResult.outcome, elapsedMs, hinted, card);

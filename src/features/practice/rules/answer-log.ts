@@ -86,7 +86,15 @@ export interface AnswerGradeAndPoints extends Credit {
 }
 
 /** An achievement's ID starts with one of these and a colon. */
-export const ACHIEVEMENT_TYPES = ['exercise', 'puzzle', 'bug', 'design', 'interview', 'streak'] as const;
+export const ACHIEVEMENT_TYPES = [
+  'exercise',
+  'puzzle',
+  'bug',
+  'design',
+  'interview',
+  'shared',
+  'streak',
+] as const;
 
 export const isAchievementId = (id: string): boolean =>
   ACHIEVEMENT_TYPES.some((type) => id.startsWith(`${type}:`));

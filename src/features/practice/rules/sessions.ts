@@ -9,6 +9,7 @@ import {
   type LearnerResponse,
   type Question,
 } from '../../../content/questions/index.ts';
+import type { OpenPost } from '../../leaderboard/index.ts';
 import type { QuizItemArgs } from '../actions.ts';
 import type { FsrsGrade, Review } from './answer-log.ts';
 
@@ -28,8 +29,8 @@ export interface QuizFilter {
   readonly shuffleSeed?: string;
   /** Set if that post had closed, so that the answer is only practice. */
   readonly isLate?: boolean;
-  /** Present for a daily question that isn't late. `at` is when it was posted, in epoch milliseconds. */
-  readonly post?: { readonly at: number; readonly isSeason: boolean };
+  /** Present for a daily question that isn't late. */
+  readonly post?: OpenPost;
   /** Set for the prediction that a story asks, which `nextButton` also skips. */
   readonly isInStory?: true;
   /** The button that ends the session, instead of a plain Continue and the offer of more questions. */

@@ -9,7 +9,6 @@ import { createContinueButton } from '../../../bot/links.ts';
 import {
   type Button,
   buttons,
-  heading,
   type MessageBlock,
   privateReply,
   type Reply,
@@ -57,10 +56,6 @@ function buildFixBlocks(item: QuizItem, bank: QuestionBank): MessageBlock[] {
     ),
   ];
 }
-
-/** Builds the second step that follows a daily verdict on a design review, or no blocks for any other question. */
-export const buildFixStepBlocks = (item: QuizItem, bank: QuestionBank): MessageBlock[] =>
-  bank.getFix(item.question.id) ? [heading('Now fix it'), ...buildFixBlocks(item, bank)] : [];
 
 /** @throws UserError unless the item is an answered design review with such a fix. */
 function requireFixOption(item: QuizItem, optionKey: string, bank: QuestionBank) {

@@ -24,7 +24,7 @@ import { describeDeepDiveOutcome } from '../rules/labels.ts';
 import { type AnsweredQuizItem, isFinalAnswer, type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
 import { isWrittenQuestion } from '../rules/written-reviews.ts';
 import type { PracticeViewContext } from '../services.ts';
-import { buildFixStepBlocks, offerFix } from './fix.ts';
+import { offerFix } from './fix.ts';
 import { formatFollowUp, offerSayIt, offerStrongAnswer } from './follow-up.ts';
 import {
   buildReportQuestionButton,
@@ -70,8 +70,6 @@ export interface AnswerResultOptions {
   readonly followUpButton?: Button;
   /** Opens the lesson section that explains a missed question. */
   readonly sectionButton?: Button;
-  /** A design review's fixes, which a daily verdict shows at once. */
-  readonly fixBlocks?: readonly MessageBlock[];
   /** Takes the place of **Continue** after the last question. */
   readonly nextButton?: Button;
   /** Present after the session's last question. */
@@ -91,15 +89,10 @@ export async function buildQuizResultBlocks(
   const { question, sessionItem, review, outcome } = answered;
   const isNewDailyAnswer = sessionItem.session.filter.post !== undefined && review.eventKey === eventKey;
   return buildAnswerResultBlocks(answered, now(), {
-    ...(isNewDailyAnswer
-      ? {
-          fixBlocks: buildFixStepBlocks(answered, learning.bank),
-          nextButton: await offerReviewsOrContinue(question, undefined, context),
-        }
-      : {
-          fixButton: offerFix(answered, learning.bank),
-          nextButton: await planAdvisor.findReviewPuzzleButton(question.id, learner, now()),
-        }),
+    fixButton: offerFix(answered, learning.bank),
+    nextButton: await (isNewDailyAnswer
+      ? offerReviewsOrContinue(question, undefined, context)
+      : planAdvisor.findReviewPuzzleButton(question.id, learner, now())),
     sectionButton: outcome === 'right' ? undefined : questionGuide.findSectionLink(question, context)?.button,
     followUpButton: offerSayIt(answered),
     ...options,
@@ -162,7 +155,6 @@ export function buildAnswerResultBlocks(
         : `Graded *${GRADE_LABELS[review.grade]}* for recall, so ${isWrittenQuestion(question) ? 'it is due again' : 'I’ll ask this again'} ${nextDueText}.`,
     ),
     ...closing,
-    ...(options.fixBlocks ?? []),
   );
   const args = toQuizItemArgs(answered);
   if (isCorrecting)

@@ -54,7 +54,7 @@ export async function creditAttempt(
   // A member has only one first try, so it counts for the season's post wherever they made it.
   const played = open.find(({ isSeason }) => isSeason) ?? entered;
   const isRight = isPuzzleSolved(result);
-  const post = played && !usedAssistant ? { at: played.at, isSeason: played.isSeason, isRight } : undefined;
+  const post = played && !usedAssistant ? { ...played, isRight } : undefined;
   const common = {
     learner,
     channelRef: played?.channelRef ?? channelRef,
@@ -89,7 +89,7 @@ export async function creditAttempt(
     },
     ({ card }) => ({
       post,
-      kind: isBroken && !usedAssistant ? 'task' : undefined,
+      kind: (isBroken || post?.rewardsTakingPart) && !usedAssistant ? 'task' : undefined,
       grade,
       card: scheduleCardOnceMissed(model, card, { at, grade }),
     }),

@@ -1,5 +1,6 @@
 /** Where a season stands. Days are local dates such as `2026-11-22`, and times are epoch milliseconds. */
 
+import { difference } from 'es-toolkit';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { getSunday, type PostingDays } from './week.ts';
@@ -12,10 +13,23 @@ export interface SeasonChoice {
   readonly unitId?: string;
 }
 
+/** What an organizer has settled about a season's length and units. */
+export interface SeasonPlan {
+  /** The season has no post on or after this day, and then stops. Without it, the season repeats. */
+  readonly lastInterviewOn?: string | undefined;
+  /** These go ahead of the syllabus's ranking if not every unit fits, the latest first. */
+  readonly addedUnitIds: readonly string[];
+  readonly leftOutUnitIds: readonly string[];
+}
+
+export const NO_PLAN: SeasonPlan = { addedUnitIds: [], leftOutUnitIds: [] };
+
 /** The time that a finished season's board covers, which excludes `to`. */
 export interface SeasonSpan {
   readonly from: number;
   readonly to: number;
+  /** The units that it had, if its organizer shortened it. */
+  readonly unitIds?: readonly string[];
 }
 
 interface SeasonPosition {
@@ -43,6 +57,7 @@ export interface Season extends SeasonPosition, PostingDays {
   readonly schedule: number;
   readonly timezone: string;
   readonly channelRef: ChannelRef;
+  readonly plan: SeasonPlan;
   /** A choice that has yet to take effect. */
   readonly choice?: SeasonChoice;
   /** Whether it waits for an organizer, because its schedule is stopped or posts something else. */
@@ -51,25 +66,37 @@ export interface Season extends SeasonPosition, PostingDays {
   readonly isAutoPaused: boolean;
 }
 
+/** A unit's place in a season that its organizer has shortened. */
+export interface UnitPlace {
+  /** It counts from 1. */
+  readonly number: number;
+  readonly unitCount: number;
+}
+
 /** A post's place in the season. */
 export interface SeasonPost {
   readonly unitId: string;
   /** The unit's number in the syllabus, from 1. */
   readonly number: number;
+  readonly place?: UnitPlace | undefined;
+  /** The unit that this one builds on, if the season leaves that out. */
+  readonly missingUnitId?: string | undefined;
   /** Slots 0 to 4 are the unit's questions, 5 is its puzzle, and later ones are mixed questions. */
   readonly slot: number;
   /** Whether the post starts a season. */
   readonly isFirst?: boolean;
+  /** Whether its unit is the last before the season's date. */
+  readonly isLast?: boolean | undefined;
   /** Whether it asks the twin of its slot's question, if there is one. */
   readonly usesTwins?: boolean;
   /** The season that has just finished its units, on the first post of the next. */
   readonly ending?: SeasonSpan;
 }
 
-/** A holiday is not a pause. */
-export function getSeasonStatus(season: Season, now: number): 'running' | 'paused' | 'stopped' {
-  const { isStopped, isAutoPaused, pausedUntil, timezone } = season;
-  if (isStopped) return 'stopped';
+/** A holiday is not a pause. A season with a date has `ended` from its finale until an organizer starts another. */
+export function getSeasonStatus(season: Season, now: number): 'running' | 'paused' | 'stopped' | 'ended' {
+  const { isStopped, isAutoPaused, pausedUntil, timezone, startedAt, pastSpans } = season;
+  if (isStopped) return startedAt === undefined && pastSpans.length > 0 ? 'ended' : 'stopped';
   return isAutoPaused || (pausedUntil && pausedUntil > getLocalDate(timezone, now)) ? 'paused' : 'running';
 }
 
@@ -86,18 +113,34 @@ export const findSeasonSpan = (
 ): { readonly from: number; readonly to?: number } | undefined =>
   pastSpans.find(({ to }) => at < to) ?? (startedAt === undefined ? pastSpans.at(-1) : { from: startedAt });
 
+export const isShortened = ({ plan }: Season): boolean =>
+  plan.lastInterviewOn !== undefined || plan.leftOutUnitIds.length > 0;
+
+/** Lists the units that have had a post, in order, without any that an organizer has cut short. */
+export const listStartedUnitIds = ({ finishedUnitIds, unitId, postCount, plan }: Season): string[] =>
+  difference([...finishedUnitIds, ...(postCount > 0 ? [unitId] : [])], plan.leftOutUnitIds);
+
 /** Ends a season at `at`, and returns the one that follows it. A season that never posted doesn't count. */
 export function createNextSeason(season: Season, at: number): Season {
   const { startedAt, pastSpans } = season;
+  const units = isShortened(season) && { unitIds: listStartedUnitIds(season) };
   return {
     ...season,
     startedAt: at,
-    pastSpans: startedAt === undefined ? pastSpans : [...pastSpans, { from: startedAt, to: at }],
+    pastSpans: startedAt === undefined ? pastSpans : [...pastSpans, { from: startedAt, to: at, ...units }],
     finishedUnitIds: [],
     nextSlot: 0,
     postCount: 0,
   };
 }
+
+/** Ends a season that has reached its date. The next one has no plan, and starts with its first post. */
+export const endSeason = (season: Season, at: number): Season => ({
+  ...createNextSeason(season, at),
+  startedAt: undefined,
+  choice: undefined,
+  plan: NO_PLAN,
+});
 
 /** Returns the season after a post has been delivered. Nothing else moves it, so a lost post doesn't count. */
 export function advanceSeason(

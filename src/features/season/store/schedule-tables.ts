@@ -22,7 +22,7 @@ export type DailyContent = (typeof DAILY_CONTENTS)[number];
 export const SCHEDULE_SCOPE = sql`schedules.platform || ':' || schedules."workspaceId"`;
 
 export const scheduleTables = defineTables((schema) => {
-  const { table, id, integer, text, json, boolean, index, uniqueIndex } = schema;
+  const { table, id, integer, text, json, boolean, flag, index, uniqueIndex } = schema;
   const { learners } = learnerTables(schema);
 
   /** Messages that are sent at a local time: a channel's daily question, a personal one, or a daily reminder. */
@@ -55,6 +55,8 @@ export const scheduleTables = defineTables((schema) => {
       content: text().$type<DailyContent>(),
       /** The post that applies the choice clears it. */
       seasonChoice: json<SeasonChoice>(),
+      /** Whether a right answer earns more than a wrong one. A season's change waits for its next unit. */
+      countsRightAnswers: flag(),
       topic: text(),
       minLevel: integer().notNull(),
       maxLevel: integer().notNull(),

@@ -16,7 +16,15 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { advanceSeason, type Season, type SeasonPost, type SeasonSpan } from '../rules/position.ts';
+import {
+  advanceSeason,
+  endSeason,
+  NO_PLAN,
+  type Season,
+  type SeasonPlan,
+  type SeasonPost,
+  type SeasonSpan,
+} from '../rules/position.ts';
 import { scheduleTables } from './schedule-tables.ts';
 
 /** What a workspace's weeks and points depend on. */
@@ -41,6 +49,7 @@ export const seasonTables = defineTables(({ table, integer, text, json, index })
       postCount: integer().notNull(),
       unitEndsOn: text(),
       lastPostedOn: text(),
+      plan: json<SeasonPlan>(),
     },
     (t) => [index('seasons_schedule').on(t.schedule)],
   ),
@@ -69,10 +78,16 @@ function selectSchedules(db: DatabaseConnection) {
 
 type SeasonRow = Awaited<ReturnType<typeof selectSchedules>>[number];
 
-function toSeason({ content, nextDueAt, autoPausedAt, pastSpans, ...row }: SeasonRow): Season {
+function toSeason({ content, nextDueAt, autoPausedAt, pastSpans, plan, ...row }: SeasonRow): Season {
   const isStopped = content !== 'season' || (nextDueAt ?? autoPausedAt) === null;
   const isAutoPaused = !isStopped && autoPausedAt !== null;
-  return { ...omitNulls(row), pastSpans: pastSpans ?? [], isStopped, isAutoPaused } as Season;
+  return {
+    ...omitNulls(row),
+    pastSpans: pastSpans ?? [],
+    plan: plan ?? NO_PLAN,
+    isStopped,
+    isAutoPaused,
+  } as Season;
 }
 
 const selectBySchedule = prepareQuery((db) =>
@@ -88,6 +103,14 @@ const updatePosition = prepareQuery((db) => {
     .where(equalsPlaceholder(seasons.schedule));
 });
 
+/** Saves where a season stands, and clears a choice that no longer applies. */
+async function savePosition(tx: Transaction, row: SeasonRow, season: Season): Promise<void> {
+  await updatePosition(tx, { ...row, ...season });
+  const { schedules } = scheduleTables(tx);
+  if (row.choice && !season.choice)
+    await tx.update(schedules).set({ seasonChoice: null }).where(eq(schedules.id, season.schedule));
+}
+
 /**
  * Moves a season past a post, in the transaction that records its delivery. It ignores a post that has been counted or
  * overtaken, and one from a schedule that the season has left.
@@ -97,12 +120,8 @@ export async function recordSeasonPost(
   post: { readonly schedule: number; readonly day: string; readonly at: number; readonly season: SeasonPost },
 ): Promise<void> {
   const row = await fetchFirstRow(selectBySchedule(tx, post));
-  if (!row || post.day <= (row.lastPostedOn ?? '')) return;
-  const season = advanceSeason(toSeason(row), post);
-  await updatePosition(tx, { ...row, ...season });
-  const { schedules } = scheduleTables(tx);
-  if (row.choice && !season.choice)
-    await tx.update(schedules).set({ seasonChoice: null }).where(eq(schedules.id, post.schedule));
+  if (row && post.day > (row.lastPostedOn ?? ''))
+    await savePosition(tx, row, advanceSeason(toSeason(row), post));
 }
 
 const selectGroupSchedule = prepareQuery((db) => {
@@ -150,6 +169,19 @@ export function createSeasonRepository(database: Database) {
       const season = { scope, schedule, unitId, finishedUnitIds: [], nextSlot: 0, postCount: 0 };
       await database.write((db) => db.insert(seasons).values(season).onConflictDoNothing());
     },
+    async savePlan({ scope }: Season, plan: SeasonPlan): Promise<void> {
+      await database.write((db) => db.update(seasons).set({ plan }).where(eq(seasons.scope, scope)));
+    },
+    /** Ends a schedule's season at a time in epoch milliseconds. Returns its span, unless it never posted. */
+    end: (schedule: number, at: number): Promise<SeasonSpan | undefined> =>
+      database.transaction(async (tx) => {
+        const row = await fetchFirstRow(selectBySchedule(tx, { schedule }));
+        if (!row) return undefined;
+        const ended = endSeason(toSeason(row), at);
+        await savePosition(tx, row, ended);
+        await tx.update(seasons).set({ plan: ended.plan }).where(eq(seasons.schedule, schedule));
+        return row.startedAt === null ? undefined : ended.pastSpans.at(-1);
+      }),
     /** Gives a season to another schedule. Returns false if it has moved since it was read. */
     move: ({ scope, schedule: from }: Season, schedule: number): Promise<boolean> =>
       database.write((db) =>

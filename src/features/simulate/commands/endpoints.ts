@@ -5,7 +5,7 @@ import { allowAll, defineEndpoints } from '../../../bot/command.ts';
 import { listRecordingSummaries } from '../../../content/recordings/index.ts';
 import { toQuizItemArgs } from '../../practice/index.ts';
 import type { SimulateApi } from '../api.ts';
-import { startPrediction } from '../flows/questions.ts';
+import { SAVED_PREDICTION_TEXT, startPrediction } from '../flows/questions.ts';
 import type { SimulateServices } from '../services.ts';
 import { loadWebRecording } from '../views/recording.ts';
 
@@ -25,7 +25,8 @@ export const simulateEndpoints = defineEndpoints<SimulateApi, SimulateServices>(
     policy: allowAll,
     async run(story, context) {
       const item = await startPrediction(story, context);
-      return { item: item && toQuizItemArgs(item) };
+      if (item) return { item: toQuizItemArgs(item) };
+      return context.learning.bank.getPrediction(story) ? { notice: SAVED_PREDICTION_TEXT } : {};
     },
   },
 });

@@ -17,7 +17,7 @@ import {
   saveAndShowTakeaway,
   simulateActions,
 } from '../../run-view/index.ts';
-import { startPrediction, startRunQuiz } from '../flows/questions.ts';
+import { SAVED_PREDICTION_TEXT, startPrediction, startRunQuiz } from '../flows/questions.ts';
 import {
   forkRun,
   reopenRun,
@@ -101,7 +101,7 @@ const simulateCommand: Command<SimulateServices> = defineCommand({
         const item = await startPrediction(args, context);
         if (item) return privateReply(...(await renderQuizItem(item, context)));
         return privateReply(
-          text('Your group’s season is saving this prediction for its post, or you have hidden it.'),
+          text(SAVED_PREDICTION_TEXT),
           buttons({ action: simulateActions.takeaway.id(args), label: 'Skip to the takeaway' }),
         );
       },

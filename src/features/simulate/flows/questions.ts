@@ -7,6 +7,9 @@ import type { QuizItem } from '../../practice/index.ts';
 import { findStoryPrediction, simulateActions } from '../../run-view/index.ts';
 import type { SimulateContext } from '../services.ts';
 
+export const SAVED_PREDICTION_TEXT =
+  'Your group’s season is saving this prediction for its post, or you have hidden it. The takeaway and the other changes may give its answer away.';
+
 /** Returns `undefined` if the story has nothing to ask of the requester. */
 export async function startPrediction(
   story: SimulationRef,

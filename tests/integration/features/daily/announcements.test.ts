@@ -119,7 +119,7 @@ describe('the second unit’s opening', () => {
     await group.advance({ days: 2 });
     await ana.run('/settings public=off');
     await group.advance({ minutes: 1 });
-    expect(read(0).match(/Ana|Ben|Cem/g)).toEqual(['Cem', 'Ben']);
+    expect(read(0).match(/Ana|Ben|Cem/g)).toEqual(['Ben', 'Cem']);
     await eraseData(ben);
     const edit = vi.spyOn(group.chat, 'edit').mockRejectedValue(new Error('refused'));
     await group.advance({ minutes: 1 });
@@ -149,7 +149,7 @@ describe('the second unit’s opening', () => {
     group.now += days * DAY_MS;
     await group.advance({ minutes: 5 });
     expect(readKinds()).toBe('opening Q');
-    expect(read(0).match(/Ana|Ben|Cem/g)).toEqual(['Cem', 'Ben']);
+    expect(read(0).match(/Ana|Ben|Cem/g)).toEqual(['Ben', 'Cem']);
   });
 
   it('drops a member who has left soon afterward, if a rush left no time to check', async () => {
@@ -176,6 +176,6 @@ describe('the second unit’s opening', () => {
     await ana.run('/settings public=off');
     await group.advance({ minutes: 1 });
     expect(readKinds()).toBe('opening');
-    expect(read(0).match(/Ana|Ben|Cem/g)).toEqual(['Cem', 'Ben']);
+    expect(read(0).match(/Ana|Ben|Cem/g)).toEqual(['Ben', 'Cem']);
   });
 });

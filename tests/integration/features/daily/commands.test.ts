@@ -141,12 +141,12 @@ describe('/daily', () => {
     const wrong = findOption('As many as it likes, until a leader is known');
     const verdict = await ana.press(right);
     expect(ana.reply?.private).toBe(true);
-    expect(verdict).toMatch(inOrder('Correct', '20 points', 'A vote is a promise.'));
+    expect(verdict).toMatch(inOrder('Correct', '10 points', 'A vote is a promise.'));
     await restart();
     expect(await ana.press(wrong)).toMatch(inOrder('final', 'Correct'));
     expect(await ana.run('/daily now')).toBe(verdict);
     await ben.press(right);
-    expect(await cy.press(wrong)).toMatch(inOrder('Incorrect', '5 points'));
+    expect(await cy.press(wrong)).toMatch(inOrder('Incorrect', '10 points'));
     expect(await cy.press(right)).toMatch(inOrder('final', 'Incorrect'));
     const hidden = group.join('Hid');
     await hidden.press(right);
@@ -176,13 +176,13 @@ describe('/daily', () => {
       grade: 3,
       at: NOON + HOUR_MS + MINUTE_MS,
       day: '2026-11-22',
-      points: 20,
+      points: 10,
     });
     expect((await loadReviewLog('Be*n'))[0]).toMatchObject({ grade: 3 });
-    expect((await loadReviewLog('Cy'))[0]).toMatchObject({ grade: 1, points: 5 });
+    expect((await loadReviewLog('Cy'))[0]).toMatchObject({ grade: 1, points: 10 });
 
     const ownResult = await ana.press(listControls(post)[0]!);
-    expect(ownResult).toContain('**Correct.**  +20 points');
+    expect(ownResult).toContain('**Correct.**  +10 points');
     expect(ownResult).toContain('(your answer) One');
     expect(await cy.forgePress(wrong.action.replace(/\d+$/, '0'))).toMatch(inOrder('final', 'Incorrect'));
     await ana.run('/settings public=off');

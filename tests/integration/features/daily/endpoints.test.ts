@@ -98,9 +98,9 @@ describe('a group’s post in the web app', () => {
         ana.callEndpoint('daily/answer', { postId: view.post.id, response });
       await expect(answer({ type: 'reveal' })).rejects.toThrow('doesn’t fit');
       expect(await answer(findRightResponse(view))).toEqual(await answer(findRightResponse(view)));
-      expect(await answerPost(ana, false)).toMatch(/already played.*Correct.*20 points/s);
+      expect(await answerPost(ana, false)).toMatch(/already played.*Correct.*10 points/s);
       const { item, result } = await readItem(ana);
-      expect(result).toMatchObject({ outcome: 'right', points: 20 });
+      expect(result).toMatchObject({ outcome: 'right', points: 10 });
       await expect(ana.callEndpoint('quiz/undo', item)).rejects.toThrow('final');
       await ana.group.advance({ days: 1 });
       expect((await openToday(ana, 'question')).prompt).not.toBe(view.prompt);

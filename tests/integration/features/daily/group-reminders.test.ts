@@ -24,8 +24,8 @@ it('brings the question that is posted in the same minute, to be played in the r
   await group.advance({ days: 1 });
   expect(readReminder()).toContain(listUnits()[0]!.title);
   expect(readReminder()).toMatch(/1 review due.*\[Review now\]/s);
-  expect(await answerQuestion(ana, true, listReminders()[0])).toContain('20 points');
-  expect(await ana.run('/leaderboard')).toContain('🟦🟦 **25** Ana');
+  expect(await answerQuestion(ana, true, listReminders()[0])).toContain('10 points');
+  expect(await ana.run('/leaderboard')).toContain('🟦🟦 **20** Ana');
 });
 
 it('leaves out a question that was played, or whose channel the member can’t read', async () => {

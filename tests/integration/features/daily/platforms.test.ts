@@ -17,7 +17,7 @@ import { MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
 
 const { SendMessages, SendMessagesInThreads, ManageMessages, ViewChannel } = PermissionFlagsBits;
-const ADVERT = 'Buy my interview course';
+const ADVERT = 'Buy my interview course today, and get a second free';
 const SHARED = 'is shared with the channel';
 
 /** Runs the bot and its scheduler on the test's clock, with one log for them and the adapter. */
@@ -132,7 +132,7 @@ describe.each([
   it('doesn’t post the answer of a member who has left [AUTH-16]', async () => {
     const { ana, ben, share, removeAna, close, readPublic } = await start();
     await share(ana, ADVERT);
-    await share(ben, 'Shed load.');
+    await share(ben, 'Shed load at the edge, and keep the checkout running.');
     removeAna();
     await close();
     expect(await readPublic()).toMatch(/^(?!.*Buy my).*Shed load/s);
@@ -143,7 +143,7 @@ describe.each([
     const model = await startFakeLlmServer('{"opinion":"Say which load. @everyone <!channel>"}');
     onTestFinished(model.close);
     Object.assign(group.services, { model: createFakeLlmClient(model) });
-    const receipt = await share(ana, 'Shed load.');
+    const receipt = await share(ana, 'Shed load at the edge, and keep the checkout running.');
     const feedback = await press(ana, receipt, 'Get AI feedback', /Say which load/);
     expect([feedback.private, feedback.notified]).toEqual([true, []]);
     expect(await readPublic()).not.toContain('Say which load');
@@ -151,8 +151,8 @@ describe.each([
 
   it('cancels the waiting messages of a deleted thread, and sends nobody to a moderator', async () => {
     const { ana, ben, share, deleteThreadSoon, close, wait, warnings, group } = await start();
-    const receipt = await share(ana, 'Fail over.');
-    await share(ben, 'Shed load.');
+    const receipt = await share(ana, 'Fail over to the other Region, and lose some writes.');
+    await share(ben, 'Shed load at the edge, and keep the checkout running.');
     deleteThreadSoon();
     await close();
     await wait(2);
@@ -180,9 +180,9 @@ describe('on Discord', () => {
   ])('keeps the answers of a member with %s private', async (_, mute) => {
     const discord = await startOnDiscord();
     const { ana, ben, share, close, readPublic } = discord;
-    const receipt = await share(ana, 'Fail over.');
+    const receipt = await share(ana, 'Fail over to the other Region, and lose some writes.');
     mute(discord);
-    await share(ben, 'Shed load.');
+    await share(ben, 'Shed load at the edge, and keep the checkout running.');
     await close();
     expect(await readPublic()).toMatch(/^(?!.*Fail over).*Shed load/s);
     const again = await fill(ana, receipt, 'Edit mine', { answer: ADVERT, audience: 'channel' }, /Buy my/);
@@ -201,9 +201,9 @@ describe('on Discord', () => {
     const { world, ana, share, close, readPublic } = await startOnDiscord();
     world.main.deniedToMembers = SendMessages;
     world.home.timeouts.set(ana.id, Date.now() - 1000);
-    expect((await share(ana, 'Fail over.')).text).toContain(SHARED);
+    expect((await share(ana, 'Fail over to the other Region, and lose some writes.')).text).toContain(SHARED);
     await close();
-    expect(await readPublic()).toContain('Fail over.');
+    expect(await readPublic()).toContain('Fail over to the other Region, and lose some writes.');
   });
 
   it('answers a muted member’s question in private', async () => {
@@ -218,7 +218,7 @@ describe('on Discord', () => {
     const { world, ana, ben, share, group } = await startOnDiscord();
     world.addRole(ben.id, 'Moderator', ManageMessages);
     await share(ana, ADVERT);
-    const list = await share(ben, 'Shed load.');
+    const list = await share(ben, 'Shed load at the edge, and keep the checkout running.');
     const author = await group.store.learners.find({ platform: 'discord', workspaceId: '', id: ana.id });
     const removed = await waitForChange(ben, /was removed/, () => ben.choose(list, [String(author!.id)]));
     await press(ben, removed, 'Stop its author from sharing', /can no longer share/);
@@ -228,7 +228,7 @@ describe('on Discord', () => {
 
   it('creates a thread that was refused at closing, once that is allowed', async () => {
     const { server, ana, share, close, wait, warnings, readPublic } = await startOnDiscord();
-    await share(ana, 'Fail over.');
+    await share(ana, 'Fail over to the other Region, and lose some writes.');
     server.rest.chooseRefusal = ({ path }) =>
       path.endsWith('/threads') ? new DiscordRejectionError(403, 50013, 'Missing Permissions') : undefined;
     await close();
@@ -244,7 +244,7 @@ describe('on Discord', () => {
 
   it('doesn’t retry in a kind of channel that has no threads', async () => {
     const { world, ana, share, close, wait, warnings } = await startOnDiscord();
-    await share(ana, 'Fail over.');
+    await share(ana, 'Fail over to the other Region, and lose some writes.');
     Object.assign(world.main, { type: ChannelType.GuildVoice });
     await close();
     await wait(3);
@@ -253,7 +253,7 @@ describe('on Discord', () => {
 
   it('confirms an erasure with its warning while the deletion is still being retried', async () => {
     const { server, ana, share, close, wait, readPublic } = await startOnDiscord();
-    await share(ana, 'Fail over.');
+    await share(ana, 'Fail over to the other Region, and lose some writes.');
     await close();
     let refusalCount = 0;
     server.rest.chooseRefusal = ({ method, path }) => {
@@ -271,7 +271,7 @@ describe('on Discord', () => {
     expect(refusalCount).toBeLessThan(DISCORD_RETRY_DELAYS_MS.length);
     server.rest.chooseRefusal = () => undefined;
     await wait(2);
-    expect(await readPublic()).not.toContain('Fail over.');
+    expect(await readPublic()).not.toContain('Fail over to the other Region, and lose some writes.');
   });
 });
 
@@ -295,8 +295,8 @@ describe('on Slack', () => {
 
   it('takes back an answer that Slack put in the channel because its thread was gone', async () => {
     const { ana, ben, share, channel, deleteThreadSoon, close, readPublic } = await startOnSlack();
-    await share(ana, 'Fail over.');
-    await share(ben, 'Shed load.');
+    await share(ana, 'Fail over to the other Region, and lose some writes.');
+    await share(ben, 'Shed load at the edge, and keep the checkout running.');
     channel.postsOrphanedReplies = true;
     deleteThreadSoon();
     await close();

@@ -26,8 +26,8 @@ const readPosts = () => listPosts().map(({ reply, edits }) => toPlainText((edits
 const listReviews = async (member: Member) => group.store.answers.listByLearner(await member.getLearnerId());
 
 it('puts an answer on the leaderboard at once', async () => {
-  expect(await answerPost(ana)).toContain('You earned 20 points');
-  expect(await ben.run('/leaderboard')).toContain('**20** Ana');
+  expect(await answerPost(ana)).toContain('You earned 10 points');
+  expect(await ben.run('/leaderboard')).toContain('**10** Ana');
 });
 
 it('gives simultaneous presses the verdict of one answer', async () => {
@@ -56,8 +56,8 @@ it('credits an answer once if its request fails halfway', async () => {
   await failAnswersHalfway();
   await group.advance({ minutes: 1 });
   for (const member of [ana, ben]) {
-    expect(await listReviews(member)).toMatchObject([{ points: 20 }]);
-    expect(await member.run('/daily now')).toContain('20 points');
+    expect(await listReviews(member)).toMatchObject([{ points: 10 }]);
+    expect(await member.run('/daily now')).toContain('10 points');
   }
 });
 
@@ -66,7 +66,7 @@ it('credits ungraded answers once, for their own day, if the post closed during 
   group.now += DAY_MS;
   await group.advance({ minutes: 2 });
   for (const member of [ana, ben])
-    expect(await listReviews(member)).toMatchObject([{ points: 20, day: '2026-12-17' }]);
+    expect(await listReviews(member)).toMatchObject([{ points: 10, day: '2026-12-17' }]);
 });
 
 it('edits the post once for a burst of answers', async () => {
@@ -91,7 +91,7 @@ it('removes members who hide, erase their data or leave, even if they never play
   for (const member of [ana, ben]) await answerPost(member);
   await earnPoints(cy);
   await group.advance({ days: 4 });
-  expect(readPosts()[2]).toMatch(inOrder('Last week', 20, 'Ana', 20, 'Ben', 2, 'Cy'));
+  expect(readPosts()[2]).toMatch(inOrder('Last week', 10, 'Ana', 10, 'Ben', 2, 'Cy'));
   await cy.run('/settings public=off');
   await group.advance({ minutes: 1 });
   expect(readPosts()[2]).toMatch(inOrder('Ana', 'Ben'));
@@ -134,7 +134,7 @@ it('shows yesterday’s post while it is open, and closes it if the next one com
 
 it('pays in full for a question that was just answered elsewhere', async () => {
   await earnPoints(ana);
-  expect(await answerPost(ana)).toMatch(inOrder('Correct', '20 points'));
+  expect(await answerPost(ana)).toMatch(inOrder('Correct', '10 points'));
 });
 
 it('offers today’s post elsewhere, but only to those who can read its channel', async () => {

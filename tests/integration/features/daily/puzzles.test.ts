@@ -30,7 +30,7 @@ beforeEach(async () => {
 /** Has the scheduler deliver a known puzzle, which stays open for an hour. */
 async function postPuzzle(puzzle = shelter.id) {
   const { now, store } = group;
-  await manager.run('/daily post at=23:00 content=puzzles');
+  await manager.run('/daily post at=23:00 content=puzzles points=right-answers');
   const day = new Date(now).toISOString().slice(0, 10);
   const post = { schedule: 1, day, at: now, closesAt: now + HOUR_MS, puzzle, leaseExpiresAt: now };
   const [claimed] = await store.dailyPosts.claim([{ post, nextDueAt: now + 1000 * HOUR_MS }]);
@@ -195,7 +195,7 @@ it('keeps a puzzle’s answer, and who solved it, out of the channel', async () 
   await pressPlay(ana);
   await finish(ana);
   await group.advance({ minutes: 1 });
-  expect(readChannel()).toContain('Play privately · 2 played');
+  expect(readChannel()).toContain('so the board shows them · 2 played');
   await group.advance({ hours: 29 });
   expect(group.chat.posts.filter(({ channelRef }) => !channelRef.thread)).toHaveLength(2);
   for (const part of ['Ana', 'got it', 'The shortest attack', shelter.takeaway, shelter.kind.name])

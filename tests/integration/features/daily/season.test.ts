@@ -56,7 +56,7 @@ const listActions = (index: number) =>
     .reply.blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
     .map(({ action }) => action);
 const countThreads = () => group.chat.posts.filter(({ channelRef }) => channelRef.thread).length;
-const openSeasonMenu = () => play(mia, '/daily post', 'Next unit or restart');
+const openSeasonMenu = () => play(mia, '/daily post', 'Dates and units');
 const choose = (unitId: string) => openSeasonMenu().then(() => mia.choose('Choose the next unit', unitId));
 const submitSetup = (member: Member) =>
   member.run('/setup').then(() => member.submit({ at: '09:00', timezone: 'Seattle', content: 'season' }));
@@ -163,11 +163,11 @@ describe('an organizer', () => {
 
     await mia.forge({ kind: 'press', action: 'daily:restarted:1' });
     expect((await getSeason()).choice).toBeUndefined();
-    await play(mia, 'Next unit or restart', 'Restart the season', 'Restart from unit 1');
+    await play(mia, 'Dates and units', 'Restart the season', 'Restart from unit 1');
     expect(await mia.run('/setup schedules')).toMatch(inOrder('restarts', '[Cancel]'));
     await mia.press('Cancel');
     await passDays(1);
-    await play(mia, '/daily post', 'Next unit or restart', 'Restart the season', 'Restart from unit 1');
+    await play(mia, '/daily post', 'Dates and units', 'Restart the season', 'Restart from unit 1');
     await passDays(2);
     expect(
       readOpenings()
@@ -234,7 +234,7 @@ describe('a second channel', () => {
         `Unit ${units.findIndex(({ id }) => id === 'sagas') + 1} of ${units.length}: Sagas`,
       ),
     ]);
-    expect(await ana.run('/leaderboard season')).toContain('120');
+    expect(await ana.run('/leaderboard season')).toContain('Ana · 60');
     const { store } = group;
     expect(await loadCurrentStreak(store, (await store.learners.find(ana.user))!, group.now)).toMatchObject({
       lengthDays: 6,
@@ -310,7 +310,7 @@ describe('boards and threads', () => {
     await answer(ana);
     await earnPoints(cem);
     await group.advance({ hours: 14 });
-    expect(readOpenings()[1]).toMatch(inOrder('**100** Ben', '**20** Ana', '**2** Cem'));
+    expect(readOpenings()[1]).toMatch(inOrder('**50** Ben', '**10** Ana', '**2** Cem'));
   });
 });
 
@@ -340,7 +340,7 @@ describe('the ending', { tags: 'slow' }, () => {
     group.errors.length = 0;
     await group.advance({ minutes: 5 });
     expect(readOpenings().slice(1)).toEqual([
-      expect.stringContaining('Ana (100 points) · Ben (60) · Cem, Dev (40 each)'),
+      expect.stringContaining('Ana (50 points) · Ben (30) · Cem, Dev (20 each)'),
     ]);
     expect(readOpenings()[1]!.match(/(?<=\[).*?(?=])/g)).toEqual([
       'Interview each other',
@@ -351,7 +351,7 @@ describe('the ending', { tags: 'slow' }, () => {
     expect(ben.findControl('My season').action).toBe(
       `plan:summary:${Date.parse('2027-01-04T09:00-08:00')}:${Date.parse('2027-04-05T00:00-07:00')}`,
     );
-    expect(await ben.press('Season leaderboard')).toMatch(/Final.*Cem · 40.*January 4 to April 4/s);
+    expect(await ben.press('Season leaderboard')).toMatch(/Final.*Cem · 20.*January 4 to April 4/s);
 
     await answer(ana);
     const { store } = group;

@@ -8,8 +8,8 @@ const SAY = 'Say it in two sentences';
 const READ = 'Read the answers';
 const REMOVE = 'Remove an answer (organizers only)';
 const { id: questionId, followUp, strongAnswer, subject } = fullBank.get(listUnits()[0]!.questions[0]!.id)!;
-const ANA = '**Ana:** Fail over.';
-const BEN = '**Ben:** Wait.';
+const ANA = '**Ana:** Fail over to the other Region, and lose some writes.';
+const BEN = '**Ben:** Wait for the Region to return, and lose no writes.';
 
 let group: TestGroup;
 let olga: Member;
@@ -27,7 +27,10 @@ beforeEach(async () => {
 
 const write = (member: Member, answer: string, audience = 'channel') =>
   answerPost(member).then(() => member.fill(SAY, { answer, audience }));
-const writeBoth = () => write(ana, 'Fail over.').then(() => write(ben, 'Wait.'));
+const writeBoth = () =>
+  write(ana, 'Fail over to the other Region, and lose some writes.').then(() =>
+    write(ben, 'Wait for the Region to return, and lose no writes.'),
+  );
 const edit = (member: Member, values: Record<string, string>) =>
   member.press(READ).then(() => member.fill('Edit mine', values));
 /** It stops at the tick that closes the post. */
@@ -50,30 +53,36 @@ function failThreadPost(number: number, arrives = false): void {
   });
 }
 
-it('shows the follow-up at closing, and then the first five shared answers, one message each', async () => {
+it('shows the follow-up at closing, and then the first five shared answers of ten words, one message each', async () => {
   await write(olga, 'Mine.', 'me');
-  await write(ana, 'Hidden.');
+  await write(ana, 'Hidden, although it has the words that a thread needs.');
   await ana.run('/settings public=off');
+  await write(group.join('Dev'), 'no idea tbh');
+  await write(group.join('Cho'), 'asdf');
   const numbers = [1, 2, 3, 4, 5, 6];
-  for (const n of numbers) await write(group.join(`M${n}`), `Answer ${n}.`);
+  for (const n of numbers)
+    await write(group.join(`M${n}`), `Answer ${n} has the ten words that a thread needs.`);
   await group.advance({ hours: 22 });
   expect(listThread()).toEqual([]);
   await group.advance({ hours: 1 });
   expect(group.chat.posts.flatMap(({ threadTitle }) => threadTitle ?? [])).toEqual([subject]);
   expect(toPlainText(listThread()[0]!.blocks)).toContain(followUp);
-  expect(readAnswers()).toEqual(numbers.slice(0, 5).map((n) => `**M${n}:** Answer ${n}.`));
+  expect(readAnswers()).toEqual(
+    numbers.slice(0, 5).map((n) => `**M${n}:** Answer ${n} has the ten words that a thread needs.`),
+  );
   expect(listThread().map(({ notified }) => notified.join())).toEqual(['M1,M2,M3,M4,M5', '', '', '', '', '']);
   expect(ben.read().join()).not.toContain(strongAnswer);
   expect(await ben.press(READ, 'Reply here')).toMatch(/A strong answer.*Answer 6/s);
 });
 
 it('adds neither a sixth answer nor a late one when a place becomes free', async () => {
-  await write(ana, 'Fail over.');
-  for (const n of [2, 3, 4, 5, 6]) await write(group.join(`M${n}`), `Answer ${n}.`);
+  await write(ana, 'Fail over to the other Region, and lose some writes.');
+  for (const n of [2, 3, 4, 5, 6])
+    await write(group.join(`M${n}`), `Answer ${n} has the ten words that a thread needs.`);
   await answerPost(ben);
   await close();
   await ana.press('Delete mine');
-  await ben.fill(SAY, { answer: 'Late.' });
+  await ben.fill(SAY, { answer: 'Late, although it has the words that a thread needs.' });
   await group.advance({ minutes: 2 });
   expect(
     readAnswers()
@@ -87,9 +96,9 @@ it('edits an answer’s message, and no other answer’s', async () => {
   await close();
   const before = listThread().map(({ messageId }) => messageId);
   const sendEdit = vi.spyOn(group.chat, 'edit');
-  await edit(ana, { answer: 'Shed load.' });
+  await edit(ana, { answer: 'Shed load at the edge, and keep the checkout running.' });
   await group.advance({ minutes: 2 });
-  expect(readAnswers()).toEqual(['**Ana:** Shed load.', BEN]);
+  expect(readAnswers()).toEqual(['**Ana:** Shed load at the edge, and keep the checkout running.', BEN]);
   expect(listThread().map(({ messageId }) => messageId)).toEqual(before);
   expect(sendEdit.mock.calls.filter(([{ messageId }]) => before.indexOf(messageId) > 0)).toHaveLength(1);
 });
@@ -102,23 +111,28 @@ it('posts an answer only if its form said that it might', async () => {
       fields: { answer, audience: 'channel' },
     });
   await answerPost(olga);
-  await submitOldForm(olga, 'From an old form.');
+  await submitOldForm(olga, 'From an old form, with the words that a thread needs.');
   await writeBoth();
   await ana.press(SAY);
   expect(ana.form.fields.at(-1)?.hint).toContain('may be posted in its thread');
   await close();
   expect(readAnswers()).toEqual([ANA, BEN]);
-  await submitOldForm(ana, 'Also from one.');
+  await submitOldForm(ana, 'Also from one, with the words that a thread needs.');
   expect(readAnswers()).toEqual([BEN]);
   expect(await ben.press(READ)).toMatch(/Also from one.*From an old form/s);
 });
 
 const hide = (member: Member) => member.run('/settings public=off');
 const showAgain = () => ana.run('/settings public=on');
-const shareAgain = () => edit(ana, { answer: 'Fail over.', audience: 'channel' });
+const shareAgain = () =>
+  edit(ana, { answer: 'Fail over to the other Region, and lose some writes.', audience: 'channel' });
 
 describe.each<[string, () => Promise<string>, (() => Promise<unknown>)?]>([
-  ['deletes it', () => ana.press('Delete mine'), () => ana.fill(SAY, { answer: 'Fail over.' })],
+  [
+    'deletes it',
+    () => ana.press('Delete mine'),
+    () => ana.fill(SAY, { answer: 'Fail over to the other Region, and lose some writes.' }),
+  ],
   ['makes it private', () => edit(ana, { audience: 'me' }), shareAgain],
   ['makes it private without typing it again', () => ana.fill(SAY, { audience: 'me' }), shareAgain],
   ['hides', () => hide(ana), showAgain],
@@ -191,7 +205,9 @@ it('keeps one message when two accounts that both wrote are linked, and still de
   await writeBoth();
   await close();
   await linkAccounts(ana, ben);
-  expect(readAnswers()).toEqual([expect.stringContaining('Fail over.')]);
+  expect(readAnswers()).toEqual([
+    expect.stringContaining('Fail over to the other Region, and lose some writes.'),
+  ]);
   await eraseData(ben);
   expect(readAnswers()).toEqual([]);
 });
@@ -211,7 +227,7 @@ it('warns the browser that links two accounts if a withdrawn answer can’t be d
 
 it('never shares a removed answer again, even if it is deleted and rewritten, or its account is linked', async () => {
   await writeBoth();
-  await write(olga, 'Shed load.', 'me');
+  await write(olga, 'Shed load at the edge, and keep the checkout running.', 'me');
   await olga.choose(REMOVE, 'Ana');
   expect(await ana.fill('Edit mine', { audience: 'channel' })).toMatch(
     /Only you can read.*An organizer removed/,
@@ -219,28 +235,35 @@ it('never shares a removed answer again, even if it is deleted and rewritten, or
   await ana.press('Delete mine');
   const other = group.join('Ana', {}, { platform: 'slack' });
   await linkAccounts(other, ana);
-  expect(await ana.fill(SAY, { answer: 'Fail over.' })).toContain('Only you can read');
+  expect(await ana.fill(SAY, { answer: 'Fail over to the other Region, and lose some writes.' })).toContain(
+    'Only you can read',
+  );
   await close();
   expect(readAnswers()).toEqual([BEN]);
-  expect(await ben.press(READ)).not.toContain('Fail over.');
+  expect(await ben.press(READ)).not.toContain('Fail over to the other Region, and lose some writes.');
 });
 
 it.each([false, true])('keeps the order when a post fails (it arrived: %s)', async (arrives) => {
   const numbers = [1, 2, 3, 4, 5];
-  for (const n of numbers) await write(group.join(`M${n}`), `${n}`);
+  for (const n of numbers)
+    await write(group.join(`M${n}`), `Answer ${n} has the ten words that a thread needs.`);
   failThreadPost(4, arrives);
   await close();
   expect(readAnswers()).toHaveLength(arrives ? 3 : 2);
   await group.restart();
   await group.advance({ minutes: 1 });
-  expect(readAnswers()).toEqual(numbers.map((n) => `**M${n}:** ${n}`));
+  expect(readAnswers()).toEqual(
+    numbers.map((n) => `**M${n}:** Answer ${n} has the ten words that a thread needs.`),
+  );
 });
 
 it('doesn’t restore a message that a moderator deleted', async () => {
   await writeBoth();
   await close();
   await group.chat.delete(listThread()[1]!);
-  expect(await edit(ana, { answer: 'Shed load.' })).not.toContain('moderator');
+  expect(await edit(ana, { answer: 'Shed load at the edge, and keep the checkout running.' })).not.toContain(
+    'moderator',
+  );
   await group.advance({ minutes: 2 });
   expect(readAnswers()).toEqual([BEN]);
 });
@@ -250,6 +273,6 @@ it('keeps the answers behind the closed post’s button where no thread can be o
   vi.spyOn(group.chat, 'edit').mockImplementation((posted, { thread, ...reply }) => sendEdit(posted, reply));
   await writeBoth();
   await close();
-  expect(olga.read().join()).not.toContain('Fail over.');
+  expect(olga.read().join()).not.toContain('Fail over to the other Region, and lose some writes.');
   expect(await play(group.join('Cem'), READ)).toContain(ANA);
 });

@@ -21,6 +21,9 @@ it('counts the visible members who took part in each of four weeks, and gives on
 
   expect(await play(mia, '/setup schedules', 'Group’s progress')).toMatchInlineSnapshot(`
     "Your group
+    **Finished units, weakest first**
+    - **Too few answers:** Estimation and caching
+    [Study: Estimation and caching]
     Members in each of the last 4 weeks, ending with this week so far:
     **Played:** 2 · 0 · 0 · 1
     **Shared an answer:** 1 · 0 · 0 · 0
@@ -32,6 +35,6 @@ it('counts the visible members who took part in each of four weeks, and gives on
   `);
   expect(mia.reply?.private).toBe(true);
   expect(await play(ana, '/progress', 'Group’s progress')).toContain('2 · 0 · 0 · 1');
-  expect(ana.buttons).toEqual([]);
+  expect(ana.buttons).toMatchObject([{ label: 'Study: Estimation and caching' }]);
   expect(await ana.openDirectMessages().run('/progress group')).toContain('group’s channel');
 });

@@ -146,7 +146,7 @@ it('lets a missed day be played once, as practice and without a place in the res
   expect(await ana.press('Previous')).not.toContain(EXPLANATION);
   expect(await answer(ana)).toMatch(inOrder('Correct', 'counts as practice', EXPLANATION, '[Continue]'));
   expect(await answer(ana, WRONG)).toMatch(inOrder('final', 'Correct'));
-  expect(await listReviews(ana)).toMatchObject([{ points: 20 }, { points: 2 }]);
+  expect(await listReviews(ana)).toMatchObject([{ points: 10 }, { points: 2 }]);
   expect(await group.store.dailyPosts.countAnswers(1)).toBe(0);
   expect(await play(ben, 'Previous', 'See the answer')).toContain(EXPLANATION);
   expect(readChannel()).not.toContain(EXPLANATION);
@@ -161,7 +161,7 @@ it('withholds an old answer while the question is open again', async () => {
     );
 });
 
-it('shows the split only to players, and never moves it for one member', async () => {
+it('shows the split only to players until the post closes, and never moves it for one member', async () => {
   await answer(ana);
   await answerAsOthers('a', [WRONG, WRONG, OTHER]);
   await ben.run('/settings public=off');
@@ -179,8 +179,12 @@ it('shows the split only to players, and never moves it for one member', async (
   expect(await readSplit(ana)).toBe(split);
   await answerAsOthers('e', [RIGHT]);
   expect(await readSplit(ana)).toMatch(/11 players.* 4 got it · 2 chose . · 2 chose . · 3 more missed it/);
+  await group.advance({ minutes: 1 });
+  expect(readChannel()).not.toContain('got it');
   await group.advance({ days: 1 });
-  expect(readChannel()).not.toContain('chose');
+  expect(readChannel()).toMatch(
+    /Of the first 11 players, 4 got it\. The wrong answer that tempted most was ., which 2 chose\.\n/,
+  );
 });
 
 it('doesn’t tell a large group’s lone dissenter that everyone else was right', async () => {
@@ -214,5 +218,5 @@ it('pays for a question from the plan once in each workspace, also after account
   await answer(atSchool);
   expect(
     (await listReviews(ana)).filter((one) => one.question === question.id).map(({ points }) => points),
-  ).toEqual([2, 20, 0, 20, 20]);
+  ).toEqual([2, 10, 0, 10, 10]);
 });

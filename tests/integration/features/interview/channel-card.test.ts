@@ -264,12 +264,21 @@ it('cancels a booking in a channel that the bot can no longer see, although its 
   expect(readDirect(ana).at(-1)).toContain('is canceled');
 });
 
+it('deletes a card that nobody used, with its news', async () => {
+  await ana.run('/mock start');
+  await ben.press('Join');
+  await play(ben, 'More', 'Leave');
+  expect(listPublic()).toHaveLength(3);
+  await group.advance({ days: 3, minutes: 1 });
+  expect(listPublic()).toEqual([]);
+});
+
 describe('erasure', () => {
   it('cancels a candidate’s booking', async () => {
     await ana.run('/mock start question=Design my secret with @Ben');
     await book();
     await eraseData(ana);
-    expect(readCard()).toContain('has closed');
+    expect(listCards()).toEqual([]);
     expect(JSON.stringify(await group.store.lobbies.get(1))).not.toMatch(/Ana|secret/);
     await group.advance({ days: 2 });
     expect(readDirect(ben).slice(1)).toEqual([

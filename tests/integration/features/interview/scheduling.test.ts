@@ -79,7 +79,7 @@ it('books, reminds and calls two members, one without direct messages, and close
   expect(readPosts().at(-1)).toMatch(inOrder('@Ana', '@Ben', 'time to start'));
   expect(group.chat.posts.at(-1)!.channelRef.thread).toBeDefined();
   await group.advance({ minutes: 120 });
-  expect(readPosts()[0]).toContain('has closed');
+  expect(readPosts().at(-1)).toMatch(inOrder('@Ben', 'didn’t start'));
   expect(readPosts('@Ana').at(-1)).toContain('didn’t start');
   await group.advance({ days: 8 });
   expect(await loadLobby()).toBeUndefined();

@@ -63,14 +63,17 @@ async function readPoints(span = {}) {
   return Object.fromEntries(rows.map(({ name, points }) => [name, points]));
 }
 
-async function postInSeattle(channel = 'general', options = 'content=questions level=2 runs=0') {
+async function postInSeattle(
+  channel = 'general',
+  options = 'content=questions level=2 runs=0 points=right-answers',
+) {
   const organizer = mia.visit({ channel });
   for (const line of [`post at=23:00 timezone=Seattle ${options}`, 'now'])
     await organizer.run(`/daily ${line}`);
 }
 
 describe('the board', () => {
-  it('is the same for everyone, with a member’s rank in private', async () => {
+  it('is the same for everyone, with ties broken by streak and a member’s rank in private', async () => {
     await earnPoints(ana);
     await group.advance({ days: 1 });
     for (const member of [ana, ben]) await sketch(member);
@@ -87,9 +90,9 @@ describe('the board', () => {
     `);
     expect(await ben.run('/leaderboard')).toBe(board.replace('Cho used', 'Ben used'));
     expect(await showRank(ana)).toBe(
-      'You’re tied for **#1** of 3 this week, with 12 points. Your streak is **2 days**.\n**You** · 12 points\nBen · 12 points\nCho · 2 points',
+      'You’re **#1** of 3 this week, with 12 points. Your streak is **2 days**.\n**You** · 12 points\nBen · 12 points\nCho · 2 points',
     );
-    const table = 'Rank · Member · Points · Streak\n1 · Ana · 12 · 2 days\n1 · Ben · 12\n3 · Cho · 2';
+    const table = 'Rank · Member · Points · Streak\n1 · Ana · 12 · 2 days\n2 · Ben · 12\n3 · Cho · 2';
     expect(await ben.run('/leaderboard all')).toContain(table);
     expect(await ben.press('My rank')).toContain(table);
     await ana.run('/settings public=off');
@@ -171,7 +174,7 @@ describe('a post', () => {
     expect(await readPoints()).toEqual({});
   });
 
-  it('of the season always counts, and makes other channels’ posts practice', async () => {
+  it('of the season counts unless another has that day, and makes other channels’ posts practice', async () => {
     const inRandom = (name: string) => group.join(name, {}, { channel: 'random' });
     await postInSeattle('random');
     await answerPost(inRandom('Ana'));
@@ -185,7 +188,7 @@ describe('a post', () => {
     await postInSeattle('general', 'content=season');
     await answerPost(inRandom('Ben'));
     for (const member of [ana, ben]) await answerPost(member);
-    expect(await readPoints()).toEqual({ Ana: 40, Ben: 22 });
+    expect(await readPoints()).toEqual({ Ana: 22, Ben: 12 });
   });
 
   it('of the season pays once, even if simultaneous presses have left spare sessions', async () => {

@@ -36,15 +36,15 @@ it('marks right and wrong answers alike, on the day of the post, and neither nam
   await answerPost(ana);
   await group.advance({ days: 1 });
   await answerPost(ben, false);
-  expect(await ana.run('/leaderboard')).toContain('\n➖🟦 **20** Ana\n➖🟦 **5** Ben\nMon, Wed ·');
+  expect(await ana.run('/leaderboard')).toContain('\n➖🟦 **10** Ana\n➖🟦 **10** Ben\nMon, Wed ·');
   await group.advance({ days: 1 });
   await answerPost(ben, false);
   await holdInterview(ana, 'metrics', cho);
   await group.advance({ days: 3 });
   expect(await readLastWeek()).toMatchInlineSnapshot(`
     "**Last week:** 2 played, 1 interviewed. Group streak: 2 days.
-    ➖🟦➖ **50** Ana 👑
-    ➖🟦🟦 **10** Ben
+    ➖🟦➖ **40** Ana 👑
+    ➖🟦🟦 **20** Ben
     Mon, Wed, Fri · 🟦 played · ⭐ shared an answer"
   `);
   expect(await play(cho, '/leaderboard', 'My rank')).toMatch(/^You’re hidden.*$/);
@@ -69,12 +69,14 @@ it('keeps the week of a My rank button', async () => {
   for (const phrase of ['for last week', 'for March 1 to 7, 2027']) {
     await group.advance({ days: 7 });
     await answerPost(ana, false);
-    expect(await ana.press(button)).toContain(`${phrase}, with 20 points`);
-    expect(ana.replyText).toContain('🟦➖➖ **20** **You**');
+    expect(await ana.press(button)).toContain(`${phrase}, with 10 points`);
+    expect(ana.replyText).toContain('🟦➖➖ **10** **You**');
   }
 });
 
 it('shows two neighbors on each side, without hidden or former members', async () => {
+  await mia.run('/daily post points=right-answers');
+  await group.advance({ days: 7 });
   const members = [...'ABCDEFGHJKMNOPQR'].map((letter) => group.join(`Neighbor${letter}`));
   for (const [index, member] of members.entries()) await answerPost(member, index < 10);
   group.chat.isWorkspaceMember = async ({ id }) => id !== 'NeighborN';
@@ -99,8 +101,8 @@ it('merges the channels’ posts of a day, unless the board is one channel’s',
   );
   await answerPost(ana);
   await group.advance({ days: 1 });
-  expect(await ana.run('/leaderboard')).toContain('\n🟦➖ **20** Ana');
-  expect(await ana.run('/leaderboard week of=channel')).toContain('\n🟦 **20** Ana');
+  expect(await ana.run('/leaderboard')).toContain('\n🟦➖ **10** Ana');
+  expect(await ana.run('/leaderboard week of=channel')).toContain('\n🟦 **10** Ana');
 });
 
 it('gives a star only while an answer is shared', async () => {
@@ -110,7 +112,7 @@ it('gives a star only while an answer is shared', async () => {
   await ben.fill('Say it in two sentences', { answer, audience: 'Only me' });
   await cho.fill('Say it in two sentences', { answer });
   await cho.press('Delete mine');
-  expect(await ana.run('/leaderboard')).toContain('⭐ **20** Ana\n🟦 **20** Ben\n🟦 **20** Cho');
+  expect(await ana.run('/leaderboard')).toContain('⭐ **20** Ana\n🟦 **20** Cho\n🟦 **10** Ben');
   await group.advance({ days: 7 });
   expect(await readLastWeek()).toContain('3 played, 1 shared an answer.');
 });

@@ -60,16 +60,20 @@ it('leads from a unit’s design review to its puzzle, until that is finished', 
   expect(await ana.forgePress(skip.action)).toContain('Next: Read');
 });
 
-it('offers the puzzle under Friday’s verdict, except to a member who has skipped it or has a plan', async () => {
+it('offers the puzzle after Friday’s fix, except to a member who has skipped it or has a plan', async () => {
   const group = await TestGroup.open();
   const [mia, ana, ben] = [group.join('Mia', { isManager: true }), group.join('Ana'), group.join('Ben')];
   await mia.run('/daily post at=09:00 timezone=UTC content=season');
   await ben.callEndpoint('plan/save', { interviewDate: 'in 3 weeks', level: 3, hoursPerWeek: 6 });
   await group.advance({ days: 4, hours: 2 });
-  expect(await answerPost(ben)).toContain('[Continue]');
+  const chooseFix = (member: Member) => play(member, 'Which fix do you approve?', 'A');
+  await answerPost(ben);
+  expect(await chooseFix(ben)).toContain('[Continue]');
   expect((await loadNext(ben)).label).toBeUndefined();
 
-  expect(await answerPost(ana)).not.toContain('[Continue]');
+  await answerPost(ana);
+  expect(await chooseFix(ana)).not.toContain('[Continue]');
   expect(await play(ana, 'Break one yourself', 'Skip this puzzle')).toMatch(/^\*\*Next: /);
-  expect(await ana.run('/daily')).toContain('[Continue]');
+  await ana.run('/daily');
+  expect(await chooseFix(ana)).toContain('[Continue]');
 });

@@ -106,7 +106,7 @@ it('keeps an open post playable, and promises no review', async () => {
   await ana.run('/daily post at=18:00 content=questions topic=aws runs=100');
   await ana.run('/daily now');
   await upgrade();
-  expect(await answer(ana)).toMatch(/Correct.*20 points/s);
+  expect(await answer(ana)).toMatch(/Correct.*10 points/s);
   expect(await ana.press('Details')).toContain('won’t ask it again');
 });
 

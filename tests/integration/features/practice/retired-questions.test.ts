@@ -39,9 +39,9 @@ it('never chooses a retired question', async () => {
 it('keeps an open post playable, for the same points', async () => {
   await ana.run('/daily post at=18:00 content=questions');
   await ana.run('/daily now');
-  expect(await answerPost(ana)).toMatch(/Correct.*20 points/s);
+  expect(await answerPost(ana)).toMatch(/Correct.*10 points/s);
   await upgrade();
-  expect(await answerPost(group.join('Ben'))).toMatch(/Correct.*20 points/s);
+  expect(await answerPost(group.join('Ben'))).toMatch(/Correct.*10 points/s);
   await group.advance({ days: 2 });
   expect(ana.read().join()).not.toContain('withdrawn');
 });

@@ -169,14 +169,20 @@ describe('the reviews after a verdict', () => {
     expect(await ana.press(/^Review: /)).toContain(getOpening(bank.getTwin(id)!));
   });
 
-  it('is replaced by the fix on a design review’s day', async () => {
+  it('is replaced by the fix on a design review’s day, which follows the two sentences', async () => {
     await practice(bank.get('jitter-purpose')!, 1);
     const weekCount = chooseSweepSize({ quick: 1, full: listUnits().length });
     for (const [index, id] of questionIds.slice(0, 5 * weekCount).entries()) {
       const fix = bank.getFix(id);
       const verdict = await missPost();
       expect(verdict.includes('[Review: '), id).toBe(!fix);
-      if (fix) expect(verdict).toMatch(inOrder(getOpening(fix), '[A]', '[Break one yourself]'));
+      if (fix) {
+        expect(verdict).not.toContain(getOpening(fix));
+        await ana.fill('Say it in two sentences', { answer: 'More often.' });
+        expect(await ana.press('Which fix do you approve?', 'A strong answer')).toMatch(
+          inOrder(getOpening(fix), '[A]'),
+        );
+      }
       if (index === 4) expect(await ana.press('A')).toMatch(/\[Break one yourself\]$/);
       await group.advance({ days: fix ? 3 : 1 });
     }

@@ -19,7 +19,7 @@ beforeEach(async () => {
 
 describe('/season', () => {
   it('gives a chosen unit its number in the syllabus', async () => {
-    await mia.press('Next unit or restart');
+    await mia.press('Dates and units');
     await mia.choose('Choose the next unit', listUnits()[7]!.id);
     await group.advance({ days: 7 });
     expect(await ana.run('/season')).toMatch(inOrder('Unit 8 of', 'Your group is on unit 8,'));
@@ -69,7 +69,7 @@ it('tells the old channel once where the season went', async () => {
 });
 
 it('brings the season back to the channel in which it is restarted', async () => {
-  await mia.press('Next unit or restart');
+  await mia.press('Dates and units');
   await play(mia.visit({ channel: 'study' }), '/daily post at=09:00', 'Move the season here');
   await play(mia, 'Restart the season', 'Restart from unit 1');
   await group.advance({ days: 1 });

@@ -104,7 +104,9 @@ it('is asked by a season on Thursday, and by no story or plan before then', asyn
 
   expect(await ben.press('What if…?')).not.toContain(prediction.prompt);
   expect(await mia.run('/simulate cache')).toContain('[With a lease]');
-  expect(await mia.callEndpoint('simulate/predict', unit.simulation)).toEqual({});
+  expect(await mia.callEndpoint('simulate/predict', unit.simulation)).toEqual({
+    notice: expect.stringContaining('saving this prediction'),
+  });
   expect(await findTask()).toBeUndefined();
   expect(await mia.run('/season')).toMatch(/Simulation:.* still to be posted/);
 

@@ -1,8 +1,15 @@
+import { createRandomStream } from '@quorum/sim';
+import { range, without } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { listUnits } from '../../../../src/content/syllabus.ts';
-import { listUnitsAhead, planSeasonPost } from '../../../../src/features/season/rules/calendar.ts';
+import {
+  findFinaleDay,
+  listUnitsAhead,
+  planSeasonPost,
+} from '../../../../src/features/season/rules/calendar.ts';
 import {
   advanceSeason,
+  NO_PLAN,
   type Season,
   type SeasonPost,
 } from '../../../../src/features/season/rules/position.ts';
@@ -15,7 +22,7 @@ const getDate = (day: number) => addDays('2027-01-03', day);
 const getTime = (day: number, time = '09:00') => Date.parse(`${getDate(day)}T${time}-08:00`);
 
 /** Sets up a season on day `first`, which always has a post, and plays it through day `last`. */
-function play({ first = 1, last = 14, weekdays = [1, 2, 3, 4, 5], holidays = [0], lost = [0] }) {
+function play({ first = 1, last = 14, weekdays = [1, 2, 3, 4, 5], holidays = [0], lost = [0], plan = {} }) {
   let season: Season = {
     scope: 'slack:T1',
     schedule: 1,
@@ -26,6 +33,7 @@ function play({ first = 1, last = 14, weekdays = [1, 2, 3, 4, 5], holidays = [0]
     isStopped: false,
     isAutoPaused: false,
     pastSpans: [],
+    plan: { ...NO_PLAN, ...plan },
     unitId: listUnits()[0]!.id,
     finishedUnitIds: [],
     nextSlot: 0,
@@ -34,6 +42,7 @@ function play({ first = 1, last = 14, weekdays = [1, 2, 3, 4, 5], holidays = [0]
   const posts: SeasonPost[] = [];
   for (let index = first; index <= last; index++) {
     const day = getDate(index);
+    if (day >= (findFinaleDay(season, getTime(index)) ?? '9999')) return { season, posts, finaleDay: day };
     const post = (index === first || isScheduledOn(season, day)) && planSeasonPost(season, day);
     if (!post || lost.includes(index)) continue;
     posts.push(post);
@@ -117,5 +126,57 @@ it('keeps Sunday evening in Seattle in its week, when the clocks have changed to
   expect(getWeekSpan(SEATTLE, Date.parse('2027-03-14T19:00-07:00'))).toEqual({
     from: Date.parse('2027-03-08T00:00-08:00'),
     to: Date.parse('2027-03-15T00:00-07:00'),
+  });
+});
+
+describe('a season with a date', () => {
+  const playUntil = (interviewDay: number, options = {}, plan = {}) =>
+    play({ last: 200, ...options, plan: { lastInterviewOn: getDate(interviewDay), ...plan } });
+  const listIds = (posts: SeasonPost[]) => [...new Set(posts.map(({ unitId }) => unitId))];
+  const FOUR = ['estimation-and-caching', 'data-and-failover', 'sagas', 'idempotency-and-ledgers'];
+
+  it.each([1, 2, 3, 4, 5, 6, 7])('has the most important units in four or six weeks from day %i', (first) => {
+    expect(listIds(playUntil(first + 28, { first }).posts)).toEqual(FOUR);
+    expect(listIds(playUntil(first + 42, { first }).posts).sort()).toEqual(
+      [...FOUR, 'consensus', 'files-and-jobs'].sort(),
+    );
+  });
+
+  it.each([
+    ['a Monday', 15, {}, 14, '01234 01234'],
+    ['a Wednesday', 17, {}, 14, '01234 01234'],
+    ['a Thursday', 18, {}, 18, '01234 01234 234'],
+    ['a Thursday, after losing the first post', 4, { lost: [1] }, 4, '34'],
+    ['a Saturday', 13, {}, 13, '01234 01234'],
+    ['a Tuesday, with posts on Sundays', 9, { weekdays: [1, 2, 3, 4, 5, 6, 7] }, 8, '0123456'],
+  ])('ends in time for an interview on %s', (_name, interviewDay, options, finaleDay, slots) => {
+    const played = playUntil(interviewDay, options);
+    const units = [...Map.groupBy(played.posts, ({ number }) => number).values()];
+    expect(units.map((posts) => posts.map(({ slot }) => slot).join('')).join(' ')).toBe(slots);
+    expect(played.finaleDay).toBe(getDate(finaleDay));
+  });
+
+  it('ends by its date whatever its days, holidays and outages, and comes back to no unit', () => {
+    const random = createRandomStream(1, 'seasons');
+    const draw = (count: number, chance: number) => range(1, count + 1).filter(() => random() < chance);
+    for (let i = 0; i < 40; i++) {
+      const interviewDay = 20 + Math.floor(random() * 50);
+      const options = { weekdays: [1, ...draw(7, 0.6)], holidays: draw(70, 0.15), lost: draw(70, 0.15) };
+      const { posts, finaleDay } = playUntil(interviewDay, options);
+      expect(finaleDay! <= getDate(interviewDay), JSON.stringify(options)).toBe(true);
+      const openings = posts.filter(({ unitId }, index) => unitId !== posts[index - 1]?.unitId);
+      expect(openings.map(({ unitId }) => unitId)).toEqual(listIds(posts));
+    }
+  });
+
+  it('gives an added unit the week of the least important one, and the week of one that is left out to the next', () => {
+    expect(listIds(playUntil(29, {}, { addedUnitIds: ['operations'] }).posts)).toEqual([
+      ...FOUR.slice(1),
+      'operations',
+    ]);
+    expect(listIds(playUntil(29, {}, { leftOutUnitIds: ['sagas'] }).posts)).toEqual([
+      ...without(FOUR, 'sagas'),
+      'consensus',
+    ]);
   });
 });

@@ -3,14 +3,23 @@
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { cacheFormText } from '../../../../bot/form-drafts.ts';
 import { createRefusalError, findOwnPublishRefusal } from '../../../../bot/publishing.ts';
-import { type MessageBlock, privateReply, type Reply, text } from '../../../../chat/index.ts';
+import {
+  buildTextIfNotEmpty,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../../chat/index.ts';
+import { describeAward } from '../../../leaderboard/index.ts';
 import {
   escapeMemberText,
   offerReviewsOrContinue,
   readMemberText,
+  recordSharedAnswer,
   requestFollowUpFeedback,
 } from '../../../practice/index.ts';
 import type { DailyPostArgs, SayArgs } from '../../actions.ts';
+import { toOpenPost } from '../../rules/post.ts';
 import type { DailyContext } from '../../services.ts';
 import { type Discussion, loadAccess, requireDiscussion } from '../../views/discussion/access.ts';
 import {
@@ -65,17 +74,25 @@ export async function saveWrittenAnswer(
   const refusal = isOffered ? await findOwnPublishRefusal(place, context) : undefined;
   // Saving this edit as private would cost the answer its place in the thread, for good. The error gives the text back.
   if (refusal === 'unchecked' && ownAnswer?.isInThread) throw createRefusalError(refusal);
+  const { post, channelRef, closesAt } = discussion;
+  const willBeShared = isOffered && (!refusal || refusal === 'unchecked');
+  const isNewlyShared = willBeShared && now() < closesAt && (!ownAnswer || getAudience(ownAnswer) === 'me');
+  let earned = '';
   const warning = await changeAnswer(args.postId, learner.id, context, () =>
     store.transaction(async () => {
       await store.discussions.saveAnswer(args.postId, {
         learner: learner.id,
         text: answer,
         isShared: isOffered && !refusal,
-        mayBePosted: isOffered && (!refusal || refusal === 'unchecked') && args.notice === 'thread',
+        mayBePosted: willBeShared && args.notice === 'thread',
         refusal,
         at: now(),
       });
       if (refusal === 'unchecked') await enqueueWithheldAnswer(args.postId, learner.id, place, context);
+      if (isNewlyShared && post.rewardsTakingPart)
+        earned = describeAward(
+          await recordSharedAnswer({ ...toOpenPost(post), id: post.id }, { ...context, channelRef }, now()),
+        );
     }),
   );
   // The form may have opened without the earlier answer, so that is given back instead of vanishing.
@@ -83,6 +100,7 @@ export async function saveWrittenAnswer(
   return privateReply(
     ...(replaced ? [text(`This replaces your earlier answer: “${escapeMemberText(replaced)}”`)] : []),
     ...warning,
+    ...buildTextIfNotEmpty(earned),
     ...(await gradeAndShowDiscussion(discussion, context)),
   );
 }

@@ -9,7 +9,9 @@ import type { DailySchedule, DueTime } from '../../rules/schedule.ts';
 import type { DailyPostingServices } from '../../services.ts';
 import { ANNOUNCEMENTS } from '../../views/announcements.ts';
 import { isScheduleIdle } from '../../views/due-time.ts';
-import { blockedNotice, moveNotice, pauseNotice } from '../../views/notices.ts';
+import { finale } from '../../views/finale.ts';
+import { blockedNotice, moveNotice, pauseNotice, pointsNotice } from '../../views/notices.ts';
+import { endSeasonIfDue } from '../closing.ts';
 import { threadMessage } from '../discussion/thread.ts';
 import { withheldAnswer } from '../discussion/withheld-answers.ts';
 import { pauseIdleSchedule } from '../pauses.ts';
@@ -43,9 +45,11 @@ const MESSAGE_KINDS = [
   threadMessage,
   withheldAnswer,
   ...ANNOUNCEMENTS,
+  finale,
   pauseNotice,
   blockedNotice,
   moveNotice,
+  pointsNotice,
 ];
 
 /** No work is still in progress when this settles. It rejects on database errors. */
@@ -132,6 +136,7 @@ async function* claimDuePosts(services: DailyDispatcherServices): AsyncGenerator
     const updates: DueTime[] = [];
     for (const schedule of due) {
       try {
+        if (await endSeasonIfDue(schedule, services)) continue;
         if (await isScheduleIdle(schedule, services)) {
           await pauseIdleSchedule(schedule, services);
           continue;

@@ -28,13 +28,14 @@ import {
   escapeMemberText,
   findFeedbackModel,
   formatFeedbackNotice,
+  offerFix,
   offerReviewsOrContinue,
   SAY_IT_LABEL,
 } from '../../../practice/index.ts';
 import { createReadButton, dailyActions, type SayArgs } from '../../actions.ts';
 import type { DailyPost } from '../../rules/post.ts';
 import type { DailyViewContext, DailyViewServices } from '../../services.ts';
-import { assertNotOpenAgain } from '../find-post.ts';
+import { assertNotOpenAgain, type Play } from '../find-post.ts';
 import { buildOwnAnswerButton } from '../question.ts';
 import type { Discussion, DiscussionAccess } from './access.ts';
 
@@ -93,6 +94,21 @@ export async function offerFollowUp(
   return { ...(hasWritten ? createReadButton(id) : createSayButton(id, question)), style: 'primary' };
 }
 
+/** A design review goes on to its fixes, which its verdict keeps for after the follow-up. */
+async function offerNextStep(
+  { post, question }: Discussion,
+  play: Play | undefined,
+  context: DailyViewContext,
+): Promise<Button> {
+  const { learning, now } = context;
+  const isReview = play?.session !== undefined && learning.bank.getFix(question.id) !== undefined;
+  const item = isReview && (await learning.findItem(play.session, 0, now(), question));
+  const fixButton = item && offerFix(item, learning.bank);
+  return fixButton
+    ? { ...fixButton, style: 'primary' }
+    : offerReviewsOrContinue(question, post.season?.unitId, context);
+}
+
 /**
  * Shows as much of a discussion as the member may read.
  *
@@ -147,7 +163,7 @@ export async function buildDiscussionBlocks(
     model && formatFeedbackNotice(model),
   ]);
   const controls = compact<Button | false | undefined>([
-    await offerReviewsOrContinue(question, post.season?.unitId, context),
+    await offerNextStep(discussion, play, context),
     model && createFeedbackButton(post.id),
     hasPlayed && !ownAnswer && createSayButton(post.id, question),
     page === 'none' && canRead && others.length > 0 && createReadButton(post.id),
@@ -189,7 +205,7 @@ const createAudienceField = (audience = 'channel'): FormField => ({
   name: 'audience',
   kind: 'one',
   label: 'Who can read it?',
-  hint: 'When the question closes, a shared answer may be posted in its thread.',
+  hint: 'When the question closes, a shared answer of ten words or more may be posted in its thread.',
   required: true,
   options: [
     { value: 'channel', label: 'This channel, with my name' },

@@ -12,7 +12,7 @@ import { formatDateRanges, formatTimeOfDay, WEEKDAY_NAMES } from '../../../../li
 import { DAILY_CONTENTS, DEFAULT_SEASON_WEEKDAYS } from '../../../season/index.ts';
 import { dailyActions } from '../../actions.ts';
 import { hashShownFields } from '../../rules/edited-fields.ts';
-import type { DailySchedule } from '../../rules/schedule.ts';
+import { type DailySchedule, POINTS_CHOICES, type PointsChoice } from '../../rules/schedule.ts';
 import type { DailySetupCommandInput } from '../../rules/settings.ts';
 import type { DailyViewServices } from '../../services.ts';
 
@@ -191,9 +191,47 @@ const buildContentField = (content: string): FormField => ({
   value: [content],
 });
 
+export const getPointsChoice = ({ countsRightAnswers }: DailySchedule): PointsChoice =>
+  countsRightAnswers ? 'right-answers' : 'taking-part';
+
+const buildPointsField = (choice: PointsChoice = 'taking-part'): FormField => ({
+  kind: 'one',
+  name: 'points',
+  label: 'Points for a post',
+  hint: 'If right answers count, the board shows who was right. A season changes with its next unit.',
+  required: true,
+  options: [
+    { value: 'taking-part', label: 'Taking part counts' },
+    { value: 'right-answers', label: 'Right answers count' },
+  ],
+  value: [choice],
+});
+
+export function buildSeasonDateForm({
+  args: { scheduleId, lastInterviewOn, points },
+}: ActionInteraction<ActionArgs<typeof dailyActions.date>>): Form {
+  const fields: FormField[] = [
+    {
+      kind: 'line',
+      name: 'date',
+      label: 'Date of the last interview',
+      hint: 'For example, March 14 or in 6 weeks. Leave blank for a season that repeats.',
+      maxLength: 40,
+      value: lastInterviewOn ?? '',
+    },
+    buildPointsField(points),
+  ];
+  return {
+    action: dailyActions.date.id({ scheduleId, shown: hashShownFields(fields) }),
+    title: 'Date and points',
+    submit: 'Save',
+    fields,
+  };
+}
+
 export function buildContentForm(
   {
-    args: { scheduleId, content = 'questions', roleId },
+    args: { scheduleId, content = 'questions', roleId, points },
   }: ActionInteraction<ActionArgs<typeof dailyActions.content>>,
   _services: unknown,
   { platform }: ChatUser,
@@ -205,7 +243,11 @@ export function buildContentForm(
     hint: 'The role must allow anyone to mention it.',
     value: roleId,
   };
-  const fields: FormField[] = [buildContentField(content), ...(platform === 'discord' ? [roleField] : [])];
+  const fields: FormField[] = [
+    buildContentField(content),
+    buildPointsField(points),
+    ...(platform === 'discord' ? [roleField] : []),
+  ];
   return {
     action: dailyActions.content.id({ scheduleId, shown: hashShownFields(fields) }),
     title: 'Daily content',
@@ -220,14 +262,13 @@ export function buildContentForm(
 
 /** Reads any of a schedule's forms. The settings that a form doesn't ask for are left undefined. */
 export function parseScheduleForm({ fields }: ActionInteraction): DailySetupCommandInput {
-  const { at, timezone, days, topic, level, off, close, order, runs, until, content, role } = mapValues(
-    fields,
-    (value) => [value].flat().join(' ').trim(),
-  );
+  const { at, timezone, days, topic, level, off, close, order, runs, until, content, points, role } =
+    mapValues(fields, (value) => [value].flat().join(' ').trim());
   return {
     ...{ at, days, topic, level, off, close, until },
     timezone: timezone || undefined,
     content: DAILY_CONTENTS.find((one) => one === content),
+    points: POINTS_CHOICES.find((one) => one === points),
     ...(order !== undefined && { rising: order === 'rising' }),
     ...(runs !== undefined && { runs: Number(runs) }),
     ...(role !== undefined && { mention: role ? `<@&${role}>` : 'none' }),
@@ -242,7 +283,7 @@ export function buildSetupForm({ user, channelRef, timezone }: ChatEvent): Form 
   return {
     action: dailyActions.start.id(),
     title: 'Set up Quorum',
-    submit: 'Start',
+    submit: 'Set up',
     // Five fields are all that Discord allows, which leaves no room for `about`.
     fields: [
       // A thread can belong to a forum, which the picker doesn't offer.
@@ -250,7 +291,7 @@ export function buildSetupForm({ user, channelRef, timezone }: ChatEvent): Form 
         kind: 'channel',
         name: 'channel',
         label: 'Channel',
-        hint: 'I’ll post the first question now. If the channel is already set up, only what you edit changes.',
+        hint: 'If the channel is already set up, only what you edit changes.',
         required: true,
         value: channelRef.thread ? undefined : channelRef.channel,
       },

@@ -18,7 +18,12 @@ import { formatDateRanges, formatTimeOfDay, formatWeekdays } from '../../../../l
 import { dailyActions } from '../../actions.ts';
 import { type DailySchedule, isStopped } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';
-import { buildAdvancedScheduleActionId, buildScheduleFormActionId, formatAnswerWindow } from './forms.ts';
+import {
+  buildAdvancedScheduleActionId,
+  buildScheduleFormActionId,
+  formatAnswerWindow,
+  getPointsChoice,
+} from './forms.ts';
 import { buildSeasonStatus } from './season.ts';
 
 /**
@@ -36,6 +41,7 @@ export function describeSchedule(schedule: DailySchedule, now: number): string {
       (closeAfterMinutes === undefined
         ? `open until the next ${getPostNoun(schedule)}`
         : `open for ${formatAnswerWindow(closeAfterMinutes)}`),
+    schedule.countsRightAnswers && 'right answers count',
     schedule.mention && `mentions a ${PLATFORM_TRAITS[schedule.channelRef.platform].mentionableGroup?.name}`,
     daysOff.length > 0 &&
       `skips ${daysOff.slice(0, 5).join(', ')}${daysOff.length > 5 ? ` and ${daysOff.length - 5} more` : ''}`,
@@ -84,9 +90,12 @@ export function buildScheduleControls(schedule: DailySchedule): MessageBlock {
   const controls = compact<Button | false>([
     schedule.autoPausedAt !== undefined && buildResumeButton(schedule),
     { action: buildScheduleFormActionId(schedule), label: 'Time and topics' },
-    { action: dailyActions.content.id({ scheduleId, content, roleId }), label: 'Content' },
+    {
+      action: dailyActions.content.id({ scheduleId, content, roleId, points: getPointsChoice(schedule) }),
+      label: 'Content',
+    },
     { action: buildAdvancedScheduleActionId(schedule), label: 'Days off and more' },
-    content === 'season' && { action: dailyActions.season.id({ scheduleId }), label: 'Next unit or restart' },
+    content === 'season' && { action: dailyActions.season.id({ scheduleId }), label: 'Dates and units' },
     !isStopped(schedule) && { action: dailyActions.stop.id({ scheduleId }), label: 'Stop', style: 'danger' },
   ]);
   return buttons(...controls);

@@ -5,17 +5,19 @@ import { UserError } from '../../../../bot/command.ts';
 import {
   buttons,
   type ChannelRef,
-  footnote,
   formatChannelTag,
   type MessageBlock,
-  privateReply,
-  type Reply,
   text,
 } from '../../../../chat/index.ts';
-import { listUnits } from '../../../../content/syllabus.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { getSeasonStatus, isRestartPending, listUnitsAhead, type Season } from '../../../season/index.ts';
-import { createRestartButton, dailyActions } from '../../actions.ts';
+import {
+  formatUnitNumber,
+  getSeasonStatus,
+  isRestartPending,
+  listUnitsAhead,
+  type Season,
+} from '../../../season/index.ts';
+import { createAnotherSeasonButton, createRestartButton, dailyActions } from '../../actions.ts';
 import type { DailySchedule } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';
 
@@ -24,9 +26,10 @@ export const loadSeason = async ({ store, channelRef }: DailyViewContext): Promi
 
 /** Returns a predicate for "the season", such as `is at unit 2 of 13, **Rate limits**`. */
 export function describePosition(season: Season, now: number): string {
-  const { number, unit } = getElementOrThrow(listUnitsAhead(season, now), 0);
+  const week = getElementOrThrow(listUnitsAhead(season, now), 0);
   const status = getSeasonStatus(season, now);
-  return `is ${status === 'running' ? '' : `${status} `}at unit ${number} of ${listUnits().length}, **${unit.title}**`;
+  if (status === 'ended') return 'has ended';
+  return `is ${status === 'running' ? '' : `${status} `}at unit ${formatUnitNumber(week)}, **${week.unit.title}**`;
 }
 
 /** Says where the season stands, and what has been chosen to come next. */
@@ -38,7 +41,9 @@ export function buildSeasonStatus(season: Season, { now, user }: DailyViewContex
   const status = text(`The season ${describePosition(season, now())}.${pending ?? ''}`);
   const control = pending
     ? { action: dailyActions.cancel.id({ scheduleId: season.schedule }), label: 'Cancel' }
-    : season.isStopped && createRestartButton(season.schedule);
+    : getSeasonStatus(season, now()) === 'ended'
+      ? createAnotherSeasonButton(season.schedule)
+      : season.isStopped && createRestartButton(season.schedule);
   return control && user.isManager ? [status, buttons(control)] : [status];
 }
 
@@ -75,25 +80,6 @@ export async function requireSeason(context: DailyViewContext, scheduleId?: numb
       'That channel isn’t following the season. Change its content under `/setup schedules`.',
     );
   return season;
-}
-
-export const listUnstartedUnits = (season: Season, { now }: DailyViewContext) =>
-  listUnitsAhead(season, now())
-    .map(({ unit }) => unit)
-    .filter(({ id }) => id !== season.unitId || season.postCount === 0);
-
-export function buildSeasonChoices(season: Season, context: DailyViewContext): Reply {
-  const options = listUnstartedUnits(season, context).map(({ id, title }) => ({ value: id, label: title }));
-  const action = dailyActions['next-unit'].id({ scheduleId: season.schedule });
-  const menu: MessageBlock[] = [
-    { kind: 'select', action, placeholder: 'Choose the next unit', options },
-    footnote('Only your latest choice counts. The units that you pass over come later.'),
-  ];
-  return privateReply(
-    ...buildSeasonStatus(season, context),
-    ...(options.length > 0 ? menu : []),
-    buttons(createRestartButton(season.schedule)),
-  );
 }
 
 export const describeRestart = (season: Season, { channel }: ChannelRef, now: number): string =>

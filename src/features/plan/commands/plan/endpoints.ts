@@ -1,13 +1,15 @@
 /** Implements `PlanApi`. Every endpoint acts on the requester's own records. */
+
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
+import { parseInterviewDate } from '../../../../bot/interview-date.ts';
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { PlanApi, PlanOverview } from '../../api.ts';
 import { saveStudyGoal } from '../../flows/goal.ts';
 import { updateStudyPlan, updateStudyState } from '../../flows/plan.ts';
 import { startLessonQuiz, startUnitQuiz } from '../../flows/quizzes.ts';
 import { setTaskSkipped, tradeBasics } from '../../flows/skip.ts';
-import { parseHoursPerWeek, parseInterviewDate, parseTargetLevel } from '../../rules/goal.ts';
+import { parseHoursPerWeek, parseTargetLevel } from '../../rules/goal.ts';
 import { chooseNextTask, listSkippedTasks } from '../../rules/next-task.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
 import { describeTask, describeUnitCard, describeWholePlan, loadPlanOverview } from '../../views/web-app.ts';

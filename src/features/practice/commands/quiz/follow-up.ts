@@ -10,7 +10,7 @@ import { requestFollowUpFeedback } from '../../flows/follow-up-feedback.ts';
 import type { QuizItem } from '../../rules/sessions.ts';
 import type { PracticeContext, PracticeServices } from '../../services.ts';
 import { AI_FEEDBACK_LABEL, findFeedbackModel, formatFeedbackNotice } from '../../views/ai-feedback.ts';
-import { requireStrongAnswer } from '../../views/fix.ts';
+import { offerFix, requireStrongAnswer } from '../../views/fix.ts';
 import {
   buildComparisonBlocks,
   buildSayItForm,
@@ -24,7 +24,10 @@ import { createQuizItemHandler } from './handlers.ts';
 /** Names the answer in the cache from which forms are built. */
 const getAnswerTextName = ({ sessionId, position }: QuizItemArgs): string => `say/${sessionId}/${position}`;
 
-async function offerNextStep({ question, sessionItem }: QuizItem, context: PracticeContext): Promise<Button> {
+async function offerNextStep(item: QuizItem, context: PracticeContext): Promise<Button> {
+  const { question, sessionItem } = item;
+  const fixButton = offerFix(item, context.learning.bank);
+  if (fixButton) return { ...fixButton, style: 'primary' };
   const { isInStory, nextButton } = sessionItem.session.filter;
   return isInStory && nextButton
     ? { ...nextButton, style: 'primary' }
