@@ -125,7 +125,7 @@ const fillPlaceholders = (text: string): string =>
 /** The chat commands that make sense only after another one. */
 const PREREQUISITES: readonly (readonly [command: RegExp, prerequisite: string])[] = [
   [/^\/mock (status|end)$/, '/mock start chat'],
-  [/^\/daily (pause|resume|stop|post mention=)/, '/daily post at=09:00'],
+  [/^\/daily (pause|resume|stop|post (mention|points)=)/, '/daily post at=09:00'],
   [
     /^\/design (submit payments:follow-up$|stress payments\b)/,
     `/design submit payments\n${readFileSync('content/problems/payments/accepted/1-outbox.design')}`,

@@ -254,8 +254,10 @@ export class Walk {
     for (const field of fields) {
       const { name, kind, value, required } = field;
       if (action.startsWith('daily:say:post') && name === 'answer' && !audience && this.#roll(0.2)) continue;
+      // A thread takes only answers of ten words.
+      const padding = action.startsWith('daily:say:post') ? ' and so on'.repeat(3) : '';
       if (kind === 'paragraph')
-        values[name] = `${value ? `${value}\n# ` : ''}${this.#write(member, `${action} ${name}`)}`;
+        values[name] = `${value ? `${value}\n# ` : ''}${this.#write(member, `${action} ${name}`)}${padding}`;
       else if (name === 'audience' && (audience || this.#roll(0.3))) values[name] = audience ?? 'me';
       else if (value?.length || (!required && this.#roll(0.5))) continue;
       else if ('options' in field) values[name] = this.#pick(field.options).value;

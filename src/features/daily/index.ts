@@ -10,7 +10,8 @@
  * 3. `views/` reads and words. `pick.ts` chooses a post's content, `post.ts` shows it, and `verdict.ts` shows a member's result.
  *    `announcements.ts` has what comes before a post, and `notices.ts` says why posts have stopped. `setup/` is for organizers.
  * 4. `flows/` writes and sends. `post.ts` sends a post, `play.ts` and `grading.ts` take and credit an answer, and `update.ts`
- *    edits and closes the post. `scheduler/` asks the database once a minute what is due, so a restart loses nothing. A new
+ *    edits and closes the post. `closing.ts` ends a unit or a season, and `season-plan.ts` saves a season's date and units.
+ *    `scheduler/` asks the database once a minute what is due, so a restart loses nothing. A new
  *    scheduled message is an outbox `MessageKind` in this folder, listed in `scheduler/dispatcher.ts`, with its words in a view.
  * 5. `commands/` handles the buttons that `actions.ts` declares: a post's in `answers.ts`, an organizer's in `setup.ts` and
  *    `season.ts`, and a reminder's in `index.ts`, which defines `/daily`. `endpoints.ts` serves the web app's Today.

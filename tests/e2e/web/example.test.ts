@@ -114,7 +114,9 @@ it('shows a newcomer each of the four uses within two presses, and touches nothi
 
   await press(page, 'Question', 'Next day');
   await waitForText(page, 'Example group · Friday');
-  await press(page, 'D', 'Break one yourself');
+  await press(page, 'D', 'Which fix do you approve?');
+  await waitForText(page, 'A removed link must stop working');
+  await press(page, 'B', 'Break one yourself');
   await waitForText(page, 'elevator');
   await press(page, 'Next day');
   await page.getByRole('table').getByText('Visitor').waitFor();

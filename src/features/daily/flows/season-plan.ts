@@ -38,6 +38,8 @@ async function changePlan(season: Season, change: Partial<SeasonPlan>, context: 
     );
   await store.transaction(async () => {
     await store.seasons.savePlan(season, plan);
+    if (plan.leftOutUnitIds.includes(season.choice?.unitId ?? ''))
+      await store.schedules.setSeasonChoice(season.schedule, undefined);
     // The finale may have moved.
     const schedule = await requireScheduleById(season.schedule, context);
     if (schedule.nextDueAt !== undefined)
@@ -55,12 +57,12 @@ export async function saveDateAndPoints(
 ): Promise<Reply> {
   const season = await requireSeason(context, scheduleId);
   const date = interaction.fields.date?.toString().trim();
-  if (date !== undefined) {
-    const lastInterviewOn = date === '' ? undefined : parseInterviewDate(date, season, context.now());
-    await changePlan(season, { lastInterviewOn }, context);
-  }
+  const lastInterviewOn = date ? parseInterviewDate(date, season, context.now()) : undefined;
   const { points } = parseScheduleForm(interaction);
-  if (points) await context.store.schedules.setCountsRightAnswers(scheduleId, points === 'right-answers');
+  await context.store.transaction(async () => {
+    if (date !== undefined) await changePlan(season, { lastInterviewOn }, context);
+    if (points) await context.store.schedules.setCountsRightAnswers(scheduleId, points === 'right-answers');
+  });
   return showSeasonUnits(scheduleId, context);
 }
 
@@ -102,8 +104,6 @@ export async function leaveOutUnits(
     leftOutUnitIds: union(leftOutUnitIds, unitIds),
   };
   await changePlan(season, change, context);
-  if (unitIds.includes(season.choice?.unitId ?? ''))
-    await context.store.schedules.setSeasonChoice(scheduleId, undefined);
   return showSeasonUnits(scheduleId, context);
 }
 

@@ -23,7 +23,8 @@ export async function loadCurrentStreak(
   { id, timezone, preferences }: Pick<Learner, 'id' | 'timezone' | 'preferences'>,
   now: number,
 ): Promise<StudyStreak> {
-  const ungraded = await store.answers.listUngraded(id);
+  // A finished board asks about its own last moment, which later practice must not change.
+  const ungraded = (await store.answers.listUngraded(id)).filter(({ at }) => at <= now);
   const daysOff = {
     // Without a time zone, each day is asked about once for every zone.
     isOwn: memoize((dayNumber: number) => {
@@ -41,7 +42,9 @@ export async function loadCurrentStreak(
       daysOff,
     );
   }
-  const days = await store.answers.listActivity(id, MAX_STREAK_DAYS);
+  const days = (await store.answers.listActivity(id, MAX_STREAK_DAYS)).filter(
+    ({ firstAnswerAt }) => firstAnswerAt <= now,
+  );
   const toDate = (at: number) => getLearnerStudyDate({ timezone, preferences }, at);
   return computeStreak(
     [...days, ...ungraded.map(({ day, at }) => ({ day, firstAnswerAt: at, lastAnswerAt: at }))],

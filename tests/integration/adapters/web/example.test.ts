@@ -125,7 +125,7 @@ it('opens on Thursday, with a picture, a full board and a finished interview', a
   expect(day).toBe('2027-03-11');
   expect(await readText(actAs('visitor'))).toContain('/images/');
   expect(await actAs('visitor').call('leaderboard/rows', { period: 'week' })).toMatchObject({
-    rows: Object.entries({ Ana: 110, Ben: 95, Chen: 50, Dara: 30, Emeka: 25 }).map(([name, points]) => ({
+    rows: Object.entries({ Ana: 100, Ben: 100, Chen: 60, Dara: 50, Emeka: 20 }).map(([name, points]) => ({
       name: `Example ${name}`,
       points,
     })),

@@ -67,6 +67,7 @@ it('pays once for a question that a member had as their own on the day when the 
   const ana = group.join('Ana');
   await ana.run('/daily');
   expect(await answerQuestion(ana)).toContain('+20 points');
+  await group.advance({ minutes: 5 });
   await play(group.join('Mia', { isManager: true }), '/daily post at=09:00 timezone=UTC', '/daily now');
   expect(await answerPost(ana)).not.toContain('earned');
 });

@@ -77,7 +77,10 @@ describe.each(['SQLite', 'Postgres'])('a restore on %s', (engine) => {
     await olga.run('/daily post at=09:00 timezone=UTC content=season');
     await group.advance({ hours: 2 });
     await answerPost(zelda);
-    await zelda.fill('Say it in two sentences', { answer: 'A secret answer.', audience: 'channel' });
+    await zelda.fill('Say it in two sentences', {
+      answer: 'A secret answer, with the ten words that a thread needs.',
+      audience: 'channel',
+    });
     await group.advance({ days: 1 });
     for (const member of [inBrowser, stranded]) await saveDraft(member, 'A secret draft.');
     await saveDraft(olga, 'Olga stays.');
