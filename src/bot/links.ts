@@ -112,6 +112,10 @@ export const crossFeatureActions = {
     /** Sums up the season of whoever presses it. The span is in epoch milliseconds. */
     summary: z.object({ from: integerArg, to: integerArg }),
   }),
+  progress: defineActions('progress', {
+    /** Opens Weak spots in a new message. */
+    weak: noArgs,
+  }),
   quiz: defineActions('quiz', {
     start: noArgs,
     drill: z.object({ questionIds: z.array(z.string()) }),
@@ -219,3 +223,8 @@ export const SAVED_REPLY_COMMAND = 'reply';
 const replyArgs = z.object({ replyId: z.string() });
 /** The Details and Share buttons, which the pipeline adds to a reply and handles. */
 export const savedReplyActions = defineActions(SAVED_REPLY_COMMAND, { details: replyArgs, share: replyArgs });
+
+export const WEAK_SPOTS_BUTTON: Button = {
+  action: crossFeatureActions.progress.weak.id(),
+  label: 'Weak spots',
+};

@@ -1,7 +1,6 @@
 import * as z from 'zod';
 import { defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
-import type { Button } from '../../chat/index.ts';
 
 export const planActions = {
   ...crossFeatureActions.plan,
@@ -36,15 +35,14 @@ export const planActions = {
   }),
 };
 
-export const progressActions = defineActions('progress', {
-  /** Opens Weak spots in a new message. */
-  weak: noArgs,
-  /** Turns to a page of Weak spots. A select supplies the page as its value instead. */
-  page: z.object({ pageId: z.string().optional() }),
-  /** Asks the questions whose points are still missed in this problem. */
-  practice: z.object({ problemId: z.string() }),
-  /** Asks the missed questions, or else those that the learner is most likely to forget. */
-  drill: noArgs,
-});
-
-export const WEAK_SPOTS_BUTTON: Button = { action: progressActions.weak.id(), label: 'Weak spots' };
+export const progressActions = {
+  ...crossFeatureActions.progress,
+  ...defineActions('progress', {
+    /** Turns to a page of Weak spots. A select supplies the page as its value instead. */
+    page: z.object({ pageId: z.string().optional() }),
+    /** Asks the questions whose points are still missed in this problem. */
+    practice: z.object({ problemId: z.string() }),
+    /** Asks the missed questions, or else those that the learner is most likely to forget. */
+    drill: noArgs,
+  }),
+};

@@ -178,5 +178,5 @@ export async function setPause(
     await store.schedules.endAutomaticPause(schedule.id, changed.updatedAt, nextDueAt);
     await store.schedules.pause(changed, nextDueAt);
   });
-  return buildPauseReply(changed, nextDueAt);
+  return buildPauseReply(changed, nextDueAt, context);
 }

@@ -56,7 +56,7 @@ export async function askOrPostTodaysQuestion(context: DailyContext): Promise<Re
     return privateReply(...warning, ...(await gradeAndShowPost(previous, context)), ...offer);
   if (schedule.nextDueAt === undefined) return askQuestionWithoutSchedule(context);
   if (todays) throw new UserError(describeUndeliveredPost(todays));
-  return buildNextPostReply(schedule, schedule.nextDueAt, offer[0]);
+  return buildNextPostReply(schedule, schedule.nextDueAt, context, offer[0]);
 }
 
 /** Prefers the member's unanswered personal question, then another channel's post, and then a question of their own. */

@@ -5,7 +5,7 @@
 
 import { MINUTE_MS } from '@quorum/util';
 import { compact } from 'es-toolkit';
-import { createUnitButton, SET_UP_PLAN_BUTTON } from '../../../bot/links.ts';
+import { createUnitButton, SET_UP_PLAN_BUTTON, WEAK_SPOTS_BUTTON } from '../../../bot/links.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
@@ -17,7 +17,7 @@ import type { DailySchedule } from '../rules/schedule.ts';
 import type { DailyViewServices } from '../services.ts';
 import { NAMING_KINDS } from '../store/stale-messages.ts';
 import { type Announcement, buildWeeklyBoard, hasGroup, loadLastBoard, loadWeek } from './boards.ts';
-import { loadEnding, WEAK_SPOTS_BUTTON, WEAK_SPOTS_REMINDER } from './finale.ts';
+import { loadEnding, WEAK_SPOTS_REMINDER } from './finale.ts';
 
 const INTRODUCTION =
   'Play each question privately, then explain your thinking in two sentences, and compare with the others.';

@@ -3,9 +3,9 @@
 import { compact } from 'es-toolkit';
 import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
-import { crossFeatureActions } from '../../../bot/links.ts';
+import { crossFeatureActions, WEAK_SPOTS_BUTTON } from '../../../bot/links.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
-import { type Button, buttons, text } from '../../../chat/index.ts';
+import { buttons, text } from '../../../chat/index.ts';
 import type { SeasonSpan } from '../../season/index.ts';
 import { createAnotherSeasonButton } from '../actions.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
@@ -15,7 +15,6 @@ import { hasGroup, loadTopThree } from './boards.ts';
 
 export const WEAK_SPOTS_REMINDER =
   'Before your interview, reread **Weak spots**. It is private, and has what you still miss.';
-export const WEAK_SPOTS_BUTTON: Button = createSubcommandButton('/progress weak', 'Weak spots');
 
 /** Returns what a message says and offers about a season that has ended by a local date. */
 export async function loadEnding(

@@ -121,11 +121,12 @@ export const describeUndeliveredPost = ({ dropReason }: DailyPost): string =>
     ? `Today’s question was skipped. ${capitalize(dropReason).replace(/\.?$/, '.')}`
     : 'Today’s question is on its way.';
 
-export const buildNextPostReply = (
+export const buildNextPostReply = async (
   schedule: DailySchedule,
   dueAt: number,
+  context: DailyViewContext,
   offer: MessageBlock = buttons(QUIZ_BUTTON),
-): Reply => privateReply(text(describeNextPost(schedule, dueAt)), offer);
+): Promise<Reply> => privateReply(text(await describeNextPost(schedule, dueAt, context)), offer);
 
 export const buildPostElsewhereReply = ({ puzzle }: DailyPost, { channel }: ChannelRef): Reply =>
   privateReply(

@@ -7,6 +7,7 @@ import {
   createUnitButton,
   fitButtonLabel,
   SET_UP_PLAN_BUTTON,
+  WEAK_SPOTS_BUTTON,
 } from '../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import {
@@ -22,7 +23,7 @@ import type { Learner } from '../../../infra/db/index.ts';
 import { formatDay, formatLongDate } from '../../../lib/time/parse-and-format.ts';
 import { interviewPreferences, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil, practicePreferences } from '../../practice/index.ts';
-import { planActions, WEAK_SPOTS_BUTTON } from '../actions.ts';
+import { planActions } from '../actions.ts';
 import { getWeeklyTaskMinutes, isCramPlan } from '../rules/calendar.ts';
 import { listSkippedTasks } from '../rules/next-task.ts';
 import type { StudyPlan, StudyState } from '../rules/plan.ts';

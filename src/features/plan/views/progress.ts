@@ -2,7 +2,12 @@
 
 import { formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import { createContinueButton, createUnitButton, crossFeatureActions } from '../../../bot/links.ts';
+import {
+  createContinueButton,
+  createUnitButton,
+  crossFeatureActions,
+  WEAK_SPOTS_BUTTON,
+} from '../../../bot/links.ts';
 import {
   disambiguateName,
   escapeDisplayName,
@@ -22,7 +27,6 @@ import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { TURNOUT_BUTTON } from '../../daily/index.ts';
 import { describeStanding } from '../../leaderboard/index.ts';
 import { isMiss, type LearnerProgress } from '../../practice/index.ts';
-import { WEAK_SPOTS_BUTTON } from '../actions.ts';
 import type { ProgressOverview, UnitProgress } from '../api.ts';
 import {
   describeUnitCount,

@@ -153,6 +153,15 @@ describe('a season with a date', () => {
     ]);
   });
 
+  it('tells an organizer whose pause or days off leave no more posts that it is about to end', async () => {
+    await start('in 3 weeks');
+    await group.advance({ days: 4 });
+    const warning = /No questions are left before the last interview, so the season ends 2027-03-07/;
+    expect(await mia.run('/daily pause 2027-03-20')).toMatch(warning);
+    expect(await mia.run('/daily resume')).toContain('next question will be posted 2027-03-08');
+    expect(await mia.run('/daily post off=2027-03-08..2027-03-19')).toMatch(warning);
+  });
+
   it('goes on for good once its date is removed', async () => {
     await start('in 1 week');
     await changeDate('');

@@ -86,7 +86,7 @@ export async function buildSavedReply(
     text(
       schedule.nextDueAt === undefined
         ? `It is still ${describeNextPostTime(schedule)}.${isStopped(schedule) ? ' Use `/daily post` to start it again.' : ''}`
-        : describeNextPost(schedule, schedule.nextDueAt),
+        : await describeNextPost(schedule, schedule.nextDueAt, context),
     ),
     ...(postingProblem === undefined ? [] : [text(postingWarning)]),
     ...(await buildMentionWarning(schedule, context)),
@@ -111,12 +111,18 @@ export const buildPersonalSavedReply = (
     ),
   );
 
-export function buildPauseReply(schedule: DailySchedule, nextDueAt: number | undefined): Reply {
+export async function buildPauseReply(
+  schedule: DailySchedule,
+  nextDueAt: number | undefined,
+  context: DailyViewContext,
+): Promise<Reply> {
   const { pausedUntil } = schedule;
   const status =
     pausedUntil === undefined ? 'Daily questions resumed' : `Daily questions are paused until ${pausedUntil}`;
   const next =
-    nextDueAt === undefined ? 'No questions are scheduled.' : describeNextPost(schedule, nextDueAt);
+    nextDueAt === undefined
+      ? 'No questions are scheduled.'
+      : await describeNextPost(schedule, nextDueAt, context);
   return privateReply(text(`${status}. ${next}`));
 }
 

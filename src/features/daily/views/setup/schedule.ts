@@ -18,6 +18,7 @@ import { formatDateRanges, formatTimeOfDay, formatWeekdays } from '../../../../l
 import { dailyActions } from '../../actions.ts';
 import { type DailySchedule, isStopped } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';
+import { findFinale } from '../due-time.ts';
 import {
   buildAdvancedScheduleActionId,
   buildScheduleFormActionId,
@@ -68,8 +69,16 @@ export const getPostNoun = ({ content = 'questions' }: DailySchedule): string =>
     content
   ];
 
-export const describeNextPost = (schedule: DailySchedule, dueAt: number): string =>
-  `The next ${getPostNoun(schedule)} will be posted ${formatTimeTag(dueAt)}.`;
+export async function describeNextPost(
+  schedule: DailySchedule,
+  dueAt: number,
+  context: DailyViewContext,
+): Promise<string> {
+  const finale = await findFinale(schedule, context);
+  return finale && finale.at <= dueAt
+    ? `No questions are left before the last interview, so the season ends ${formatTimeTag(dueAt)}. Until then, an organizer can change its date under **Dates and units**.`
+    : `The next ${getPostNoun(schedule)} will be posted ${formatTimeTag(dueAt)}.`;
+}
 
 export const describeNextPostTime = ({ nextDueAt, autoPausedAt }: DailySchedule): string =>
   autoPausedAt !== undefined
