@@ -2,7 +2,13 @@
 
 import { randomBytes } from 'node:crypto';
 import { isGuestId } from '../../src/chat/guest-sessions.ts';
-import type { ChannelRef, ChatEvent, Reply, ReplyThread } from '../../src/chat/index.ts';
+import {
+  type ChannelRef,
+  type ChatEvent,
+  footnote,
+  type Reply,
+  type ReplyThread,
+} from '../../src/chat/index.ts';
 import { assertLeaseHeld } from '../../src/chat/lease.ts';
 import { isDirectChannel, type WebMessageDraft } from '../../src/chat/web-store.ts';
 import { BOT_SENDER } from './auth.ts';
@@ -73,9 +79,12 @@ export class WebMessageWriter {
     return message;
   }
 
-  /** Deletes a message, if it still exists. */
-  delete(id: string): Promise<void> {
-    return this.#writeAndNotify(() => this.#services.store.delete(id));
+  /** Deletes a message, if it still exists. One with replies leaves a placeholder, which is the only way to its thread. */
+  async delete(id: string): Promise<void> {
+    const { store } = this.#services;
+    if ((await store.get(id))?.replies?.count)
+      await this.edit(id, { blocks: [footnote('This message was deleted.')] });
+    else await this.#writeAndNotify(() => store.delete(id));
   }
 
   /** Makes a message visible only to the given user. */

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { MAX_WEB_ATTACHMENT_BYTES, NETWORK_EVENT_RATE_LIMIT } from '../../../../adapters/web/limits.ts';
 import { explainListenError } from '../../../../adapters/web/listen-error.ts';
+import { createWebChannelRef } from '../../../../adapters/web/message-writer.ts';
 import type { SignedForm, WebChatMessage } from '../../../../adapters/web/wire.ts';
 import type { Bot, PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { type Form, privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
@@ -489,6 +490,28 @@ describe('server-sent event stream', () => {
 });
 
 describe('message history', () => {
+  it('keeps a placeholder for a deleted message that has replies, and for no other', async () => {
+    const server = await startServer();
+    onTestFinished(() => server.close());
+    const ana = await joinAs(server, 'Ana');
+    const channel = createWebChannelRef('general');
+    const answered = await server.post(channel, reply(text('Who is in?')));
+    const ignored = await server.post(channel, reply(text('Anyone?')));
+    await ana.post(ana.createMessage('Next week suits me.', { thread: answered.messageId }));
+    const read = async (query = '') => {
+      const response = await ana.call(`/api/history?channel=general${query}`);
+      return ((await response.json()) as { messages: WebChatMessage[] }).messages;
+    };
+    // The bot echoes Ana's reply.
+    await expect.poll(async () => (await read())[0]?.replies?.count).toBe(2);
+
+    for (const posted of [answered, ignored, answered]) await server.delete(posted);
+    const remaining = await read();
+    expect(remaining).toMatchObject([{ id: answered.messageId, replies: { count: 2 } }]);
+    expect(JSON.stringify(remaining)).toMatch(/^(?!.*Who is in).*This message was deleted/);
+    expect(JSON.stringify(await read(`&thread=${answered.messageId}`))).toContain('Next week suits me.');
+  });
+
   it('survives a restart and ignores an event that is posted again', async () => {
     const file = path.join(folder, 'history.db');
     const bot = createEchoBot();
