@@ -6,8 +6,8 @@
  * 1. `rules/`: `points.ts` has every rule for points, and `streak.ts` counts days of practice.
  * 2. `store/`: `review-tables.ts` defines the log, `leaderboards.ts` sums a board, and `merge.ts` keeps linked accounts
  *    within the limits.
- * 3. `views/`: `ties.ts` breaks ties, `ranking.ts` leaves out former members, `boards.ts` shows a board, and `week-board.ts` marks who took part on
- *    each day.
+ * 3. `views/`: `ties.ts` breaks ties, `ranking.ts` leaves out former members, `boards.ts` shows a board, and
+ *    `week-board.ts` marks who took part on each day.
  * 4. `commands/` has the command and its endpoint. Both only read, so there are no flows.
  */
 

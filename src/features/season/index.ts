@@ -14,6 +14,7 @@ export {
   findFinaleDay,
   formatUnitNumber,
   hasUnitsLeft,
+  isUnderWay,
   listSeasonUnitIds,
   listUnitsAhead,
   PUZZLE_SLOT,
@@ -22,6 +23,7 @@ export {
 export {
   findSeasonSpan,
   getSeasonStatus,
+  isAwaitingFirstPost,
   isRestartPending,
   type Season,
   type SeasonChoice,

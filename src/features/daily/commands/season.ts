@@ -14,8 +14,8 @@ import { dailyActions, type ScheduleArgs } from '../actions.ts';
 import { moveSeasonAndPost, restartSeason, saveSeasonChoice } from '../flows/season.ts';
 import {
   addUnits,
-  assertOffered,
   beginSeason,
+  chooseNextUnit,
   leaveOutUnits,
   saveDateAndPoints,
   setUpAnotherSeason,
@@ -26,7 +26,6 @@ import type { DailyServices } from '../services.ts';
 import { requireScheduleById } from '../views/setup/find-schedule.ts';
 import { buildSeasonDateForm } from '../views/setup/forms.ts';
 import { describeRestart, requireSeason } from '../views/setup/season.ts';
-import { listEditableUnits } from '../views/setup/season-units.ts';
 import { scheduleManagerPolicy } from './setup.ts';
 
 type ScheduleHandler = ActionHandler<DailyServices, ScheduleArgs>;
@@ -75,12 +74,7 @@ export const seasonHandlers = {
   'next-unit': {
     policy: scheduleManagerPolicy,
     ackMode: 'update',
-    async run({ args: { scheduleId }, selectedValues }, context) {
-      const season = await requireSeason(context, scheduleId);
-      assertOffered(selectedValues, listEditableUnits(season, context.now()).unstarted);
-      await context.store.schedules.setSeasonChoice(scheduleId, { unitId: selectedValues[0] });
-      return showSeasonUnits(scheduleId, context);
-    },
+    run: ({ args, selectedValues }, context) => chooseNextUnit(args.scheduleId, selectedValues, context),
   },
   begin: {
     policy: scheduleManagerPolicy,

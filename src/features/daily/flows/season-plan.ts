@@ -6,7 +6,13 @@ import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { parseInterviewDate } from '../../../bot/interview-date.ts';
 import type { Reply } from '../../../chat/index.ts';
 import type { Unit } from '../../../content/syllabus.ts';
-import { getSeasonStatus, hasUnitsLeft, type Season, type SeasonPlan } from '../../season/index.ts';
+import {
+  getSeasonStatus,
+  hasUnitsLeft,
+  isAwaitingFirstPost,
+  type Season,
+  type SeasonPlan,
+} from '../../season/index.ts';
 import type { dailyActions } from '../actions.ts';
 import { parseScheduleSettings } from '../rules/settings.ts';
 import type { DailyContext } from '../services.ts';
@@ -67,7 +73,7 @@ export async function saveDateAndPoints(
 }
 
 /** @throws UserError unless the menu still offers each of the chosen units. */
-export function assertOffered(unitIds: readonly string[], offered: readonly Unit[]): void {
+function assertOffered(unitIds: readonly string[], offered: readonly Unit[]): void {
   if (unitIds.length === 0 || !unitIds.every((id) => offered.some((unit) => unit.id === id)))
     throw new UserError(
       'The season’s units have changed since this menu was shown. Press **Dates and units** under `/setup schedules` for a new one.',
@@ -107,13 +113,24 @@ export async function leaveOutUnits(
   return showSeasonUnits(scheduleId, context);
 }
 
+export async function chooseNextUnit(
+  scheduleId: number,
+  unitIds: readonly string[],
+  context: DailyContext,
+): Promise<Reply> {
+  const season = await requireSeason(context, scheduleId);
+  assertOffered(unitIds, listEditableUnits(season, context.now()).unstarted);
+  await context.store.schedules.setSeasonChoice(scheduleId, { unitId: unitIds[0] });
+  return showSeasonUnits(scheduleId, context);
+}
+
 /** A season that has begun by itself is only shown. */
 export async function beginSeason(
   { scheduleId, date }: ActionArgs<typeof dailyActions.begin>,
   context: DailyContext,
 ): Promise<Reply> {
   const season = await requireSeason(context, scheduleId);
-  if (season.startedAt !== undefined || season.isStopped) return showSeasonUnits(scheduleId, context);
+  if (!isAwaitingFirstPost(season)) return showSeasonUnits(scheduleId, context);
   if (date === 'none') await changePlan(season, { lastInterviewOn: undefined }, context);
   const schedule = await requireScheduleById(scheduleId, context);
   return buildSetUpReply(schedule, await postTodaysQuestionNow(schedule, context), context);

@@ -8,7 +8,7 @@ import { setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import { buttons, type ChannelRef, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { listUnits } from '../../../content/syllabus.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { isScheduledOn } from '../../season/index.ts';
+import { isAwaitingFirstPost, isScheduledOn } from '../../season/index.ts';
 import { SET_UP_BUTTON } from '../actions.ts';
 import { hashShownFields, keepEditedFields } from '../rules/edited-fields.ts';
 import { type DailySchedule, isStopped, type ScheduleSettings } from '../rules/schedule.ts';
@@ -43,7 +43,7 @@ export async function saveSchedule(
 ): Promise<DailySchedule> {
   const unsaved = { ...settings, id: existing?.id };
   if (existing && isStopped(existing) && !isEdit) {
-    // A season whose date passed while it was stopped gives way to a new one, without a finale.
+    // A season whose date passed while it was stopped ends without a finale, and a new one starts.
     const finale = await findFinale(unsaved, services);
     if (finale && finale.at <= services.now()) await services.store.seasons.end(existing.id, services.now());
   }
@@ -140,8 +140,7 @@ export async function startSchedule(
   const conflict = settings.content === 'season' ? await buildSeasonConflict(schedule, context) : [];
   if (conflict.length > 0) return privateReply(...conflict);
   const season = await context.store.seasons.findBySchedule(schedule.id);
-  if (season && !season.isStopped && season.startedAt === undefined)
-    return buildDateQuestion(season, schedule, context);
+  if (season && isAwaitingFirstPost(season)) return buildDateQuestion(season, schedule, context);
   return buildSetUpReply(schedule, await postTodaysQuestionNow(schedule, context), context);
 }
 

@@ -19,7 +19,7 @@ const IS_SHARED_BY = sql`learners.id = written_answers.learner and written_answe
   and not exists (select 1 from answer_removals removal
     where removal."postId" = written_answers."postId" and removal.learner = written_answers.learner)`;
 
-/** Gives the first answers that may be posted and are long enough their places in the threads of posts that are closing. */
+/** Chooses the answers for each closing post's thread: the earliest that may be posted and are long enough. */
 export async function chooseThreadAnswers(tx: Transaction, postIds: readonly number[]): Promise<void> {
   const { writtenAnswers: answers } = discussionTables(tx);
   const mayBePosted = eq(answers.mayBePosted, true);

@@ -1,6 +1,6 @@
 /** Shows what a group gets wrong, by unit and by question. It names nobody. */
 
-import { chunk, compact, sortBy } from 'es-toolkit';
+import { compact, sortBy } from 'es-toolkit';
 import { createUnitButton, fitButtonLabel } from '../../../bot/links.ts';
 import { buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import { findUnit } from '../../../content/syllabus.ts';
@@ -17,7 +17,6 @@ const BAND_LABELS: Readonly<Record<UnitBand, string>> = {
   strong: 'Solid',
   unknown: 'Too few answers',
 };
-const BUTTONS_PER_ROW = 5;
 const MAX_HARDEST_QUESTIONS = 3;
 
 function buildUnitBands(posts: readonly DailyPost[]): MessageBlock[] {
@@ -33,10 +32,7 @@ function buildUnitBands(posts: readonly DailyPost[]): MessageBlock[] {
     ...createUnitButton(unit.id),
     label: fitButtonLabel(`Study: ${unit.title}`),
   }));
-  return [
-    text(['**Finished units, weakest first**', ...lines].join('\n')),
-    ...chunk(controls, BUTTONS_PER_ROW).map((row) => buttons(...row)),
-  ];
+  return [text(['**Finished units, weakest first**', ...lines].join('\n')), buttons(...controls)];
 }
 
 async function buildHardestQuestions(

@@ -37,7 +37,7 @@ export async function mergeWithinLimits(
     const { timezone } = await selectGroup(tx, scope);
     const kept: typeof rows = [];
     for (const row of rows) {
-      // Version 6.0 paid one account for two posts on the day when a season started, and it keeps both.
+      // In data from 6.0, one account can have two paid posts on a season's first day, and keeps both.
       const earlier =
         row.pointRule === 'post' ? kept.filter(({ id }) => owners.get(id) !== owners.get(row.id)) : kept;
       const points = Math.min(row.points, getRoom(row.pointRule, row.creditedAt, timezone, earlier));

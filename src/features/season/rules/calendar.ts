@@ -45,7 +45,8 @@ export interface UnitWeek {
 
 type DayTest = (day: string) => boolean;
 
-const isUnderWay = ({ id }: Unit, { unitId, postCount }: Season): boolean => id === unitId && postCount > 0;
+export const isUnderWay = ({ id }: Unit, { unitId, postCount }: Season): boolean =>
+  id === unitId && postCount > 0;
 
 /** Lists the units that are neither over on a day nor left out. A chosen unit follows the one under way. */
 function listOpenUnits(season: Season, day: string): Unit[] {

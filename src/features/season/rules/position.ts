@@ -113,6 +113,9 @@ export const findSeasonSpan = (
 ): { readonly from: number; readonly to?: number } | undefined =>
   pastSpans.find(({ to }) => at < to) ?? (startedAt === undefined ? pastSpans.at(-1) : { from: startedAt });
 
+export const isAwaitingFirstPost = ({ startedAt, isStopped }: Season): boolean =>
+  startedAt === undefined && !isStopped;
+
 export const isShortened = ({ plan }: Season): boolean =>
   plan.lastInterviewOn !== undefined || plan.leftOutUnitIds.length > 0;
 

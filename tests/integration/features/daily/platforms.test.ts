@@ -9,6 +9,7 @@ import { createDailyScheduler } from '../../../../src/features/daily/index.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { DiscordRejectionError } from '../../../support/discord/rules.ts';
 import { TestGroup } from '../../../support/group/index.ts';
+import { FAIL_OVER, SHED_LOAD } from '../../../support/group/written-answers.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/models/llm-server.ts';
 import { fill, listMessages, press, run, waitForChange } from '../../../support/platforms/guest-bot.ts';
 import type { TestChatUser } from '../../../support/platforms/test-chat.ts';
@@ -132,7 +133,7 @@ describe.each([
   it('doesn’t post the answer of a member who has left [AUTH-16]', async () => {
     const { ana, ben, share, removeAna, close, readPublic } = await start();
     await share(ana, ADVERT);
-    await share(ben, 'Shed load at the edge, and keep the checkout running.');
+    await share(ben, SHED_LOAD);
     removeAna();
     await close();
     expect(await readPublic()).toMatch(/^(?!.*Buy my).*Shed load/s);
@@ -143,7 +144,7 @@ describe.each([
     const model = await startFakeLlmServer('{"opinion":"Say which load. @everyone <!channel>"}');
     onTestFinished(model.close);
     Object.assign(group.services, { model: createFakeLlmClient(model) });
-    const receipt = await share(ana, 'Shed load at the edge, and keep the checkout running.');
+    const receipt = await share(ana, SHED_LOAD);
     const feedback = await press(ana, receipt, 'Get AI feedback', /Say which load/);
     expect([feedback.private, feedback.notified]).toEqual([true, []]);
     expect(await readPublic()).not.toContain('Say which load');
@@ -151,8 +152,8 @@ describe.each([
 
   it('cancels the waiting messages of a deleted thread, and sends nobody to a moderator', async () => {
     const { ana, ben, share, deleteThreadSoon, close, wait, warnings, group } = await start();
-    const receipt = await share(ana, 'Fail over to the other Region, and lose some writes.');
-    await share(ben, 'Shed load at the edge, and keep the checkout running.');
+    const receipt = await share(ana, FAIL_OVER);
+    await share(ben, SHED_LOAD);
     deleteThreadSoon();
     await close();
     await wait(2);
@@ -180,9 +181,9 @@ describe('on Discord', () => {
   ])('keeps the answers of a member with %s private', async (_, mute) => {
     const discord = await startOnDiscord();
     const { ana, ben, share, close, readPublic } = discord;
-    const receipt = await share(ana, 'Fail over to the other Region, and lose some writes.');
+    const receipt = await share(ana, FAIL_OVER);
     mute(discord);
-    await share(ben, 'Shed load at the edge, and keep the checkout running.');
+    await share(ben, SHED_LOAD);
     await close();
     expect(await readPublic()).toMatch(/^(?!.*Fail over).*Shed load/s);
     const again = await fill(ana, receipt, 'Edit mine', { answer: ADVERT, audience: 'channel' }, /Buy my/);
@@ -201,9 +202,9 @@ describe('on Discord', () => {
     const { world, ana, share, close, readPublic } = await startOnDiscord();
     world.main.deniedToMembers = SendMessages;
     world.home.timeouts.set(ana.id, Date.now() - 1000);
-    expect((await share(ana, 'Fail over to the other Region, and lose some writes.')).text).toContain(SHARED);
+    expect((await share(ana, FAIL_OVER)).text).toContain(SHARED);
     await close();
-    expect(await readPublic()).toContain('Fail over to the other Region, and lose some writes.');
+    expect(await readPublic()).toContain(FAIL_OVER);
   });
 
   it('answers a muted member’s question in private', async () => {
@@ -218,7 +219,7 @@ describe('on Discord', () => {
     const { world, ana, ben, share, group } = await startOnDiscord();
     world.addRole(ben.id, 'Moderator', ManageMessages);
     await share(ana, ADVERT);
-    const list = await share(ben, 'Shed load at the edge, and keep the checkout running.');
+    const list = await share(ben, SHED_LOAD);
     const author = await group.store.learners.find({ platform: 'discord', workspaceId: '', id: ana.id });
     const removed = await waitForChange(ben, /was removed/, () => ben.choose(list, [String(author!.id)]));
     await press(ben, removed, 'Stop its author from sharing', /can no longer share/);
@@ -228,7 +229,7 @@ describe('on Discord', () => {
 
   it('creates a thread that was refused at closing, once that is allowed', async () => {
     const { server, ana, share, close, wait, warnings, readPublic } = await startOnDiscord();
-    await share(ana, 'Fail over to the other Region, and lose some writes.');
+    await share(ana, FAIL_OVER);
     server.rest.chooseRefusal = ({ path }) =>
       path.endsWith('/threads') ? new DiscordRejectionError(403, 50013, 'Missing Permissions') : undefined;
     await close();
@@ -244,7 +245,7 @@ describe('on Discord', () => {
 
   it('doesn’t retry in a kind of channel that has no threads', async () => {
     const { world, ana, share, close, wait, warnings } = await startOnDiscord();
-    await share(ana, 'Fail over to the other Region, and lose some writes.');
+    await share(ana, FAIL_OVER);
     Object.assign(world.main, { type: ChannelType.GuildVoice });
     await close();
     await wait(3);
@@ -253,7 +254,7 @@ describe('on Discord', () => {
 
   it('confirms an erasure with its warning while the deletion is still being retried', async () => {
     const { server, ana, share, close, wait, readPublic } = await startOnDiscord();
-    await share(ana, 'Fail over to the other Region, and lose some writes.');
+    await share(ana, FAIL_OVER);
     await close();
     let refusalCount = 0;
     server.rest.chooseRefusal = ({ method, path }) => {
@@ -271,7 +272,7 @@ describe('on Discord', () => {
     expect(refusalCount).toBeLessThan(DISCORD_RETRY_DELAYS_MS.length);
     server.rest.chooseRefusal = () => undefined;
     await wait(2);
-    expect(await readPublic()).not.toContain('Fail over to the other Region, and lose some writes.');
+    expect(await readPublic()).not.toContain(FAIL_OVER);
   });
 });
 
@@ -295,8 +296,8 @@ describe('on Slack', () => {
 
   it('takes back an answer that Slack put in the channel because its thread was gone', async () => {
     const { ana, ben, share, channel, deleteThreadSoon, close, readPublic } = await startOnSlack();
-    await share(ana, 'Fail over to the other Region, and lose some writes.');
-    await share(ben, 'Shed load at the edge, and keep the checkout running.');
+    await share(ana, FAIL_OVER);
+    await share(ben, SHED_LOAD);
     channel.postsOrphanedReplies = true;
     deleteThreadSoon();
     await close();

@@ -169,7 +169,7 @@ describe('a season with a date', () => {
     expect(listOpenedUnits()).toEqual([3, 1]);
   });
 
-  it('gives way to a new one if its date passes while it is stopped', async () => {
+  it('is replaced by a new one if its date passes while it is stopped', async () => {
     await start('in 2 weeks');
     await play(mia, '/daily stop', 'Stop daily questions');
     await group.advance({ days: 21 });

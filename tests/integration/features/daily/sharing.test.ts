@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
 import { answerPost, eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
+import { FAIL_OVER, SHED_LOAD, WAIT } from '../../../support/group/written-answers.ts';
 
 const SAY = 'Say it in two sentences';
 const READ = 'Read the answers';
@@ -9,7 +10,7 @@ const REMOVE = /^Remove an answer/;
 const STOP = 'Stop a member from sharing';
 const ALLOW = 'Allow a member to share again';
 const ADVERT = 'Buy my interview course today, and get a second free';
-const BEN = '**Ben:** Wait for the Region to return, and lose no writes.';
+const BEN = `**Ben:** ${WAIT}`;
 
 let group: TestGroup;
 let ana: Member;
@@ -43,20 +44,15 @@ const silencePlatform = () =>
 
 describe('the form', () => {
   it('shares a private answer if the channel is chosen, from whichever button', async () => {
-    await write(ana, 'Fail over to the other Region, and lose some writes.', 'me');
+    await write(ana, FAIL_OVER, 'me');
     await ana.press(SAY);
-    expect(ana.form.fields).toMatchObject([
-      { value: 'Fail over to the other Region, and lose some writes.' },
-      { value: ['me'] },
-    ]);
+    expect(ana.form.fields).toMatchObject([{ value: FAIL_OVER }, { value: ['me'] }]);
     expect(await ana.submit({ audience: 'channel' })).toContain('is shared with the channel');
-    expect(await write(ben, 'Wait for the Region to return, and lose no writes.')).toContain(
-      '**Ana:** Fail over to the other Region, and lose some writes.',
-    );
+    expect(await write(ben, WAIT)).toContain(`**Ana:** ${FAIL_OVER}`);
   });
 
   it('shares the earlier answer if it is left blank, but only by a deliberate choice', async () => {
-    await write(ana, 'Fail over to the other Region, and lose some writes.', 'me');
+    await write(ana, FAIL_OVER, 'me');
     const fields = { answer: '', audience: 'channel' };
     await ana.forge({ kind: 'submit', action: 'daily:say:post:1', fields });
     expect(ana.replyText).toContain('Only you can read');
@@ -64,12 +60,10 @@ describe('the form', () => {
   });
 
   it('opens on the answer’s present audience from an older message, and empty once it is deleted', async () => {
-    await write(ana, 'Fail over to the other Region, and lose some writes.');
+    await write(ana, FAIL_OVER);
     const older = ana.findControl('Edit mine');
     await ana.fill(older, { audience: 'me' });
-    expect(
-      await ana.fill(older, { answer: 'Shed load at the edge, and keep the checkout running.' }),
-    ).toContain('Only you can read');
+    expect(await ana.fill(older, { answer: SHED_LOAD })).toContain('Only you can read');
     await play(ana, 'Delete mine', SAY);
     expect(ana.form.fields).toMatchObject([{ value: undefined }, { value: ['channel'] }]);
   });
@@ -81,14 +75,14 @@ describe('an author who can’t write in the channel', () => {
     expect(await write(ana, ADVERT)).toMatch(
       /Buy my.*Only you can read.*permission to write in the channel/s,
     );
-    expect(await write(ben, 'Wait for the Region to return, and lose no writes.')).not.toContain(ADVERT);
+    expect(await write(ben, WAIT)).not.toContain(ADVERT);
     group.chat.writeRefusals.clear();
     expect(await ana.fill('Edit mine', { audience: 'channel' })).toContain('is shared with the channel');
   });
 
   it('is left out of the thread and its count, and told why', async () => {
     await write(ana, ADVERT);
-    await write(ben, 'Wait for the Region to return, and lose no writes.');
+    await write(ben, WAIT);
     group.chat.writeRefusals.set('Ana', 'timed-out');
     await close();
     expect(readAnswers()).toEqual([BEN]);
@@ -100,7 +94,7 @@ describe('an author who can’t write in the channel', () => {
   });
 
   it('can’t change an answer that is already in the thread', async () => {
-    await write(ana, 'Fail over to the other Region, and lose some writes.');
+    await write(ana, FAIL_OVER);
     await close();
     group.chat.writeRefusals.set('Ana', 'muted');
     await ana.fill('Edit mine', { answer: ADVERT });
@@ -113,7 +107,7 @@ describe('an author who can’t write in the channel', () => {
     const second = group.join('Anna');
     await linkAccounts(ana, second);
     await write(second, ADVERT);
-    await write(ben, 'Wait for the Region to return, and lose no writes.');
+    await write(ben, WAIT);
     await close();
     expect(readAnswers()).toEqual([BEN]);
   });
@@ -124,40 +118,32 @@ describe('while the platform doesn’t say who can write', () => {
     ['shares it afterward', undefined, true],
     ['tells a muted author afterward', 'muted', false],
   ] as const)('holds a new answer, and %s', async (_, refusal, isShared) => {
-    await write(ben, 'Wait for the Region to return, and lose no writes.');
+    await write(ben, WAIT);
     group.chat.writeRefusals.set('Ana', 'muted');
     const lookup = silencePlatform();
-    expect(await write(ana, 'Fail over to the other Region, and lose some writes.')).toMatch(
-      /Fail over.*for now.*keep trying/s,
-    );
+    expect(await write(ana, FAIL_OVER)).toMatch(/Fail over.*for now.*keep trying/s);
     await group.advance({ minutes: 1 });
-    expect(await play(ben, '/daily', READ)).not.toContain(
-      'Fail over to the other Region, and lose some writes.',
-    );
+    expect(await play(ben, '/daily', READ)).not.toContain(FAIL_OVER);
     lookup.mockResolvedValue(refusal);
     await group.advance({ minutes: 3 });
     expect(ana.read().at(-1)?.includes('didn’t post your answer')).toBe(!isShared);
     await close();
-    expect(readAnswers().includes('**Ana:** Fail over to the other Region, and lose some writes.')).toBe(
-      isShared,
-    );
+    expect(readAnswers().includes(`**Ana:** ${FAIL_OVER}`)).toBe(isShared);
   });
 
   it('never shares a held answer that its author has made private since', async () => {
     group.chat.writeRefusals.set('Ana', 'muted');
     const lookup = silencePlatform();
-    await write(ana, 'Fail over to the other Region, and lose some writes.');
+    await write(ana, FAIL_OVER);
     await ana.fill('Edit mine', { audience: 'me' });
     lookup.mockResolvedValue(undefined);
     await group.advance({ minutes: 2 });
-    expect(await write(ben, 'Wait for the Region to return, and lose no writes.')).not.toContain(
-      'Fail over to the other Region, and lose some writes.',
-    );
+    expect(await write(ben, WAIT)).not.toContain(FAIL_OVER);
   });
 
   it('closes the post, and posts each answer only once its author has been checked', async () => {
     await write(ana, ADVERT);
-    await write(ben, 'Wait for the Region to return, and lose no writes.');
+    await write(ben, WAIT);
     const lookup = silencePlatform();
     await close();
     expect(ben.read().join()).toContain('Closed');
@@ -182,21 +168,18 @@ describe('a moderator', () => {
     await ana.press('Delete mine');
     await group.advance({ days: 1 });
     expect(await write(ana, ADVERT)).toMatch(/Only you can read.*stopped you from sharing/);
-    expect(await write(ben, 'Wait for the Region to return, and lose no writes.')).not.toContain(ADVERT);
+    expect(await write(ben, WAIT)).not.toContain(ADVERT);
     await openMenu(max);
     await max.choose(ALLOW, 'Ana');
-    await ana.fill('Edit mine', {
-      answer: 'Fail over to the other Region, and lose some writes.',
-      audience: 'channel',
-    });
+    await ana.fill('Edit mine', { answer: FAIL_OVER, audience: 'channel' });
     await close();
-    expect(readAnswers()).toEqual(['**Ana:** Fail over to the other Region, and lose some writes.', BEN]);
+    expect(readAnswers()).toEqual([`**Ana:** ${FAIL_OVER}`, BEN]);
   });
 
   it('takes a stopped member’s answer out of the open question, and keeps their other work out too', async () => {
     await openMenu(max);
     await max.choose(STOP, 'Ana');
-    expect(await write(ben, 'Wait for the Region to return, and lose no writes.')).not.toContain(ADVERT);
+    expect(await write(ben, WAIT)).not.toContain(ADVERT);
     await expect(ana.run(`/mock start question=${ADVERT}`)).rejects.toThrow('stopped you from sharing');
     await ana.forge({ kind: 'command', name: 'leaderboard', private: true });
     await expect(ana.press('Share with channel')).rejects.toThrow('stopped you from sharing');
@@ -243,8 +226,8 @@ describe('a moderator', () => {
 });
 
 it('cancels a deleted thread’s waiting messages as soon as one member deletes their answer', async () => {
-  await write(ana, 'Fail over to the other Region, and lose some writes.');
-  await write(ben, 'Wait for the Region to return, and lose no writes.');
+  await write(ana, FAIL_OVER);
+  await write(ben, WAIT);
   const post = group.chat.post.bind(group.chat);
   vi.spyOn(group.chat, 'post').mockImplementation((place, reply) =>
     listThread().length > 0 && place.thread
@@ -264,12 +247,12 @@ it('stops trying to create a thread after a day, so that no later edit opens it'
   const edit = vi
     .spyOn(group.chat, 'edit')
     .mockImplementation((posted, { thread, ...reply }) => sendEdit(posted, reply));
-  await write(ana, 'Fail over to the other Region, and lose some writes.');
+  await write(ana, FAIL_OVER);
   await close();
   for (let i = 0; i < 54; i++) await group.advance({ minutes: 30 });
   expect(await listWaiting()).toEqual([]);
   edit.mockRestore();
-  await ana.fill('Edit mine', { answer: 'Shed load at the edge, and keep the checkout running.' });
+  await ana.fill('Edit mine', { answer: SHED_LOAD });
   await group.advance({ minutes: 2 });
   expect(listThread()).toEqual([]);
 });

@@ -3,13 +3,14 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { fullBank, type Member, TestGroup } from '../../../support/group/index.ts';
 import { answerPost, eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
+import { FAIL_OVER, SHED_LOAD, WAIT } from '../../../support/group/written-answers.ts';
 
 const SAY = 'Say it in two sentences';
 const READ = 'Read the answers';
 const REMOVE = 'Remove an answer (organizers only)';
 const { id: questionId, followUp, strongAnswer, subject } = fullBank.get(listUnits()[0]!.questions[0]!.id)!;
-const ANA = '**Ana:** Fail over to the other Region, and lose some writes.';
-const BEN = '**Ben:** Wait for the Region to return, and lose no writes.';
+const ANA = `**Ana:** ${FAIL_OVER}`;
+const BEN = `**Ben:** ${WAIT}`;
 
 let group: TestGroup;
 let olga: Member;
@@ -27,10 +28,7 @@ beforeEach(async () => {
 
 const write = (member: Member, answer: string, audience = 'channel') =>
   answerPost(member).then(() => member.fill(SAY, { answer, audience }));
-const writeBoth = () =>
-  write(ana, 'Fail over to the other Region, and lose some writes.').then(() =>
-    write(ben, 'Wait for the Region to return, and lose no writes.'),
-  );
+const writeBoth = () => write(ana, FAIL_OVER).then(() => write(ben, WAIT));
 const edit = (member: Member, values: Record<string, string>) =>
   member.press(READ).then(() => member.fill('Edit mine', values));
 /** It stops at the tick that closes the post. */
@@ -76,7 +74,7 @@ it('shows the follow-up at closing, and then the first five shared answers of te
 });
 
 it('adds neither a sixth answer nor a late one when a place becomes free', async () => {
-  await write(ana, 'Fail over to the other Region, and lose some writes.');
+  await write(ana, FAIL_OVER);
   for (const n of [2, 3, 4, 5, 6])
     await write(group.join(`M${n}`), `Answer ${n} has the ten words that a thread needs.`);
   await answerPost(ben);
@@ -96,9 +94,9 @@ it('edits an answer’s message, and no other answer’s', async () => {
   await close();
   const before = listThread().map(({ messageId }) => messageId);
   const sendEdit = vi.spyOn(group.chat, 'edit');
-  await edit(ana, { answer: 'Shed load at the edge, and keep the checkout running.' });
+  await edit(ana, { answer: SHED_LOAD });
   await group.advance({ minutes: 2 });
-  expect(readAnswers()).toEqual(['**Ana:** Shed load at the edge, and keep the checkout running.', BEN]);
+  expect(readAnswers()).toEqual([`**Ana:** ${SHED_LOAD}`, BEN]);
   expect(listThread().map(({ messageId }) => messageId)).toEqual(before);
   expect(sendEdit.mock.calls.filter(([{ messageId }]) => before.indexOf(messageId) > 0)).toHaveLength(1);
 });
@@ -124,15 +122,10 @@ it('posts an answer only if its form said that it might', async () => {
 
 const hide = (member: Member) => member.run('/settings public=off');
 const showAgain = () => ana.run('/settings public=on');
-const shareAgain = () =>
-  edit(ana, { answer: 'Fail over to the other Region, and lose some writes.', audience: 'channel' });
+const shareAgain = () => edit(ana, { answer: FAIL_OVER, audience: 'channel' });
 
 describe.each<[string, () => Promise<string>, (() => Promise<unknown>)?]>([
-  [
-    'deletes it',
-    () => ana.press('Delete mine'),
-    () => ana.fill(SAY, { answer: 'Fail over to the other Region, and lose some writes.' }),
-  ],
+  ['deletes it', () => ana.press('Delete mine'), () => ana.fill(SAY, { answer: FAIL_OVER })],
   ['makes it private', () => edit(ana, { audience: 'me' }), shareAgain],
   ['makes it private without typing it again', () => ana.fill(SAY, { audience: 'me' }), shareAgain],
   ['hides', () => hide(ana), showAgain],
@@ -205,9 +198,7 @@ it('keeps one message when two accounts that both wrote are linked, and still de
   await writeBoth();
   await close();
   await linkAccounts(ana, ben);
-  expect(readAnswers()).toEqual([
-    expect.stringContaining('Fail over to the other Region, and lose some writes.'),
-  ]);
+  expect(readAnswers()).toEqual([expect.stringContaining(FAIL_OVER)]);
   await eraseData(ben);
   expect(readAnswers()).toEqual([]);
 });
@@ -227,7 +218,7 @@ it('warns the browser that links two accounts if a withdrawn answer can’t be d
 
 it('never shares a removed answer again, even if it is deleted and rewritten, or its account is linked', async () => {
   await writeBoth();
-  await write(olga, 'Shed load at the edge, and keep the checkout running.', 'me');
+  await write(olga, SHED_LOAD, 'me');
   await olga.choose(REMOVE, 'Ana');
   expect(await ana.fill('Edit mine', { audience: 'channel' })).toMatch(
     /Only you can read.*An organizer removed/,
@@ -235,12 +226,10 @@ it('never shares a removed answer again, even if it is deleted and rewritten, or
   await ana.press('Delete mine');
   const other = group.join('Ana', {}, { platform: 'slack' });
   await linkAccounts(other, ana);
-  expect(await ana.fill(SAY, { answer: 'Fail over to the other Region, and lose some writes.' })).toContain(
-    'Only you can read',
-  );
+  expect(await ana.fill(SAY, { answer: FAIL_OVER })).toContain('Only you can read');
   await close();
   expect(readAnswers()).toEqual([BEN]);
-  expect(await ben.press(READ)).not.toContain('Fail over to the other Region, and lose some writes.');
+  expect(await ben.press(READ)).not.toContain(FAIL_OVER);
 });
 
 it.each([false, true])('keeps the order when a post fails (it arrived: %s)', async (arrives) => {
@@ -261,9 +250,7 @@ it('doesn’t restore a message that a moderator deleted', async () => {
   await writeBoth();
   await close();
   await group.chat.delete(listThread()[1]!);
-  expect(await edit(ana, { answer: 'Shed load at the edge, and keep the checkout running.' })).not.toContain(
-    'moderator',
-  );
+  expect(await edit(ana, { answer: SHED_LOAD })).not.toContain('moderator');
   await group.advance({ minutes: 2 });
   expect(readAnswers()).toEqual([BEN]);
 });
@@ -273,6 +260,6 @@ it('keeps the answers behind the closed post’s button where no thread can be o
   vi.spyOn(group.chat, 'edit').mockImplementation((posted, { thread, ...reply }) => sendEdit(posted, reply));
   await writeBoth();
   await close();
-  expect(olga.read().join()).not.toContain('Fail over to the other Region, and lose some writes.');
+  expect(olga.read().join()).not.toContain(FAIL_OVER);
   expect(await play(group.join('Cem'), READ)).toContain(ANA);
 });

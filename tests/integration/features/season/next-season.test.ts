@@ -22,7 +22,7 @@ let ana: Member;
 beforeEach(async () => {
   group = await openSampleGroup({ bank, startsAt: '2027-01-03T09:01Z' });
   [mia, ana] = [group.join('Mia', { isManager: true }), group.join('Ana')];
-  await mia.run('/daily post at=09:00 content=season');
+  await mia.run('/daily post at=09:00 content=season points=right-answers');
 });
 
 const restart = () =>
@@ -55,9 +55,9 @@ describe('a restarted season', () => {
 
   it('alternates the pairs, and pays for every post again on a board of its own', async () => {
     expect(await playWeek()).toEqual(originals.map(toTwin));
-    expect(await ana.run('/leaderboard season')).toMatch(inOrder('Ana · 50', 'Since January 11'));
+    expect(await ana.run('/leaderboard season')).toMatch(inOrder('Ana · 100', 'Since January 11'));
     await ana.forgePress(`leaderboard:season:${Date.parse('2027-01-05')}`);
-    expect(ana.replyText).toMatch(inOrder('Final', 'Ana · 50', 'January 4 to 11'));
+    expect(ana.replyText).toMatch(inOrder('Final', 'Ana · 25', 'January 4 to 11'));
     const cards = await group.store.cards.listByLearner((await ana.loadLearner()).id);
     expect(cards.map(({ question }) => question).sort()).toEqual(originals.toSorted());
     await restart();
@@ -103,8 +103,8 @@ it('follows a whole season with its twins, and keeps each one’s board', { tags
   expect(second.filter((id) => first.includes(id))).toHaveLength(units.length);
   expect(await playWeek()).toEqual(originals);
   const { pastSpans } = (await group.store.seasons.findBySchedule(1))!;
-  for (const index of [0, 1]) {
+  for (const [index, points] of [5, 20].entries()) {
     await ana.forgePress(`leaderboard:season:${pastSpans[index]!.from}`);
-    expect(ana.replyText).toContain(`Ana · ${10 * first.length}`);
+    expect(ana.replyText).toContain(`Ana · ${(points * first.length).toLocaleString('en-US')}`);
   }
 });

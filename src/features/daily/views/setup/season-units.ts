@@ -14,7 +14,13 @@ import {
 } from '../../../../chat/index.ts';
 import { listUnits, type Unit } from '../../../../content/syllabus.ts';
 import { formatDay } from '../../../../lib/time/parse-and-format.ts';
-import { findFinaleDay, listUnitsAhead, type Season } from '../../../season/index.ts';
+import {
+  findFinaleDay,
+  isAwaitingFirstPost,
+  isUnderWay,
+  listUnitsAhead,
+  type Season,
+} from '../../../season/index.ts';
 import { createRestartButton, dailyActions } from '../../actions.ts';
 import type { DailySchedule } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';
@@ -27,12 +33,11 @@ const MINUTES = { posts: 15, explaining: 10 };
 /** Sorts the units by what an organizer can do with them. One that has had its turn is in no list. */
 export function listEditableUnits(season: Season, now: number) {
   const ahead = listUnitsAhead(season, now).map(({ unit }) => unit);
-  const hasPosted = ({ id }: Unit) =>
-    season.finishedUnitIds.includes(id) || (id === season.unitId && season.postCount > 0);
+  const hasPosted = (unit: Unit) => season.finishedUnitIds.includes(unit.id) || isUnderWay(unit, season);
   const isCutShort = ({ id }: Unit) => id === season.unitId && season.plan.leftOutUnitIds.includes(id);
   return {
     ahead,
-    unstarted: ahead.filter(({ id }) => id !== season.unitId || season.postCount === 0),
+    unstarted: ahead.filter((unit) => !isUnderWay(unit, season)),
     absent: difference(listUnits(), ahead).filter((unit) => !hasPosted(unit) || isCutShort(unit)),
   };
 }
@@ -83,12 +88,12 @@ export const buildDateQuestion = async (
     ),
   );
 
-function describeUnits(season: Season, now: number): string {
+function describeUnits(season: Season, absent: readonly Unit[], now: number): string {
   const { lastInterviewOn, addedUnitIds } = season.plan;
   const weeks = listUnitsAhead(season, now);
   const finaleDay = findFinaleDay(season, now);
   const count = `${formatCountWithNoun(weeks.length, 'unit')}${season.startedAt === undefined ? '' : ' to go'}`;
-  const crowdedOut = listEditableUnits(season, now).absent.filter(({ id }) => addedUnitIds.includes(id));
+  const crowdedOut = absent.filter(({ id }) => addedUnitIds.includes(id));
   return compact([
     lastInterviewOn && finaleDay
       ? `**${count}.** The last interview is on ${formatDay(lastInterviewOn)}, and the season ends on ${formatDay(finaleDay)}.`
@@ -124,14 +129,14 @@ export async function buildSeasonUnits(
 ): Promise<Reply> {
   const args = { scheduleId: schedule.id };
   const { ahead, unstarted, absent } = listEditableUnits(season, context.now());
-  const isNew = season.startedAt === undefined && !season.isStopped;
+  const isNew = isAwaitingFirstPost(season);
   const hasNews = season.isStopped || season.choice !== undefined;
   const isFull = season.plan.lastInterviewOn !== undefined && absent.length > 0;
   return privateReply(
-    text(describeUnits(season, context.now())),
+    text(describeUnits(season, absent, context.now())),
     ...(hasNews ? buildSeasonStatus(season, context) : []),
     ...(isNew ? await buildStartNotes(schedule, context) : []),
-    // In the browser, the menus are long lists.
+    // The buttons come first, because the browser draws each menu as a long list.
     buttons(
       ...compact<Button | false>([
         isNew && { action: dailyActions.begin.id(args), label: 'Start the season', style: 'primary' },
