@@ -14,6 +14,7 @@ import { findFinale } from '../views/due-time.ts';
 import { finale } from '../views/finale.ts';
 import { getPostedQuestion } from '../views/find-post.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
+import { updateSplit } from './split.ts';
 
 /** A channel has one open question, so a post that comes early ends the previous one. Returns that as it was. */
 export async function closePreviousPost(
@@ -29,9 +30,11 @@ export async function closePreviousPost(
 }
 
 /** A puzzle, or a question that code can't grade, has no results. */
-async function loadResults(post: DailyPost, { store, learning }: DailyPostingServices): Promise<PostResults> {
+async function loadResults(post: DailyPost, services: DailyPostingServices): Promise<PostResults> {
+  const { store, learning } = services;
   const question = await getPostedQuestion(post, learning);
   if (!question || getQuestionKindHandler(question).manualGrading) return { others: [] };
+  const split = await updateSplit(post, services);
   const others = (await store.dailyPosts.listOutsideSplit(post.id)).flatMap(
     ({ learner, response: stored }) => {
       const response = fromStoredResponse(question, stored);
@@ -39,7 +42,7 @@ async function loadResults(post: DailyPost, { store, learning }: DailyPostingSer
       return { learner, isRight: scoreResponse(question, response).outcome === 'right' };
     },
   );
-  return { split: post.split, others };
+  return { split, others };
 }
 
 /**

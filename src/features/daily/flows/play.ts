@@ -3,7 +3,6 @@
 import { type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
-  getQuestionKindHandler,
   type LearnerResponse,
   type Question,
 } from '../../../content/questions/index.ts';
@@ -15,7 +14,6 @@ import {
 } from '../../practice/index.ts';
 import { buildPuzzleMessage, enterDailyPost, resumePuzzle } from '../../puzzles/index.ts';
 import { type DailyPost, getPostedPuzzle, isPostOpen } from '../rules/post.ts';
-import { addBatchToSplit } from '../rules/split.ts';
 import type { DailyContext } from '../services.ts';
 import { loadAccess, loadDiscussion } from '../views/discussion/access.ts';
 import { assertNotOpenAgain, createPostNotFoundError, getPostedQuestion } from '../views/find-post.ts';
@@ -30,6 +28,7 @@ import { buildDetailedVerdict, buildSolution, buildVerdict } from '../views/verd
 import { gradeAndShowDiscussion } from './discussion/answers.ts';
 import { gradeOwnAnswer, recordAnswer } from './grading.ts';
 import { claimReminderOffer } from './reminder.ts';
+import { updateSplit } from './split.ts';
 
 /** Shows a post's written answers if the member has played and has any to read, or else their verdict. */
 export async function gradeAndShowPrevious(post: DailyPost, context: DailyContext): Promise<MessageBlock[]> {
@@ -109,12 +108,7 @@ export async function gradeAndShowPost(
       ? buildQuestionBlocks(item, ANSWER_OPTIONS_CHANGED_MESSAGE)
       : buildDraftAnswerBlocks(item, findFeedbackModel(context));
   const answered = { ...learning.toAnsweredItem({ ...item, review: item.review }), pointsNotice };
-  const split = getQuestionKindHandler(question).manualGrading
-    ? undefined
-    : await store.dailyPosts.extendSplit(post.id, (before, batch) =>
-        addBatchToSplit(batch, answered.question, before),
-      );
-  const verdict = { post, question, answered, split };
+  const verdict = { post, question, answered, split: await updateSplit(post, context) };
   return isDetailed || item.review.undoneAt !== undefined
     ? buildDetailedVerdict(verdict, await saveQuestionRun(question, context), context)
     : buildVerdict(verdict, await claimReminderOffer(post, context), context);

@@ -16,6 +16,7 @@ import { buildChannelPost, buildClosedPost } from '../views/post.ts';
 import { buildScheduleListReply } from '../views/setup/list.ts';
 import { enqueueThreadMessages, withholdRefusedAnswers } from './discussion/thread.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
+import { updateSplit } from './split.ts';
 
 /** Its subject is a post. A closed one offers the solution, and opens its thread if it gets one. */
 export const dailyPostMessage: MessageKind<DailyPostingServices> = {
@@ -45,7 +46,9 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
       isUnsupported = true;
     };
     return {
-      blocks: await (isOpen ? buildChannelPost(post, schedule, services) : buildClosedPost(post, services)),
+      blocks: isOpen
+        ? await buildChannelPost(post, schedule, services)
+        : await buildClosedPost({ ...post, split: await updateSplit(post, services) }, services),
       isEditOnly: !isOpen,
       // A repost that goes unconfirmed is edited once it has been found.
       isFinal: !isRepost,

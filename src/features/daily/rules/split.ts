@@ -6,7 +6,7 @@
  * hides or erases their data.
  */
 
-import { clamp, countBy, mergeWith } from 'es-toolkit';
+import { clamp, countBy, maxBy, mergeWith } from 'es-toolkit';
 import {
   fromStoredResponse,
   getOptionKeys,
@@ -30,6 +30,13 @@ const EMPTY_SPLIT: AnswerSplit = { total: 0, correct: 0, wrongByOption: {} };
 /** Checks that the values still differ when any one of them is taken away. */
 const isMixed = (values: readonly unknown[]): boolean =>
   values.length - Math.max(0, ...Object.values(countBy(values, String))) >= 2;
+
+/**
+ * If a batch joined an open post's split as soon as it was mixed, its last answer would be known to be in the minority.
+ * Each answer therefore tosses a coin that no member can see: whether it arrived on an even millisecond.
+ */
+export const isChanceToRelease = (batch: readonly { readonly at: number }[]): boolean =>
+  (maxBy(batch, ({ at }) => at)?.at ?? 0) % 2 === 0;
 
 /** Returns the split with a batch of stored responses, or `undefined` if the batch isn't anonymous yet. */
 export function addBatchToSplit(

@@ -82,7 +82,7 @@ export function createDailyAnswerRepository(database: Database) {
   );
   const selectOutsideSplit = prepareQuery((db) =>
     db
-      .select({ learner: dailyAnswers.learner, response: dailyAnswers.response })
+      .select({ learner: dailyAnswers.learner, response: dailyAnswers.response, at: dailyAnswers.at })
       .from(dailyAnswers)
       .innerJoin(learners, eq(learners.id, dailyAnswers.learner))
       .where(
@@ -202,12 +202,15 @@ export function createDailyAnswerRepository(database: Database) {
       }));
     },
     /**
-     * Offers `addBatch` the responses that a post's split doesn't include yet, except those of hidden members. It
+     * Offers `addBatch` the answers that a post's split doesn't include yet, except those of hidden members. It
      * returns the split with all of them, or `undefined` to wait for more. The result is the split as it then stands.
      */
     extendSplit: (
       postId: number,
-      addBatch: (split: AnswerSplit | undefined, responses: readonly unknown[]) => AnswerSplit | undefined,
+      addBatch: (
+        split: AnswerSplit | undefined,
+        batch: readonly Pick<DailyAnswer, 'response' | 'at'>[],
+      ) => AnswerSplit | undefined,
     ): Promise<AnswerSplit | undefined> =>
       database.transaction(async (tx) => {
         const [, post, batch] = await pipelineQueries([
@@ -216,10 +219,7 @@ export function createDailyAnswerRepository(database: Database) {
           selectOutsideSplit(tx, { postId }),
         ]);
         const previous = post?.split ?? undefined;
-        const split = addBatch(
-          previous,
-          batch.map(({ response }) => response),
-        );
+        const split = addBatch(previous, batch);
         if (!split) return previous;
         const members = batch.map(({ learner }) => learner);
         await tx.update(dailyPosts).set({ split }).where(eq(dailyPosts.id, postId));

@@ -43,10 +43,15 @@ const MAX_MESSAGE_LENGTH = 1800;
 const summarizeExplanation = ({ kind, explanation }: Question): string =>
   (kind === 'choice' && /^\*\*[^*]+[.?]\*\*/.exec(explanation)?.[0]) || explanation;
 
-/** Builds the text of a member's private verdict. The other options and the sources are behind a button. */
+/**
+ * Builds the text of a member's private verdict. The other options and the sources are behind a button.
+ *
+ * @param isBrief Leaves the explanation and the next review to that button too.
+ */
 function buildVerdictBlocks(
   { sessionItem, question, review, response, outcome, displayOrder, pointsNotice }: AnsweredQuizItem,
   streakDays: number,
+  isBrief: boolean,
 ): MessageBlock[] {
   const verdict = { right: 'Correct', partial: 'Partially correct', wrong: 'Incorrect' }[outcome];
   const result = compact([
@@ -55,12 +60,13 @@ function buildVerdictBlocks(
     review.points > 0 && `You earned ${formatCountWithNoun(review.points, 'point')}.`,
     streakDays > 1 && `Your streak is ${streakDays} days.`,
     pointsNotice,
-    outcome !== 'right' && 'The question will come back in your reviews.',
+    outcome !== 'right' && !isBrief && 'The question will come back in your reviews.',
   ]);
   const reasons = getQuestionKindHandler(question)
     .getFeedback(question, toQuestionAnswer(question, response), displayOrder)
     .flatMap((reason) => (reason.isEssential ? [reason.text] : []));
   const feedback = joinMarkdownLines(result.join(' '), ...reasons);
+  if (isBrief) return [text(feedback)];
   return [
     text(feedback),
     ...splitMarkdownIntoBlocks(
@@ -94,8 +100,11 @@ export async function buildVerdict(
       label: 'Remind me to review',
     },
   ]);
+  const { lengthDays } = await loadCurrentStreak(store, learner, now());
+  // A missed design review already gives the reasons for two long options.
+  const isBrief = fixButton !== undefined && answered.outcome !== 'right';
   return [
-    ...buildVerdictBlocks(answered, (await loadCurrentStreak(store, learner, now())).lengthDays),
+    ...buildVerdictBlocks(answered, lengthDays, isBrief),
     ...(question.outcomes ? await renderFullQuestionRun(question, context) : []),
     ...buildSplitBlocks(verdict.split, answered),
     // The reminder is offered under a member's first verdict, which is also the time to mention the board.

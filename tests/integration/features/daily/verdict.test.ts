@@ -195,6 +195,20 @@ it('doesn’t tell a large group’s lone dissenter that everyone else was right
   expect(await answer(group.join('Cy'), WRONG)).toContain('20 got it · 2 missed it');
 });
 
+it('doesn’t show that the last player was in the minority, and adds a waiting batch when the post closes', async () => {
+  await answer(ana);
+  await answerAsOthers('a', [RIGHT, RIGHT, WRONG]);
+  group.now += 1;
+  expect(await answer(ben, WRONG)).not.toContain('got it');
+  group.now += 1;
+  expect(await answer(group.join('Cy'), RIGHT)).toContain('4 got it · 2 missed it');
+  group.now += 1;
+  await answerAsOthers('b', [RIGHT, RIGHT, RIGHT, RIGHT, WRONG, WRONG]);
+  expect(await readSplit(ana)).toContain('first 6 players');
+  await group.advance({ days: 1 });
+  expect(readChannel()).toContain('Of the first 12 players, 8 got it.');
+});
+
 it('offers a section to a member who grades their own answer as wrong', async () => {
   await postQuestion(ana, '5');
   await group.advance({ days: 1 });

@@ -198,7 +198,7 @@ const buildPointsField = (choice: PointsChoice = 'taking-part'): FormField => ({
   kind: 'one',
   name: 'points',
   label: 'Points for a post',
-  hint: 'If right answers count, the board shows who was right. A season changes with its next unit.',
+  hint: 'If right answers count, the board shows who was right. A change applies from the next unit.',
   required: true,
   options: [
     { value: 'taking-part', label: 'Taking part counts' },
