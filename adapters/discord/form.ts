@@ -24,6 +24,7 @@ export const dropExcludedChannel = (form: Form, channel?: { id: string; type: Ch
   ...form,
   fields: form.fields.map((field) =>
     field.kind === 'channel' &&
+    !field.isVoice &&
     channel &&
     field.value === channel.id &&
     !PICKER_CHANNEL_TYPES.includes(channel.type)
@@ -108,7 +109,7 @@ function encodeInput(field: FormField, required: boolean): APILabelComponent['co
         custom_id: field.name,
         required,
         min_values: required ? 1 : 0,
-        channel_types: PICKER_CHANNEL_TYPES,
+        channel_types: field.isVoice ? [ChannelType.GuildVoice] : PICKER_CHANNEL_TYPES,
         default_values: field.value
           ? [{ id: field.value, type: SelectMenuDefaultValueType.Channel }]
           : undefined,

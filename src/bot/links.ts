@@ -75,6 +75,8 @@ export const crossFeatureActions = {
      * `round`, the problem's unit decides it.
      */
     lobby: z.object({ problemId: z.string().optional(), round: z.literal('amazon').optional() }),
+    /** Joins or leaves the pool for weekly pairs. Outside the group's workspace, one of its pairings can name the group. */
+    pool: z.object({ state: z.enum(['on', 'off']), pairingId: integerArg.optional() }),
     /** `solo` and `behavioral` work like `/mock start`. The channel can read the result, so a button's label must say so. */
     solo: z.object({ problemId: z.string().optional(), level: integerArg.optional() }),
     behavioral: z.object({ level: integerArg.optional() }),
@@ -223,6 +225,16 @@ export const SAVED_REPLY_COMMAND = 'reply';
 const replyArgs = z.object({ replyId: z.string() });
 /** The Details and Share buttons, which the pipeline adds to a reply and handles. */
 export const savedReplyActions = defineActions(SAVED_REPLY_COMMAND, { details: replyArgs, share: replyArgs });
+
+export const PAIR_ME_BUTTON: Button = {
+  action: crossFeatureActions.mock.pool.id({ state: 'on' }),
+  label: 'Pair me every week',
+};
+
+export const STOP_PAIRING_BUTTON: Button = {
+  action: crossFeatureActions.mock.pool.id({ state: 'off' }),
+  label: 'Stop pairing me',
+};
 
 export const WEAK_SPOTS_BUTTON: Button = {
   action: crossFeatureActions.progress.weak.id(),

@@ -395,8 +395,8 @@ export type FormField = {
    * event's `people`.
    */
   | { readonly kind: 'people'; readonly maxSelected: number; readonly value?: undefined }
-  /** A picker for one channel or, on Discord only, one role. Its value is the id. */
-  | { readonly kind: 'channel' | 'role'; readonly value?: string }
+  /** A picker for one channel or, on Discord only, one role or voice channel. Its value is the id. */
+  | { readonly kind: 'channel' | 'role'; readonly value?: string; readonly isVoice?: true }
 );
 
 export const text = (markdown: string): MessageBlock => ({ kind: 'text', markdown });

@@ -20,6 +20,10 @@ interface PlatformTraits {
   readonly creditsMembersGroup?: true;
   /** True if there are no threads, so that what would open one continues in the same conversation. */
   readonly lacksThreads?: true;
+  /** True if a workspace has channels for calls, which a form can pick. */
+  readonly hasVoiceChannels?: true;
+  /** How many members one message can both notify and name, if there is a limit. */
+  readonly maxNamedMentions?: number;
   /** True if users can click a command that appears in message text. */
   readonly hasClickableCommands?: true;
   /** True if a language model reads the replies. It needs whole texts where a person gets a summary, a button or a file. */
@@ -77,6 +81,9 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     managerDescription: 'a member with the Manage Channels or Manage Server permission',
     isBotGuest: true,
     hasMembersOnlyThreads: true,
+    hasVoiceChannels: true,
+    // A mention and a shortened name take up to 50 of a message's characters.
+    maxNamedMentions: 78,
     reportsRestrictions: true,
     hidesTimezone: true,
     showsDedupeKey: true,
@@ -86,6 +93,8 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   slack: {
     name: 'Slack',
     hidesCommands: true,
+    // The mentions share a section of 3,000 characters.
+    maxNamedMentions: 198,
     hasPrivateProgress: true,
     lacksPrivateImages: true,
     needsAccessToReply: true,

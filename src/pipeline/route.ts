@@ -52,6 +52,8 @@ export type RouteMatch =
       readonly private: boolean;
       /** A form to open instead of running the command. */
       readonly form?: Form;
+      /** Builds the form of a subcommand that was typed as a slash command. */
+      buildTypedForm?(event: ChatEvent): Form | undefined;
       run(context: RequestContext): Promise<Reply> | Reply;
     }
   | {
@@ -80,7 +82,8 @@ export function routeEvent(event: ChatEvent, commands: CommandRegistry): RouteMa
         /^\/?(\S+)\s*(.*)$/s.exec(line ?? '') ?? [];
       const match = routeCommand(commands, name, argumentText, event.subcommand, event.options);
       const hasOptions = argumentText?.trim() || Object.keys(event.options ?? {}).length > 0;
-      return 'run' in match && !hasOptions ? { ...match, form: match.command.form?.(event) } : match;
+      if (!('run' in match)) return match;
+      return { ...match, form: hasOptions ? match.buildTypedForm?.(event) : match.command.form?.(event) };
     }
     case 'message':
       return routeMessage(event.text.trim(), commands);
@@ -318,6 +321,7 @@ function routeCommand(
   return {
     command,
     private: subcommand?.private ?? command.private ?? false,
+    buildTypedForm: (event) => subcommand?.buildTypedForm?.(event, remainingText),
     run(context) {
       const rawOptions = options
         ? unwrapOptionValues(options, input)

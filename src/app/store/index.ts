@@ -17,6 +17,7 @@ import { createDailyPostRepository } from '../../features/daily/store/daily-post
 import { selectGroupDaysOff } from '../../features/daily/store/days-off.ts';
 import { createDiscussionRepository } from '../../features/daily/store/discussions.ts';
 import { createScheduleRepository } from '../../features/daily/store/schedules.ts';
+import { createTeamQuestionRepository } from '../../features/daily/store/team-questions.ts';
 import { createPostTurnout } from '../../features/daily/store/turnout.ts';
 import { createDesignTestRepository } from '../../features/design/store/design-tests.ts';
 import { createDesignRepository } from '../../features/design/store/designs.ts';
@@ -32,6 +33,7 @@ import { createAttendanceRepository } from '../../features/interview/store/atten
 import { createBehavioralRoundRepository } from '../../features/interview/store/behavioral-rounds.ts';
 import { createInterviewRepository } from '../../features/interview/store/interviews.ts';
 import { createLobbyRepository } from '../../features/interview/store/lobbies.ts';
+import { createPairRepository } from '../../features/interview/store/pairs.ts';
 import { createSavedStoryRepository } from '../../features/interview/store/saved-stories.ts';
 import { createSketchRepository } from '../../features/interview/store/sketches.ts';
 import { createLeaderboardRepository } from '../../features/leaderboard/store/leaderboards.ts';
@@ -104,6 +106,7 @@ export function createStore(opened: Database) {
     interviews: createInterviewRepository(database),
     attendance: createAttendanceRepository(database),
     lobbies: createLobbyRepository(database),
+    pairs: createPairRepository(database),
     savedStories: createSavedStoryRepository(database),
     sketches: createSketchRepository(database),
     behavioralRounds: createBehavioralRoundRepository(database),
@@ -125,6 +128,7 @@ export function createStore(opened: Database) {
     seasons: createSeasonRepository(database),
     dailyPosts: { ...createDailyPostRepository(database), ...createDailyAnswerRepository(database) },
     discussions: createDiscussionRepository(database),
+    teamQuestions: createTeamQuestionRepository(database),
     deliveries,
     outbox: createOutboxRepository(database),
     accountLinks: createAccountLinkRepository(database, { allTables, mergePreferences }, answerQueue.flush),

@@ -5,6 +5,7 @@ import { erasureTables } from '../../features/account/store/erasures.ts';
 import { guestSessionTables } from '../../features/account/store/guest-sessions.ts';
 import { pageViewTables } from '../../features/course/store/page-views.ts';
 import { dailyAnswerTables, dailyPostTables, discussionTables } from '../../features/daily/store/tables.ts';
+import { teamQuestionTables } from '../../features/daily/store/team-questions.ts';
 import { designTestTables } from '../../features/design/store/design-tests.ts';
 import { designTables } from '../../features/design/store/designs.ts';
 import { ownProblemTables } from '../../features/design/store/own-problems.ts';
@@ -19,6 +20,7 @@ import { attendanceTables } from '../../features/interview/store/attendance.ts';
 import { behavioralTables } from '../../features/interview/store/behavioral-rounds.ts';
 import { interviewTables } from '../../features/interview/store/interviews.ts';
 import { lobbyTables } from '../../features/interview/store/lobbies.ts';
+import { pairTables } from '../../features/interview/store/pairs.ts';
 import { savedStoryTables } from '../../features/interview/store/saved-stories.ts';
 import { sketchTables } from '../../features/interview/store/sketches.ts';
 import { reviewTables } from '../../features/leaderboard/store/review-tables.ts';
@@ -52,6 +54,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   attendanceTables,
   behavioralTables,
   lobbyTables,
+  pairTables,
   sketchTables,
   savedStoryTables,
   exerciseAttemptTables,
@@ -64,6 +67,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   dailyPostTables,
   dailyAnswerTables,
   discussionTables,
+  teamQuestionTables,
   designTables,
   designSubmissionTables,
   designTestTables,

@@ -19,6 +19,7 @@ import type {
   DiscussionRepository,
   ScheduleRepository,
 } from '../daily/index.ts';
+import type { InterviewServices } from '../interview/index.ts';
 import type {
   AnswerRepository,
   CardRepository,
@@ -48,6 +49,7 @@ interface AccountStore extends OutboxStore {
   readonly questionReports: QuestionReportRepository;
   readonly schedules: ScheduleRepository;
   readonly seasons: SeasonRepository;
+  readonly pairs: InterviewServices['store']['pairs'];
   readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;
   readonly discussions: DiscussionRepository;
 }

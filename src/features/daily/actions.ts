@@ -3,6 +3,7 @@ import { type ActionArgs, defineAction, defineActions, integerArg, noArgs } from
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
 import type { Unit } from '../../content/syllabus.ts';
+import { SAY_IT_LABEL } from '../practice/index.ts';
 import { POINTS_CHOICES } from './rules/schedule.ts';
 
 const dailyPostArgs = z.object({ postId: integerArg });
@@ -13,6 +14,8 @@ const discussionArgs = z.object({ kind: z.literal('post'), postId: integerArg })
 
 const scheduleArgs = z.object({ scheduleId: integerArg });
 export type ScheduleArgs = z.output<typeof scheduleArgs>;
+
+const teamQuestionArgs = z.object({ questionId: integerArg });
 
 const sharingArgs = scheduleArgs.extend({ learner: integerArg.optional() });
 
@@ -82,6 +85,16 @@ export const dailyActions = {
     repost: scheduleArgs,
     stop: scheduleArgs,
     stopped: scheduleArgs,
+    'team-list': z.object({ page: integerArg.default(0) }),
+    /** A select supplies the question as its value instead. */
+    'team-open': teamQuestionArgs.partial(),
+    /** Opens and handles the form that edits a question or adds one, which may start from what was `typed`. */
+    'team-write': teamQuestionArgs.extend({ source: z.literal('typed') }).partial(),
+    'team-post': teamQuestionArgs,
+    /** `team-delete` only asks, and `team-deleted` confirms it. */
+    'team-delete': teamQuestionArgs,
+    'team-deleted': teamQuestionArgs,
+    'team-choose': dailyPostArgs.extend({ key: z.string() }),
     later: noArgs,
     quiet: z.object({ kind: z.enum(['personal', 'reminder']) }),
   }),
@@ -153,6 +166,12 @@ export const createAnotherSeasonButton = (scheduleId: number): Button => ({
 export const createReadButton = (postId: number): Button => ({
   action: dailyActions.answers.id({ kind: 'post', postId }),
   label: 'Read the answers',
+});
+
+/** @param questionId Lets the form repeat the follow-up of a question from the bank. */
+export const createSayButton = (postId: number, questionId?: string): Button => ({
+  action: dailyActions.say.id({ kind: 'post', postId, questionId }),
+  label: SAY_IT_LABEL,
 });
 
 export const createModerateButton = (scheduleId: number): Button => ({

@@ -1,6 +1,7 @@
 /**
  * Scheduled posts: a channel's question or puzzle of the day (`/daily`), personal daily questions and reminders. A member
- * plays a post by answering it, and may then write an answer to its follow-up for the post's discussion.
+ * plays a post by answering it, and may then write an answer to its follow-up for the post's discussion. The files named
+ * `team-question*` add the questions that an organizer writes, whose posts and discussions earn nothing.
  *
  * Reading order, and where an addition goes:
  * 1. `rules/` has the records (`schedule.ts`, `post.ts`) and the pure rules. Those about the days and times of posts are in
@@ -43,5 +44,6 @@ export { buildTodaysPostBlocks } from './views/post.ts';
 export { describeReminder } from './views/reminder.ts';
 export { buildSetupForm } from './views/setup/forms.ts';
 export { buildResumeButton } from './views/setup/schedule.ts';
+export { buildTeamQuestionList } from './views/team-questions/manage.ts';
 export { buildTurnoutReply, TURNOUT_BUTTON } from './views/turnout.ts';
 export { findSectionLink } from './views/verdict.ts';

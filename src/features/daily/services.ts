@@ -31,6 +31,7 @@ import type { DailyAnswerRepository } from './store/daily-answers.ts';
 import type { DailyPostRepository } from './store/daily-posts.ts';
 import type { DiscussionRepository } from './store/discussions.ts';
 import type { ScheduleRepository } from './store/schedules.ts';
+import type { TeamQuestionRepository } from './store/team-questions.ts';
 
 /** The repositories that this feature uses. */
 export interface DailyStore extends OutboxStore, ExposureStore {
@@ -38,6 +39,7 @@ export interface DailyStore extends OutboxStore, ExposureStore {
   readonly schedules: ScheduleRepository;
   readonly dailyPosts: DailyPostRepository & DailyAnswerRepository;
   readonly discussions: DiscussionRepository;
+  readonly teamQuestions: TeamQuestionRepository;
   readonly sharingStops: SharingStopRepository;
   readonly learners: LearnerRepository;
   readonly answers: AnswerRepository;

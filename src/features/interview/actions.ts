@@ -57,6 +57,9 @@ const lobbyArgs = z.object({ lobbyId: integerArg });
 /** `confirmedAt` is the booked time that the candidate has agreed to give up. */
 const startArgs = lobbyArgs.extend({ confirmedAt: integerArg.optional() });
 
+/** Only a submitted form has `place`, and only if it opened on the current place to meet, so that a blank removes that. */
+const proposalArgs = { timezone: z.string(), place: z.literal('shown').optional() };
+
 /** A select supplies the round or the level as its value. */
 export const lobbyActions = defineActions('mock', {
   'lobby-more': lobbyArgs,
@@ -66,6 +69,11 @@ export const lobbyActions = defineActions('mock', {
   /** Without a problem, it takes the question from the form that `lobby-question` opens. */
   'lobby-pick': lobbyArgs.extend({ problemId: z.string().optional() }),
   'lobby-question': lobbyArgs,
+  /** Lists the team's own questions. A select supplies the chosen one as its value. */
+  'lobby-team': lobbyArgs.extend({ page: integerArg.default(0) }),
+  /** These show the card, and where to meet, in private. */
+  'lobby-show': lobbyArgs,
+  'lobby-place': lobbyArgs,
   'lobby-join': lobbyArgs,
   'lobby-leave': lobbyArgs,
   'lobby-start': startArgs,
@@ -75,12 +83,23 @@ export const lobbyActions = defineActions('mock', {
   /** `lobby-time` asks for a time zone if it must, and then offers the form that `lobby-propose` opens and handles. */
   'lobby-time': lobbyArgs,
   'lobby-zone': lobbyArgs,
-  'lobby-propose': lobbyArgs.extend({ timezone: z.string() }),
+  'lobby-propose': lobbyArgs.extend(proposalArgs),
   /** `at` is the proposed time, so an old button can't accept a newer proposal. */
   'lobby-accept': lobbyArgs.extend({ at: integerArg }),
   /** Leaves from a notice. A candidate confirms with `lobby-cancel`. */
   'lobby-withdraw': lobbyArgs,
   'lobby-cancel': lobbyArgs,
+});
+
+const pairArgs = z.object({ pairingId: integerArg, pair: integerArg });
+
+/** The weekly pairs. A `pairingId` names the group, and `pair` counts within that pairing. */
+export const pairActions = defineActions('mock', {
+  /** Shows the member's part in their group's latest pairing. A select supplies their time zone as its value. */
+  'pair-mine': z.object({ pairingId: integerArg }),
+  /** These two first open the pair's card. */
+  'pair-propose': pairArgs.extend(proposalArgs),
+  'pair-start': pairArgs,
 });
 
 const storyArgs = z.object({ storyId: integerArg });
@@ -270,6 +289,7 @@ export const mockInterviewActions = {
   ...behavioralActions,
   ...storyActions,
   ...lobbyActions,
+  ...pairActions,
 };
 
 /** A press of one `/mock` action, or the submission of its form, with the parsed arguments. */

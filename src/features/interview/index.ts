@@ -21,7 +21,8 @@
  *  9. `debrief/` builds and shows the candidate's private results, starting in `load.ts`.
  * 10. `lobby/` opens, books and starts a lobby. `partner-request.ts` asks recent players to join one, and `advance.ts`
  *     applies its deadlines each minute.
- * 11. `commands/` handles commands, presses and messages, and its `endpoints/` serve the web app and MCP.
+ * 11. `pairing/` draws the weekly pairs once a unit has opened, and opens a pair's lobby.
+ * 12. `commands/` handles commands, presses and messages, and its `endpoints/` serve the web app and MCP.
  *
  * Beside this file, `actions.ts` has the IDs of the buttons, `api.ts` the endpoints' types, and
  * `services.ts` what the feature needs. `worker.ts` runs `jobs.ts` off the main thread, and `browser.ts` is for the web app.

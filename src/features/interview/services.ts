@@ -26,8 +26,16 @@ import type { Attendance, AttendanceRepository } from './store/attendance.ts';
 import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
 import type { InterviewRepository } from './store/interviews.ts';
 import type { LobbyRepository } from './store/lobbies.ts';
+import type { PairRepository } from './store/pairs.ts';
 import type { SavedStoryRepository } from './store/saved-stories.ts';
 import type { SketchRepository } from './store/sketches.ts';
+
+/** A workspace's own questions, which the daily feature stores. Their text is plain text. */
+interface TeamQuestionSource {
+  list(
+    scope: string,
+  ): Promise<readonly { readonly id: number; readonly prompt: string; readonly strongAnswer: string }[]>;
+}
 
 /** The repositories that this feature uses. */
 interface InterviewStore
@@ -49,6 +57,8 @@ interface InterviewStore
   readonly sharingStops: SharingStopRepository;
   readonly leaderboards: LeaderboardRepository;
   readonly schedules: { findByChannel(channelRef: ChannelRef): Promise<object | undefined> };
+  readonly pairs: PairRepository;
+  readonly teamQuestions: TeamQuestionSource;
   readonly threads: ThreadBindingRepository;
   readonly webChat: Pick<WebChatStore, 'exportUserMessages' | 'delete'>;
   readonly ratings: RatingRepository;

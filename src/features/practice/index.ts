@@ -64,6 +64,7 @@ export { offerFix } from './views/fix.ts';
 export {
   buildComparisonBlocks,
   buildSayItForm,
+  escapeMemberLines,
   escapeMemberText,
   formatFollowUp,
   MAX_MEMBER_TEXT_LENGTH,

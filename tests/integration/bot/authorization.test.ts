@@ -52,13 +52,15 @@ beforeEach(async () => {
  * one user or group, and which of those other channel members may use.
  */
 const RESTRICTED_ACTIONS =
-  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answer-page|answers|compare-sketch|sketch|sketch-points|sketched|resketched|test-sketch|test-notes|story-list|story-write|notes|noted|focus-saved|run)$))/;
+  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answer-page|answers|compare-sketch|sketch|sketch-points|sketched|resketched|test-sketch|test-notes|story-list|story-write|notes|noted|focus-saved|run|pool)$))/;
 const DAILY_ACTIONS =
-  /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play|previous|ask|say|feedback|answers|answer-page|delete-answer)$/;
-const CHANNEL_ACTIONS = /^mock:(join|lobby-join|lobby-more|more|star-join|reference|whiteboard)$/;
+  /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play|previous|ask|say|feedback|answers|answer-page|delete-answer|team-choose)$/;
+const CHANNEL_ACTIONS = /^mock:(join|lobby-join|lobby-more|more|star-join|reference|whiteboard|pair-mine)$/;
 function isAllowed(user: Member, name: string): boolean {
   // Set up names no schedule, so a manager elsewhere would only set up their own workspace.
   if (user === impostor && name === 'daily:start') return true;
+  // These show or add to the questions of the manager's own channel.
+  if ([impostor, otherChannelManager].includes(user) && /^daily:team-(list|write)$/.test(name)) return true;
   return user === bystander && (DAILY_ACTIONS.test(name) || CHANNEL_ACTIONS.test(name));
 }
 
@@ -369,6 +371,10 @@ const WARNINGS: Record<string, () => Promise<() => Promise<unknown>>> = {
   async 'daily:stopped'() {
     await ana.run('/daily post at=23:00');
     return () => ana.press('Stop');
+  },
+  async 'daily:team-deleted'() {
+    await studyGroupFlows['a team’s own question']!(group, ana, ben);
+    return () => ana.press('Delete');
   },
   async 'design:deleted'() {
     await ana.run('/design problem\nproblem "Lockers"');

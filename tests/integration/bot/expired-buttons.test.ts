@@ -29,5 +29,5 @@ it('says privately that the button of a removed feature has expired', async () =
 it('says what a command accepts when a button has one of its removed options', async () => {
   const ana = (await TestGroup.open()).join('Ana');
   const reply = await ana.forge({ kind: 'press', action: 'type:/setup week' });
-  expect(toPlainText(reply!.blocks)).toContain('must be one of schedules, exam');
+  expect(toPlainText(reply!.blocks)).toContain('must be one of schedules, questions, exam');
 });

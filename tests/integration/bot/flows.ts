@@ -136,6 +136,21 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await play(ana, 'Accept', 'Start', 'Keep the booking', 'More', 'Cancel');
     await group.advance({ days: 1 });
   },
+  async 'a team’s own question'(_group, ana, ben) {
+    await ana.run('/daily add Which one?');
+    await ana.submit({ strong: PRIVATE_MARKER, choices: 'This\nThat', right: 'A' });
+    await ana.press('Post');
+    await play(ben, 'A', 'Show a strong answer');
+    await play(ana, 'Delete', 'Keep it');
+  },
+  async 'a weekly pair'(group, ana, ben) {
+    await ana.run('/daily post at=23:00');
+    for (const member of [ana, ben]) await play(member, '/help', 'Pair me every week');
+    await group.advance({ hours: 6 });
+    await ana.press('My pair');
+    await ana.fill('Propose a time', { link: `meet.example/${PRIVATE_MARKER}` });
+    await play(ben, 'Accept', 'Where to meet', 'My pair', 'Show our card');
+  },
   async 'an exam'(group, ana) {
     await group.restart({ generators: createQuestionGeneratorRegistry(allScenarios, generateStubQuestion) });
     await play(ana, '/assess start', 'Start exam');

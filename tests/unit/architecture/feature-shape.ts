@@ -7,6 +7,7 @@ import { listWriters } from './writes.ts';
 const ROLES = [
   ['index.ts', 'browser.ts', 'cli.ts', 'worker.ts', 'text-handlers.ts'],
   ['commands'],
+  ['interview/pairing'],
   ['interview/lobby'],
   ['interview/debrief'],
   ['flows'],

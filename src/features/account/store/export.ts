@@ -12,6 +12,7 @@ import {
   type TableGroup,
 } from '../../../infra/db/sql/index.ts';
 import { dailyPostTables } from '../../daily/store/tables.ts';
+import { teamQuestionTables } from '../../daily/store/team-questions.ts';
 import { certificateTables } from '../../exam/store/certificates.ts';
 import { examTables } from '../../exam/store/exam-tables.ts';
 import { selectExamHolds } from '../../exam/store/holds.ts';
@@ -96,6 +97,7 @@ async function readRelatedRows(db: DatabaseConnection, id: number): Promise<Rows
   const { lobbies, lobbyInterviewers: seats } = lobbyTables(db);
   const { behavioralRounds, behavioralPartners } = behavioralTables(db);
   const { learners } = learnerTables(db);
+  const { teamQuestions } = teamQuestionTables(db);
   const sessionIds = db
     .select({ id: practiceSessions.id })
     .from(practiceSessions)
@@ -166,6 +168,11 @@ async function readRelatedRows(db: DatabaseConnection, id: number): Promise<Rows
       .from(schedules)
       .where(eq(schedules.creator, id))
       .orderBy(schedules.id),
+    teamQuestionsWritten: await db
+      .select()
+      .from(teamQuestions)
+      .where(eq(teamQuestions.author, id))
+      .orderBy(teamQuestions.id),
     // The seed of an open exam question would reveal its solution.
     examAttempts: attemptRows.map((row) =>
       row.endedAt === null ? { ...row, items: 'hidden until this exam ends' } : row,

@@ -16,6 +16,7 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { withdrawThreadAnswers } from '../../daily/store/discussions.ts';
 import { markLearnerPostsStale } from '../../daily/store/stale-messages.ts';
+import { teamQuestionTables } from '../../daily/store/team-questions.ts';
 import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
 import { interviewPreferences } from '../../interview/rules/preferences.ts';
 import { markLearnerCardsStale } from '../../interview/store/lobbies.ts';
@@ -102,6 +103,8 @@ export async function mergeLearners(
   await tx.execute(sql`insert into learner_model_usage (learner, counter, tokens, "noticeEvent", at)
     select ${targetId}, counter, tokens, "noticeEvent", at from learner_model_usage where learner = ${sourceId}
     on conflict (learner, counter) do update set tokens = learner_model_usage.tokens + excluded.tokens`);
+  const { teamQuestions } = teamQuestionTables(tx);
+  await tx.update(teamQuestions).set({ author: targetId }).where(eq(teamQuestions.author, sourceId));
   await mergeSchedules(tx, pair);
   await mergeWebMembers(tx, allTables, targetId, sourceId);
 

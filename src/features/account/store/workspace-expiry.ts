@@ -9,7 +9,9 @@ import { sharingStopTables } from '../../../infra/db/repositories/sharing-stops.
 import { threadTables } from '../../../infra/db/repositories/threads.ts';
 import { workspaceTables } from '../../../infra/db/repositories/workspaces.ts';
 import { type Database, hasRows, type TableGroup, type Transaction } from '../../../infra/db/sql/index.ts';
+import { teamQuestionTables } from '../../daily/store/team-questions.ts';
 import { lobbyTables } from '../../interview/store/lobbies.ts';
+import { pairTables } from '../../interview/store/pairs.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { seasonTables } from '../../season/store/seasons.ts';
@@ -118,6 +120,8 @@ async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): P
   const { outbox } = outboxTables(tx);
   const { nicknames } = learnerTables(tx);
   const { sharingStops } = sharingStopTables(tx);
+  const { pairingPool, pairings } = pairTables(tx);
+  const { teamQuestions } = teamQuestionTables(tx);
 
   // A personal schedule on Discord sends direct messages, which do not depend on the server.
   const isChannelSchedule = platform === 'discord' ? isNull(schedules.owner) : undefined;
@@ -125,9 +129,8 @@ async function deleteGroupData(tx: Transaction, workspace: WorkspaceIdentity): P
     .delete(schedules)
     .where(and(eq(schedules.platform, platform), eq(schedules.workspaceId, workspaceId), isChannelSchedule));
   await tx.delete(outbox).where(and(eq(outbox.platform, platform), eq(outbox.workspaceId, workspaceId)));
-  await tx.delete(seasons).where(eq(seasons.scope, scope));
-  await tx.delete(nicknames).where(eq(nicknames.scope, scope));
-  await tx.delete(sharingStops).where(eq(sharingStops.scope, scope));
+  for (const table of [seasons, nicknames, sharingStops, teamQuestions, pairingPool, pairings])
+    await tx.delete(table).where(eq(table.scope, scope));
   await tx.delete(threads).where(startsWith(threads.threadKey, `${platform} ${workspaceId} `));
   for (const { id, channelRef } of await tx
     .select({ id: lobbies.id, channelRef: lobbies.channelRef })

@@ -3,7 +3,12 @@
 import { truncateAtWord } from '@quorum/util';
 import { createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { getLearnerStudyDate, getLearnerTimezone } from '../../../bot/learner-days.ts';
-import { canOpenInBrowser, crossFeatureActions } from '../../../bot/links.ts';
+import {
+  canOpenInBrowser,
+  crossFeatureActions,
+  PAIR_ME_BUTTON,
+  STOP_PAIRING_BUTTON,
+} from '../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import { isAssistantId } from '../../../chat/assistant-tokens.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
@@ -20,7 +25,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import type { Learner } from '../../../infra/db/index.ts';
+import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { datePreferences } from '../../../infra/db/preferences.ts';
 import { type CityTimeZone, getLocalMinuteOfDay } from '../../../lib/time/index.ts';
 import {
@@ -64,6 +69,7 @@ export async function buildSettingsReply(
     store.learners.listIdentities(learner.id),
     store.questionReports.listSetAside(learner.id),
   ]);
+  const { isPaired, canBePaired } = await loadPairingState(context);
   const { dayEndMinute, group } = datePreferences.of(learner);
   const { declinesPartnerRequests } = interviewPreferences.of(learner);
   const identities = allIdentities.filter(({ userId }) => !isGuestId(userId) && !isAssistantId(userId));
@@ -75,6 +81,7 @@ export async function buildSettingsReply(
     `Daily reminder: **${formatScheduleTime(reminder)}**`,
     `Personal daily question: **${formatScheduleTime(personal)}**`,
     `Visible on leaderboards: **${learner.hidden ? 'no' : 'yes'}**${learner.hidden ? '. Your shared answers are hidden too.' : ''}\nMember number: **#${learner.id}** (shown if another member has a similar name)`,
+    ...(isPaired ? ['An interview partner every week: **on**'] : []),
     ...(declinesPartnerRequests ? ['Requests to be an interview partner: **off**'] : []),
     `Interview date: **${learner.interviewDate === undefined ? 'not set' : formatLongDate(learner.interviewDate)}**${formatInterviewNote(learner, now())}`,
     `Easy days: **${learner.easyDays === undefined ? 'none' : learner.easyDays.map((d) => WEEKDAY_NAMES[d - 1]).join(', ')}**`,
@@ -102,11 +109,24 @@ export async function buildSettingsReply(
       { action: crossFeatureActions.plan.today.id(), label: 'Study plan' },
       ...(canOpenInBrowser(context) ? [createSubcommandButton('/settings browser', 'Open in browser')] : []),
       ...(context.assistantTokens ? [createSubcommandButton('/settings assistant', 'AI assistant')] : []),
+      ...(isPaired ? [STOP_PAIRING_BUTTON] : canBePaired ? [PAIR_ME_BUTTON] : []),
       ...(declinesPartnerRequests ? [ASK_AGAIN_BUTTON] : []),
     ),
     footnote('Use `/privacy export` to download your data or `/privacy erase` to delete it.'),
   );
   return privateReply(...blocks);
+}
+
+/** In a direct message, any of the learner's groups counts. */
+async function loadPairingState({ store, learner, channelRef }: AccountViewContext) {
+  const seasons = (await store.seasons.listByLearner(learner.id)).filter(
+    ({ scope }) => channelRef.isDirect || scope === getWorkspaceScope(channelRef),
+  );
+  const pools = await store.pairs.listPools(learner.id);
+  return {
+    isPaired: seasons.some(({ scope }) => pools.includes(scope)),
+    canBePaired: seasons.some(({ isStopped }) => !isStopped),
+  };
 }
 
 function formatInterviewNote(learner: Learner, now: number): string {

@@ -50,7 +50,7 @@ export const postReaderPolicy: AuthorizationPolicy<DailyServices, DailyPostArgs>
   },
 };
 
-const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
+export const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
   audienceDescription: postReaderPolicy.audienceDescription,
   check: ({ args }, context) => postReaderPolicy.check(args, context),
 };

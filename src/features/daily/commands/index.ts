@@ -27,6 +27,7 @@ import {
   resumeCommandPolicy,
   scheduleHandlers,
 } from './setup.ts';
+import { addSubcommand, teamQuestionHandlers } from './team-questions.ts';
 
 const channelOption = z
   .string()
@@ -123,6 +124,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
       input: z.object({}),
       run: (_input, context) => askOrPostTodaysQuestion(context),
     }),
+    add: addSubcommand,
     list: defineSubcommand({
       summary: 'List the daily question schedules',
       private: true,
@@ -174,6 +176,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
     ...moderationHandlers,
     ...seasonHandlers,
     ...scheduleHandlers,
+    ...teamQuestionHandlers,
     /** Skips today's reminder or personal question. */
     later: {
       policy: allowAll,

@@ -9,8 +9,7 @@ import { gradeAndShowDiscussion } from '../flows/discussion/answers.ts';
 import { allowSharing, removeAnswer, stopSharing } from '../flows/discussion/moderation.ts';
 import type { DailyContext, DailyServices } from '../services.ts';
 import { assertIsMember, requireDiscussion } from '../views/discussion/access.ts';
-import { buildModerationMenu } from '../views/discussion/moderation.ts';
-import { requireScheduleById } from '../views/setup/find-schedule.ts';
+import { buildModerationMenu, requireModeratedSchedule } from '../views/discussion/moderation.ts';
 
 /** An administrator can manage a private channel without belonging to it. */
 async function assertIsModerator(channelRef: ChannelRef, context: DailyContext): Promise<void> {
@@ -32,7 +31,7 @@ const postModeratorPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<
 const scheduleModeratorPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<ScheduleArgs>> = {
   audienceDescription,
   check: async ({ args }, context) =>
-    assertIsModerator((await requireScheduleById(args.scheduleId, context)).channelRef, context),
+    assertIsModerator((await requireModeratedSchedule(args.scheduleId, context)).channelRef, context),
 };
 
 export const moderationHandlers = {
@@ -43,7 +42,7 @@ export const moderationHandlers = {
     async run({ args: { scheduleId, page }, selectedValues: [selected] }, context) {
       if (!selected)
         return privateReply(
-          ...(await buildModerationMenu(await requireScheduleById(scheduleId, context), context, page)),
+          ...(await buildModerationMenu(await requireModeratedSchedule(scheduleId, context), context, page)),
         );
       const discussion = await requireDiscussion(dailyActions.answers.parse(selected.split(':')), context);
       await assertIsMember(discussion.channelRef, context);

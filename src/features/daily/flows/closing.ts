@@ -30,7 +30,7 @@ export async function closePreviousPost(
 }
 
 /** A puzzle, or a question that code can't grade, has no results. */
-async function loadResults(post: DailyPost, services: DailyPostingServices): Promise<PostResults> {
+async function settleResults(post: DailyPost, services: DailyPostingServices): Promise<PostResults> {
   const { store, learning } = services;
   const question = await getPostedQuestion(post, learning);
   if (!question || getQuestionKindHandler(question).manualGrading) return { others: [] };
@@ -64,7 +64,7 @@ export async function settleUnitBands(
     if (!unitId || !last || last.unitBand || (unitId === next?.unitId && !next.isFirst)) continue;
     // A spare day's question is about something else.
     const asked = own.filter(({ season }) => season && season.slot <= DESIGN_REVIEW_SLOT);
-    const results = await Promise.all(asked.map((post) => loadResults(post, services)));
+    const results = await Promise.all(asked.map((post) => settleResults(post, services)));
     await dailyPosts.setUnitBand(last.id, decideBand(results));
   }
 }

@@ -104,6 +104,15 @@ export async function gradeOwnAnswer(
   return play && gradePlay(post, question, play, context);
 }
 
+function createAnswer({ id }: DailyPost, response: unknown, { learner, now }: DailyContext): DailyAnswer {
+  const at = now();
+  return { postId: id, learner: learner.id, response, at, day: getLearnerStudyDate(learner, at) };
+}
+
+/** Saves an answer that is never graded. Returns `undefined` if the post has closed. */
+export const recordPlay = (post: DailyPost, response: string, context: DailyContext) =>
+  context.store.dailyPosts.saveAnswer(createAnswer(post, response, context), context.now());
+
 /** Saves a member's answer, and returns whether it is their first. `gradeOwnAnswer` grades one that was on time. */
 export async function recordAnswer(
   post: DailyPost,
@@ -111,16 +120,8 @@ export async function recordAnswer(
   response: LearnerResponse,
   context: DailyContext,
 ): Promise<boolean> {
-  const { store, learner, now } = context;
-  const at = now();
-  const answer = {
-    postId: post.id,
-    learner: learner.id,
-    response: toStoredResponse(question, response),
-    at,
-    day: getLearnerStudyDate(learner, at),
-  };
-  const saved = await store.dailyPosts.saveAnswer(answer, at);
+  const answer = createAnswer(post, toStoredResponse(question, response), context);
+  const saved = await context.store.dailyPosts.saveAnswer(answer, answer.at);
   const isLate = !saved && !(await gradeOwnAnswer(post, question, context));
   if (isLate) {
     await assertNotOpenAgain(post, context);

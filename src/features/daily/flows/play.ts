@@ -24,6 +24,7 @@ import {
   buildOptionsChangedNotice,
   buildWithdrawnPostBlocks,
 } from '../views/question.ts';
+import { buildTeamResult } from '../views/team-questions/post.ts';
 import { buildDetailedVerdict, buildSolution, buildVerdict } from '../views/verdict.ts';
 import { gradeAndShowDiscussion } from './discussion/answers.ts';
 import { gradeOwnAnswer, recordAnswer } from './grading.ts';
@@ -89,6 +90,7 @@ export async function gradeAndShowPost(
   { isDetailed = false } = {},
 ): Promise<MessageBlock[]> {
   const { store, learner, learning, now } = context;
+  if (post.teamQuestion) return (await buildTeamResult(post, context)) ?? buildOpenPost(post, context);
   if (post.puzzle) {
     if (await store.dailyPosts.findAnswer(post.id, learner.id)) return playPostedPuzzle(post, context);
     return isPostOpen(post, now()) ? buildOpenPost(post, context) : buildClosedPost(post, context);

@@ -6,7 +6,7 @@
 import { deliverDueMessages, isLastAttempt, type MessageKind } from '../../../bot/outbox.ts';
 import type { ChannelRef, Reply } from '../../../chat/index.ts';
 import { ONLY_MESSAGE } from '../../../infra/db/index.ts';
-import { getPostDedupeKey } from '../rules/post.ts';
+import { getPostDedupeKey, isPostOpen } from '../rules/post.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
 import type { DailyContext, DailyPostingServices } from '../services.ts';
 import { DAILY_POST } from '../store/stale-messages.ts';
@@ -29,12 +29,12 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
     if (!post || !schedule) return undefined;
     await gradeLeftoverAnswers(post, services);
     const { id, isDeleted } = post;
-    // Only an organizer's request enqueues a deleted post without its message.
-    const isRepost = isDeleted && messageId === null;
-    if (schedule.suspendedAt !== undefined || (isDeleted && !isRepost)) return undefined;
-    const isOpen = post.revealedAt === undefined;
+    // Only an organizer's request enqueues a post without its message: a team's question, or one that was deleted.
+    const isRequested = messageId === null;
+    if (schedule.suspendedAt !== undefined || (isDeleted && !isRequested)) return undefined;
+    const isOpen = isRequested ? isPostOpen(post, now()) : post.revealedAt === undefined;
     const canOpenThread =
-      !isOpen && !isRepost && (post.threadOpenedAt ?? schedule.channelRef.thread) === undefined;
+      !isOpen && !isRequested && (post.threadOpenedAt ?? schedule.channelRef.thread) === undefined;
     if (canOpenThread) await withholdRefusedAnswers(id, services);
     const thread = canOpenThread ? await planThread(post, services) : undefined;
     let opened: ChannelRef | undefined;
@@ -50,8 +50,8 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
         ? await buildChannelPost(post, schedule, services)
         : await buildClosedPost({ ...post, split: await updateSplit(post, services) }, services),
       isEditOnly: !isOpen,
-      // A repost that goes unconfirmed is edited once it has been found.
-      isFinal: !isRepost,
+      // A post that goes unconfirmed is edited once it has been found.
+      isFinal: !isRequested || message.attemptCount === 1,
       edit: {
         dedupeKey: getPostDedupeKey(post),
         thread: thread && { title: thread.title, firstMessage: [], onOpened, onUnsupported },
@@ -66,7 +66,7 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
             'gave up on creating a thread; its answers stay behind the post’s button',
           );
         }
-        if (isRepost) await store.dailyPosts.markReposted(id, posted.messageId);
+        if (isRequested) await store.dailyPosts.setMessage(id, posted.messageId);
         // The decision is final, or an edit weeks later could open a thread for a late answer.
         if (canOpenThread) await store.dailyPosts.markThreadOpened(id, now());
         if (thread && opened) await enqueueThreadMessages(id, opened, { title: thread.title }, services);
@@ -77,9 +77,15 @@ export const dailyPostMessage: MessageKind<DailyPostingServices> = {
 };
 
 /** A failure is left to the scheduler. Returns the post as it is afterward. */
-async function deliverNow(id: number, services: DailyPostingServices) {
+export async function deliverNow(id: number, services: DailyPostingServices) {
   await deliverDueMessages([dailyPostMessage], services, id).catch(() => undefined);
   return services.store.dailyPosts.get(id);
+}
+
+/** Replaces a post's deleted message. Returns the post as it is afterward. */
+export async function repost(id: number, place: ChannelRef, services: DailyPostingServices) {
+  await services.store.outbox.enqueue({ kind: DAILY_POST, subject: id, occasion: ONLY_MESSAGE, place });
+  return deliverNow(id, services);
 }
 
 /** Edits the schedule's open post, and returns whether it is gone. No platform reports that otherwise. */
@@ -114,16 +120,8 @@ export async function repostOpenPost(
   const open = await findOpenPost(schedule, services);
   if (!open) return 'That post has closed, so I didn’t post it again.';
   // An edit that is still due would take the new post's place in the outbox.
-  if ((await deliverNow(open.id, services))?.isDeleted) {
-    const message = {
-      kind: DAILY_POST,
-      subject: open.id,
-      occasion: ONLY_MESSAGE,
-      place: schedule.channelRef,
-    };
-    await services.store.outbox.enqueue(message);
-    if ((await deliverNow(open.id, services))?.isDeleted)
-      return 'I couldn’t post it just now, but I’ll keep trying.';
-  }
+  const isGone = (await deliverNow(open.id, services))?.isDeleted;
+  if (isGone && (await repost(open.id, schedule.channelRef, services))?.isDeleted)
+    return 'I couldn’t post it just now, but I’ll keep trying.';
   return 'The open post is in its channel.';
 }

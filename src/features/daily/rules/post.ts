@@ -50,6 +50,8 @@ export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
   readonly attemptCount: number;
   readonly messageId?: string;
   readonly dropReason?: string;
+  /** The ID of a question of the team's own, which takes the place of `question`. Such a post earns nothing. */
+  readonly teamQuestion?: number;
   readonly isDeleted: boolean;
   readonly revealedAt?: number;
   readonly threadOpenedAt?: number;

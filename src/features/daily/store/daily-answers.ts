@@ -261,6 +261,7 @@ export const selectUngradedDailyAnswers = prepareQuery((db) => {
       and(
         equalsPlaceholder(dailyAnswers.learner),
         isNull(dailyPosts.puzzle),
+        isNull(dailyPosts.teamQuestion),
         sql`not exists (select 1 from reviews where reviews.session = daily_answers.session)`,
       ),
     )

@@ -370,8 +370,7 @@ export function createDailyPostRepository(database: Database) {
     setClosingTime: (id: number, closesAt: number): Promise<void> => update(id, { closesAt }),
     markThreadOpened: (id: number, threadOpenedAt: number): Promise<void> => update(id, { threadOpenedAt }),
     markDeleted: (id: number): Promise<void> => update(id, { isDeleted: true }),
-    markReposted: (id: number, messageId: string): Promise<void> =>
-      update(id, { isDeleted: false, messageId }),
+    setMessage: (id: number, messageId: string): Promise<void> => update(id, { isDeleted: false, messageId }),
   };
 }
 

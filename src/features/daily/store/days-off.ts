@@ -4,7 +4,7 @@
  */
 
 import { DAY_MS } from '@quorum/util';
-import { and, eq, inArray } from 'drizzle-orm';
+import { and, eq, inArray, isNull } from 'drizzle-orm';
 import { groupBy } from 'es-toolkit';
 import { type DatabaseConnection, equalsPlaceholder, prepareQuery } from '../../../infra/db/sql/index.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
@@ -20,7 +20,11 @@ const selectPostsOfPlayedSchedules = prepareQuery((db) => {
   const { dailyAnswers } = dailyAnswerTables(db);
   const { schedule, day, at, closesAt, daysOffEndAt } = dailyPosts;
   const isOwnAnswer = and(eq(dailyAnswers.postId, dailyPosts.id), equalsPlaceholder(dailyAnswers.learner));
-  const played = db.select({ schedule }).from(dailyPosts).innerJoin(dailyAnswers, isOwnAnswer);
+  const played = db
+    .select({ schedule })
+    .from(dailyPosts)
+    .innerJoin(dailyAnswers, isOwnAnswer)
+    .where(isNull(dailyPosts.teamQuestion));
   return db
     .select({ schedule, day, at, closesAt, daysOffEndAt, playedAt: dailyAnswers.at })
     .from(dailyPosts)

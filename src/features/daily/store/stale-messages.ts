@@ -1,6 +1,6 @@
 /** Tells the outbox which of a channel's messages a change has made out of date. */
 
-import { and, eq, isNotNull, type SQL, sql } from 'drizzle-orm';
+import { and, eq, isNotNull, isNull, type SQL, sql } from 'drizzle-orm';
 import {
   enqueueMessage,
   markMessagesStale,
@@ -25,7 +25,7 @@ export async function markPostsStale(tx: Transaction, condition: SQL) {
     .select({ subject: dailyPosts.id, messageId: dailyPosts.messageId, place: schedules.channelRef })
     .from(dailyPosts)
     .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
-    .where(and(condition, isNotNull(dailyPosts.messageId), eq(schedules.kind, 'channel')))
+    .where(and(condition, isNotNull(dailyPosts.messageId), isNull(schedules.owner)))
     .orderBy(dailyPosts.id);
   return pipelineQueries(
     posts.map((post) => enqueueMessage(tx, { ...post, kind: DAILY_POST, occasion: ONLY_MESSAGE })),

@@ -28,9 +28,11 @@ export const dailyPostTables = defineTables((schema) => {
       day: text().notNull(),
       at: integer().notNull(),
       closesAt: integer(),
-      /** The ID of a written or generated question, or null for a puzzle or a daily reminder. */
+      /** The ID of a written or generated question, or null for a puzzle, a team's question or a daily reminder. */
       question: text(),
       puzzle: text(),
+      /** The ID of a question of the team's own. It outlasts the question. */
+      teamQuestion: integer(),
       season: json<SeasonPost>(),
       /** Whether its points are the same for a right and a wrong answer. */
       rewardsTakingPart: flag(),
@@ -62,6 +64,7 @@ export const dailyPostTables = defineTables((schema) => {
         .on(t.leaseExpiresAt)
         .where(sql`"messageId" is null and "dropReason" is null`),
       index('daily_posts_puzzle').on(t.puzzle).where(sql`puzzle is not null`),
+      index('daily_posts_team_question').on(t.teamQuestion).where(sql`"teamQuestion" is not null`),
       index('daily_posts_open').on(t.closesAt).where(sql`"revealedAt" is null and "messageId" is not null`),
     ],
   );

@@ -5,7 +5,12 @@
 
 import { MINUTE_MS } from '@quorum/util';
 import { compact } from 'es-toolkit';
-import { createUnitButton, SET_UP_PLAN_BUTTON, WEAK_SPOTS_BUTTON } from '../../../bot/links.ts';
+import {
+  createUnitButton,
+  PAIR_ME_BUTTON,
+  SET_UP_PLAN_BUTTON,
+  WEAK_SPOTS_BUTTON,
+} from '../../../bot/links.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
@@ -44,6 +49,7 @@ async function buildOpening(
   const board = isAlone ? undefined : await loadLastBoard(announcement, schedule, services);
   const controls = compact([
     unit && { ...createInterviewButton(unit), style: 'primary' as const },
+    unit && !season.isLast && PAIR_ME_BUTTON,
     missing && { ...createUnitButton(missing.id), label: 'Study what it builds on' },
     season?.isLast && WEAK_SPOTS_BUTTON,
     ...(ending?.buttons ?? [board?.rankButton]),

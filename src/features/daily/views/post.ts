@@ -18,6 +18,7 @@ import {
   buildWithdrawnPostBlocks,
   type PostFrame,
 } from './question.ts';
+import { buildTeamPost } from './team-questions/post.ts';
 
 type PostViewServices = Pick<DailyViewServices, 'store' | 'learning' | 'workers' | 'scenarios'>;
 
@@ -35,6 +36,7 @@ async function describeTurnout({ id, messageId }: DailyPost, { store }: PostView
 }
 
 export async function buildOpenPost(post: DailyPost, services: PostViewServices): Promise<MessageBlock[]> {
+  if (post.teamQuestion) return buildTeamPost(post, await describeTurnout(post, services), services);
   const [turnout, previous, schedule] = await Promise.all([
     describeTurnout(post, services),
     services.store.dailyPosts.findPrevious(post.schedule, post.day),
@@ -60,6 +62,7 @@ export async function buildOpenPost(post: DailyPost, services: PostViewServices)
 }
 
 export async function buildClosedPost(post: DailyPost, services: PostViewServices): Promise<MessageBlock[]> {
+  if (post.teamQuestion) return buildTeamPost(post, await describeTurnout(post, services), services);
   // Not every post gets a thread, so this button doesn't depend on one.
   const hasAnswers = (await services.store.discussions.countShared(post.id)) > 0;
   const frame = {

@@ -5,6 +5,7 @@ import { createCommandButton } from '../../../bot/command-buttons.ts';
 import {
   createStartInterviewButton,
   crossFeatureActions,
+  PAIR_ME_BUTTON,
   TODAYS_QUESTION_BUTTON,
 } from '../../../bot/links.ts';
 import {
@@ -72,6 +73,7 @@ async function describeSeason(season: Season, { store, channelRef, now }: Contex
           action: crossFeatureActions.mock.lobby.id({ problemId }),
           label: 'Interview each other',
         },
+      PAIR_ME_BUTTON,
       LEADERBOARD_BUTTON,
     ]),
   };

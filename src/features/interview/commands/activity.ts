@@ -39,12 +39,14 @@ export async function recordPress(
     }));
 }
 
-/** Records a press of every control that names a round, so that a new one can't be forgotten. */
+/** Records a press of every control that names a round or a lobby, so that a new one can't be forgotten. */
 export const recordPresses = (actions: Actions = {}): Actions =>
   mapValues(actions, (action): Actions[string] => ({
     ...action,
     async run(press, context) {
       await recordPress(press.args as object, context);
+      const { lobbyId } = press.args as { readonly lobbyId?: number };
+      if (lobbyId) await context.store.pairs.markResponded(context.learner.id, { lobby: lobbyId });
       return action.run(press, context);
     },
   }));

@@ -68,7 +68,7 @@ import { postRejectionTrace } from '../whiteboard/colleague-design.ts';
 import { canReadAnswer } from '../whiteboard/sketch.ts';
 import { findRevealedTask } from '../whiteboard/submission.ts';
 import { playRoundMove } from './behavioral-moves.ts';
-import { offerRoundControls, requireCurrentPart } from './status.ts';
+import { offerRoundControls, requirePartToEnd } from './status.ts';
 
 /** At most this many characters of a form answer are repeated in the thread. */
 const MAX_ECHO_LENGTH = 600;
@@ -240,7 +240,7 @@ export async function endCurrentRound(context: InterviewContext): Promise<Reply>
   if (design && (await wasSavedBefore(design, context))) return endByCommand(design, context);
   const [stories] = await store.behavioralRounds.listByLearner(learner.id, 1);
   const wasEnded = stories && hasHandledEvent(stories.state, eventKey);
-  const part = wasEnded ? stories : await requireCurrentPart(context, { prefersOwn: true });
+  const part = wasEnded ? stories : await requirePartToEnd(context);
   if (part.learner !== learner.id) return offerRoundControls(part, context);
   return isDesign(part) ? endByCommand(part, context) : playRoundMove(part, { type: 'end' }, context);
 }

@@ -26,6 +26,7 @@ import { showLatestVerdict } from '../flows/team-status.ts';
 import { tickRounds } from '../flows/timekeeper.ts';
 import { advanceLobbies, closeLobbiesInRemovedChannels } from '../lobby/advance.ts';
 import { interviewEachOther, openLobby, requestRound, swapRoles } from '../lobby/open.ts';
+import { drawDuePairs } from '../pairing/draw.ts';
 import type { InterviewControlAction } from '../rules/design-machine.ts';
 import { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_OPTIONS } from '../rules/round-kinds.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
@@ -91,6 +92,7 @@ import {
   revealInterviewAnswer,
   showProblemList,
 } from './model-answer.ts';
+import { pairHandlers } from './pairs.ts';
 import { continueAlone, handleJoinInterview, leaveInterview } from './participants.ts';
 import {
   debriefOwnerPolicy,
@@ -124,7 +126,7 @@ import {
   saveNotes,
   tickSketchPoints,
 } from './sketch.ts';
-import { offerInterviewControls, offerRoundControls, requireCurrentPart } from './status.ts';
+import { offerInterviewControls, offerRoundControls, offerStatus } from './status.ts';
 import { handleThreadMessage } from './thread-messages.ts';
 
 const defineProblemOption = (description: string) =>
@@ -222,11 +224,11 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         problem ? revealAnswerPage(requireProblem(problem), context) : showProblemList(context),
     }),
     status: defineSubcommand({
-      summary: 'Show the current section, the time left and the Whiteboard button, for sharing a drawing',
+      summary: 'Show your card, or the current section, the time left and the Whiteboard button',
       private: true,
       policy: allowAll,
       input: z.object({}),
-      run: async (_input, context) => offerRoundControls(await requireCurrentPart(context), context),
+      run: (_input, context) => offerStatus(context),
     }),
     end: defineSubcommand({
       summary: 'End your interview and get your debrief',
@@ -262,7 +264,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     await closeLobbiesInRemovedChannels(isRemoved, services);
   },
   async onTick(services) {
-    await settleAll([tickRounds(services), advanceLobbies(services)]);
+    await settleAll([tickRounds(services), advanceLobbies(services), drawDuePairs(services)]);
   },
   complete(option, input, _services, entered, subcommand) {
     // A problem belongs to a system design interview, and a principle to a behavioral round.
@@ -279,6 +281,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   },
   actions: bindActionHandlers(mockInterviewActions, {
     ...lobbyHandlers,
+    ...pairHandlers,
     ...problemChoiceHandlers,
     ...behavioralHandlers,
     ...storyHandlers,

@@ -18,7 +18,8 @@ import {
   loadLobby,
   lockOpenLobby,
 } from '../lobby/change.ts';
-import { takeOwnTurn } from '../lobby/open.ts';
+import { buildPlaceBlocks } from '../lobby/direct-notices.ts';
+import { showOwnCard, takeOwnTurn } from '../lobby/open.ts';
 import { startFromLobby } from '../lobby/start.ts';
 import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
 import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../rules/lobby-rules.ts';
@@ -33,8 +34,8 @@ type Press = ActionInteraction<{ readonly lobbyId: number }>;
 /** A card that the bot can't edit by itself would fall behind a private menu, so it unfolds in place for its members. */
 const handleSettings = ({ args }: Press, context: InterviewContext): Promise<Reply> =>
   lockOpenLobby(args.lobbyId, context, async (lobby) => {
-    const { learner, now } = context;
-    const settings = buildLobbySettings(lobby, learner.id, now());
+    const { learner } = context;
+    const settings = await buildLobbySettings(lobby, learner.id, context);
     if (lobby.card || !listPeople(lobby).includes(learner.id)) return privateReply(...settings);
     const controls = settings.filter(({ kind }) => kind === 'select' || kind === 'buttons');
     return reply(...removeRepeatedButtons([...(await buildLobbyCard(lobby, context)), ...controls]));
@@ -177,7 +178,24 @@ export const lobbyHandlers = {
       return handleTimePrompt(args.lobbyId, timezone, context);
     },
   },
-  'lobby-propose': { policy: lobbyMemberPolicy, ackMode: 'form', form: buildTimeForm, run: proposeTime },
+  'lobby-propose': {
+    policy: lobbyMemberPolicy,
+    ackMode: 'form',
+    form: ({ args }, services, _user, event) =>
+      buildTimeForm(lobbyActions['lobby-propose'], args, event, services),
+    run: (proposal, context) => proposeTime(proposal.args.lobbyId, proposal, context),
+  },
+  'lobby-place': {
+    policy: lobbyMemberPolicy,
+    ackMode: 'private',
+    run: async ({ args }, context) =>
+      privateReply(...(await buildPlaceBlocks(await loadLobby(args.lobbyId, context), context))),
+  },
+  'lobby-show': {
+    policy: lobbyMemberPolicy,
+    ackMode: 'private',
+    run: async ({ args }, context) => showOwnCard(await loadLobby(args.lobbyId, context), context),
+  },
   'lobby-accept': {
     policy: lobbyMemberPolicy,
     ackMode: 'update',

@@ -2,7 +2,7 @@
 
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionHandler, UserError } from '../../../bot/command.ts';
-import type { SelectOption } from '../../../chat/index.ts';
+import { privateReply, type Reply, reply, type SelectOption } from '../../../chat/index.ts';
 import {
   findInterviewProblem,
   findProblemByName,
@@ -12,15 +12,15 @@ import {
   type ProblemChoice,
 } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { lobbyActions } from '../actions.ts';
+import { lobbyActions, type MockPress } from '../actions.ts';
 import { drawProblem } from '../flows/choose-problem.ts';
-import { changeLobbySetup } from '../lobby/change.ts';
+import { changeLobbySetup, loadLobby } from '../lobby/change.ts';
 import { LEVEL_NAMES } from '../rules/agenda.ts';
 import type { RoundSetup } from '../rules/lobby.ts';
 import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
 import { createQuestionField } from '../views/controls.ts';
-import { createOwnQuestion } from '../views/general-problems.ts';
+import { buildTeamQuestionMenu, createOwnQuestion } from '../views/general-problems.ts';
 import { lobbyCandidatePolicy } from './policies.ts';
 
 /** Discord's limit on the value of a suggestion. */
@@ -47,6 +47,7 @@ export function completeProblem(input: string, isForInterview: boolean): SelectO
 /** Clears whatever described the previous problem. */
 const replaceProblem = (choice: ProblemChoice): Partial<RoundSetup> => ({
   question: undefined,
+  teamQuestion: undefined,
   isUndecided: undefined,
   seenAt: undefined,
   ...choice,
@@ -73,8 +74,27 @@ const pickProblem: ActionHandler<InterviewServices, { lobbyId: number; problemId
     context,
   );
 
+/** Lists the workspace's own questions, or takes the one that was chosen from that list. */
+async function pickTeamQuestion(
+  { args: { lobbyId, page }, selectedValues: [value] }: MockPress<'lobby-team'>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { channelRef } = await loadLobby(lobbyId, context);
+  const questions = await context.store.teamQuestions.list(getWorkspaceScope(channelRef));
+  const chosen = questions.find(({ id }) => String(id) === value);
+  if (chosen) {
+    const choice = replaceProblem({ problem: OWN_QUESTION_ID, question: chosen.prompt });
+    return changeLobbySetup(lobbyId, async () => ({ ...choice, teamQuestion: chosen.id }), context);
+  }
+  if (value !== undefined || questions.length === 0)
+    throw new UserError('An organizer has deleted that question.');
+  return (context.chatEvent.private ? reply : privateReply)(
+    ...buildTeamQuestionMenu(lobbyId, questions, page),
+  );
+}
+
 export const problemChoiceHandlers: ActionHandlers<
-  Pick<typeof lobbyActions, 'lobby-problem' | 'lobby-pick' | 'lobby-question'>,
+  Pick<typeof lobbyActions, 'lobby-problem' | 'lobby-pick' | 'lobby-question' | 'lobby-team'>,
   InterviewServices
 > = {
   'lobby-problem': {
@@ -98,6 +118,7 @@ export const problemChoiceHandlers: ActionHandlers<
       ),
   },
   'lobby-pick': { policy: lobbyCandidatePolicy, ackMode: 'update', run: pickProblem },
+  'lobby-team': { policy: lobbyCandidatePolicy, ackMode: 'update', run: pickTeamQuestion },
   'lobby-question': {
     policy: lobbyCandidatePolicy,
     ackMode: 'form',

@@ -4,6 +4,7 @@ import { getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { buttons, footnote, heading, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import type { MockPress } from '../actions.ts';
 import type { SheetPage } from '../api.ts';
 import { loadDeepDives } from '../flows/start-design.ts';
@@ -13,17 +14,33 @@ import type { Lobby } from '../rules/lobby.ts';
 import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
 import { isOpenStage } from '../rules/lobby-rules.ts';
 import type { InterviewContext } from '../services.ts';
-import { loadInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { getRoundKey, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
+import { toProblemChoice } from '../views/general-problems.ts';
 import { buildStoriesPage, getSheetAction, listSheetPages, type SheetSource } from '../views/prep-sheet.ts';
 import { revealModelAnswer } from '../whiteboard/sketch.ts';
 import { recordPress } from './activity.ts';
+
+async function findTeamAnswer(
+  { setup, channelRef }: Lobby,
+  { store }: InterviewContext,
+): Promise<string | undefined> {
+  const questions = setup.teamQuestion ? await store.teamQuestions.list(getWorkspaceScope(channelRef)) : [];
+  return questions.find(({ id }) => id === setup.teamQuestion)?.strongAnswer;
+}
 
 /** @throws UserError if the reader is being interviewed on the same problem. */
 export async function revealInterviewSheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
   const record = await loadInterview(id, context);
   const problem = requireInterviewProblem(record);
   await revealModelAnswer(problem, context);
-  return listSheetPages(record.state, problem);
+  const lobby = await context.store.lobbies.findByRound(getRoundKey(record));
+  // The lobby may have gone on to another turn.
+  const isSameQuestion = lobby && toProblemChoice(lobby.setup).question === record.state.question;
+  return listSheetPages(
+    record.state,
+    problem,
+    isSameQuestion ? await findTeamAnswer(lobby, context) : undefined,
+  );
 }
 
 /** Returns the lobby with the turn that the requester will lead in front, and notes that they have seen its changes. */
@@ -42,7 +59,8 @@ const acknowledgeTurnToLead = (id: number, context: InterviewContext): Promise<L
   });
 
 export async function revealLobbySheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
-  const { setup, learner, stage } = await acknowledgeTurnToLead(id, context);
+  const lobby = await acknowledgeTurnToLead(id, context);
+  const { setup, learner, stage } = lobby;
   // An interviewer may lead the whole round from the sheet that they opened before it.
   if (stage === 'started' || stage === 'ended') {
     const interview = await context.store.interviews.findActive(learner);
@@ -51,7 +69,7 @@ export async function revealLobbySheet(id: number, context: InterviewContext): P
   }
   const { round, level } = setup;
   if (round === 'behavioral') return [buildStoriesPage(level)];
-  const problem = !setup.isUndecided && findInterviewProblem(setup);
+  const problem = !setup.isUndecided && findInterviewProblem(toProblemChoice(setup));
   if (!problem) throw new UserError('The prep sheet opens once the candidate has chosen a problem.');
   await revealModelAnswer(problem, context);
   const deepDives = await loadDeepDives(problem, learner, context);
@@ -60,7 +78,10 @@ export async function revealLobbySheet(id: number, context: InterviewContext): P
     context.now(),
     round === 'amazon' ? 30 : 45,
   );
-  return [...listSheetPages(planned, problem), ...(round === 'amazon' ? [buildStoriesPage(level)] : [])];
+  return [
+    ...listSheetPages(planned, problem, await findTeamAnswer(lobby, context)),
+    ...(round === 'amazon' ? [buildStoriesPage(level)] : []),
+  ];
 }
 
 function showPage(pages: readonly SheetPage[], requested: number, source: SheetSource): Reply {

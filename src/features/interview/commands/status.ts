@@ -15,9 +15,12 @@ import {
 import { isSameConversation } from '../card/thread.ts';
 import { offerFocusReminder } from '../flows/focus-sharing.ts';
 import { offerTeamControls } from '../flows/team-status.ts';
+import { showOwnCard } from '../lobby/open.ts';
 import { getCardAudience } from '../rules/card-posts.ts';
 import { isInterviewOver, isTeamInterview } from '../rules/design.ts';
 import { formatPrompt } from '../rules/design-transitions.ts';
+import { isSharedPlace } from '../rules/lobby.ts';
+import { isLobbyOpen } from '../rules/lobby-rules.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import {
@@ -34,13 +37,12 @@ import { buildInterviewEndBlocks, buildInterviewStatusBlocks } from '../views/de
  * Returns the running round that `/mock status` and `/mock end` refer to, whatever the requester's role in it. Of several,
  * that is the one in this conversation, or else the one that started last.
  *
- * @param options.prefersOwn Puts a round in which they are the candidate before a later one.
- * @throws UserError if there is none.
+ * @param prefersOwn Puts a round in which they are the candidate before a later one.
  */
-export async function requireCurrentPart(
+async function findCurrentPart(
   context: InterviewContext,
-  { prefersOwn = false } = {},
-): Promise<RoundPart> {
+  prefersOwn: boolean,
+): Promise<RoundPart | undefined> {
   const { store, learner, channelRef, now } = context;
   const parts: RoundPart[] = compact([await store.interviews.findActive(learner.id)]);
   parts.push(...(await store.interviews.listJoined(learner.id)));
@@ -55,9 +57,34 @@ export async function requireCurrentPart(
   for (const part of ranked)
     if (part.learner === learner.id || (await canReadChannel(getCardAudience(part.channelRef), context)))
       return part;
-  throw new UserError(
+  return undefined;
+}
+
+const createNoInterviewError = (): UserError =>
+  new UserError(
     'You don’t have an interview in progress. Use `/mock start` to start one or `/mock history` to see past interviews.',
   );
+
+/** @throws UserError if `findCurrentPart` finds none. */
+export async function requirePartToEnd(context: InterviewContext): Promise<RoundPart> {
+  const part = await findCurrentPart(context, true);
+  if (!part) throw createNoInterviewError();
+  return part;
+}
+
+/** Shows the requester's running round, or else their card that starts next. */
+export async function offerStatus(context: InterviewContext): Promise<Reply> {
+  const { store, learner, now } = context;
+  const part = await findCurrentPart(context, false);
+  if (part) return offerRoundControls(part, context);
+  const cards = (await store.lobbies.listOpen(learner.id)).filter((lobby) => isLobbyOpen(lobby, now()));
+  for (const lobby of sortBy(cards, [
+    ({ startsAt }) => startsAt ?? Number.POSITIVE_INFINITY,
+    ({ id }) => -id,
+  ]))
+    if (!isSharedPlace(lobby.channelRef) || (await canReadChannel(lobby.channelRef, context)))
+      return showOwnCard(lobby, context);
+  throw createNoInterviewError();
 }
 
 /**

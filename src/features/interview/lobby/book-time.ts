@@ -1,12 +1,23 @@
 /** Proposing and accepting a time. Only the instant is stored, and each person reads it in their own time zone. */
 
-import { getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
+import { isEqual } from 'es-toolkit';
+import { type ActionInteraction, getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
+import { cacheFormText, getFormDraft } from '../../../bot/form-drafts.ts';
 import {
   buildTimezonePrompt,
   formatTimezoneCity,
   parseTimezoneOrThrow,
 } from '../../../bot/timezone-prompt.ts';
-import { buttons, type Form, formatTimeTag, privateReply, type Reply, text } from '../../../chat/index.ts';
+import {
+  buttons,
+  type ChatEvent,
+  type Form,
+  formatTimeTag,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../chat/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import {
   addDays,
   formatIsoDate,
@@ -17,14 +28,17 @@ import {
 } from '../../../lib/time/index.ts';
 import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { lobbyActions, type MockPress } from '../actions.ts';
-import type { Lobby } from '../rules/lobby.ts';
+import type { Lobby, LobbyChange } from '../rules/lobby.ts';
 import { canBookIn } from '../rules/lobby.ts';
 import { canAcceptTime, findPartner, getSide } from '../rules/lobby-pairs.ts';
-import { announce, bookTime, needsProblem } from '../rules/lobby-rules.ts';
+import { announce, bookTime, movePlace, needsProblem } from '../rules/lobby-rules.ts';
+import type { MeetingPlace } from '../rules/meeting-place.ts';
+import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
+import { buildPlaceFields, formatMeetingPlace, parsePlaceFields } from '../views/meeting-place.ts';
 import { changeLobby, loadLobby, lockOpenLobby } from './change.ts';
 
-type Proposal = MockPress<'lobby-propose'>;
+type Proposal = ActionInteraction<Omit<MockPress<'lobby-propose'>['args'], 'lobbyId'>>;
 
 /** The range starts today, and is as long as a select menu can be on every platform. */
 const SELECTABLE_DAYS = 25;
@@ -39,6 +53,23 @@ async function assertCanBook(lobby: Lobby, context: InterviewContext): Promise<v
   throw new UserError(`I can’t send reminders here. ${obstacle || 'Press *Start* when you’re ready.'}`);
 }
 
+/** Returns a lobby's place to meet, or else the one that the requester last gave, if it can be used in this workspace. */
+function suggestPlace(
+  { place, channelRef }: Pick<Lobby, 'place' | 'channelRef'>,
+  { learner }: InterviewContext,
+): MeetingPlace | null {
+  const last = interviewPreferences.of(learner).meetingPlace;
+  const isUsable = last && ('link' in last.place || last.scope === getWorkspaceScope(channelRef));
+  return place ?? (isUsable ? last.place : null);
+}
+
+/** Lets the form that this action opens start from the suggested place. */
+export const cacheSuggestedPlace = (
+  action: string,
+  lobby: Pick<Lobby, 'place' | 'channelRef'>,
+  context: InterviewContext,
+): void => cacheFormText(action, JSON.stringify(suggestPlace(lobby, context)), context);
+
 /** A form opens before anything can be looked up, so this private step puts the time zone in its button. */
 export const handleTimePrompt = (
   lobbyId: number,
@@ -51,21 +82,30 @@ export const handleTimePrompt = (
       return privateReply(
         ...buildTimezonePrompt(context.learner, context.now(), lobbyActions['lobby-zone'].id({ lobbyId })),
       );
+    const action = lobbyActions['lobby-propose'].id({ lobbyId, timezone });
+    cacheSuggestedPlace(action, lobby, context);
     return privateReply(
       text(
         `Enter the time in your time zone (${formatTimezoneCity(timezone)}). Everyone else will see it in theirs.`,
       ),
       buttons({
-        action: lobbyActions['lobby-propose'].id({ lobbyId, timezone }),
+        action,
         label: 'Choose a time',
         style: 'primary',
       }),
     );
   });
 
-export function buildTimeForm({ args }: Proposal, { now }: InterviewServices): Form | undefined {
+/** @param action The action that opens the form and handles it. */
+export function buildTimeForm<Args extends Proposal['args']>(
+  action: { id(args: Args): string },
+  args: Args,
+  { user, channelRef }: ChatEvent,
+  { now }: InterviewServices,
+): Form | undefined {
   const timezone = resolveTimeZone(args.timezone);
   if (timezone === undefined) return undefined;
+  const cached = getFormDraft(user, action.id(args))?.text;
   const today = formatIsoDate(toLocalTimeMs(timezone, now()));
   const dayFormat = new Intl.DateTimeFormat('en-US', {
     weekday: 'short',
@@ -77,17 +117,19 @@ export function buildTimeForm({ args }: Proposal, { now }: InterviewServices): F
     (day) => ({ value: day, label: dayFormat.format(new Date(day)) }),
   );
   return {
-    action: lobbyActions['lobby-propose'].id(args),
+    action: action.id({ ...args, place: cached && 'shown' }),
     title: 'Propose a time',
     submit: 'Propose',
     fields: [
       { kind: 'one', name: 'day', label: 'Day', required: true, options, value: [addDays(today, 1)] },
       { kind: 'line', name: 'time', label: 'Your local time', required: true, maxLength: 20, value: '18:00' },
+      ...buildPlaceFields(cached ? JSON.parse(cached) : null, channelRef),
     ],
   };
 }
 
-function parseProposedTime(proposal: Proposal, now: number): number {
+/** @throws UserError if it is no future time. */
+export function parseProposedTime(proposal: Proposal, now: number): number {
   const timezone = parseTimezoneOrThrow(proposal.args.timezone);
   const date = parseIsoDate(getFormFieldValue(proposal, 'day'));
   if (typeof date === 'string' || date.day > addDays(formatIsoDate(now), SELECTABLE_DAYS))
@@ -100,31 +142,57 @@ function parseProposedTime(proposal: Proposal, now: number): number {
   return at;
 }
 
+/** @throws UserError or InvalidInputError if the form names no single place. */
+export function parseProposedPlace(
+  proposal: Proposal,
+  lobby: Pick<Lobby, 'place' | 'channelRef'>,
+  context: InterviewContext,
+): MeetingPlace | null {
+  const suggested = suggestPlace(lobby, context);
+  // A form that opened without the place, as after a restart, can't have removed it.
+  return parsePlaceFields(proposal, suggested) ?? (proposal.args.place ? null : lobby.place);
+}
+
 /** A candidate who is alone books at once, unless the card is waiting for a partner. */
-export async function proposeTime(proposal: Proposal, context: InterviewContext): Promise<Reply> {
-  const { lobbyId } = proposal.args;
-  const at = parseProposedTime(proposal, context.now());
+function decideProposal(lobby: Lobby, at: number, { learner, now }: InterviewContext): LobbyChange {
+  const side = getSide(lobby, learner.id);
+  const isAlone = lobby.interviewers.length === 0;
+  if (at === lobby.startsAt) return { proposedAt: null, proposedBy: null };
+  if (at === lobby.proposedAt && side === lobby.proposedBy) return {};
+  if (at === lobby.proposedAt || (isAlone && !lobby.setup.isMutual)) return bookTime(lobby, at, now());
+  return announce('proposed', learner.id, { proposedAt: at, proposedBy: side });
+}
+
+export async function proposeTime(
+  lobbyId: number,
+  proposal: Proposal,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { store, learner, now } = context;
+  const at = parseProposedTime(proposal, now());
   await changeLobby(
     lobbyId,
     async (lobby) => {
       await assertCanBook(lobby, context);
-      const side = getSide(lobby, context.learner.id);
-      const isAlone = lobby.interviewers.length === 0;
-      if (at === lobby.startsAt) return { proposedAt: null, proposedBy: null };
-      if (at === lobby.proposedAt && side === lobby.proposedBy) return {};
-      if (at === lobby.proposedAt || (isAlone && !lobby.setup.isMutual))
-        return bookTime(lobby, at, context.now());
-      return announce('proposed', context.learner.id, { proposedAt: at, proposedBy: side });
+      const change = decideProposal(lobby, at, context);
+      const place = parseProposedPlace(proposal, lobby, context);
+      const isMoved = !isEqual(place, lobby.place);
+      const meetingPlace = place ? { place, scope: getWorkspaceScope(lobby.channelRef) } : undefined;
+      // Leaving someone else's place in the form doesn't make it this member's.
+      if (isMoved || (!place && proposal.args.place))
+        await store.learners.updatePreferences(learner.id, interviewPreferences.change({ meetingPlace }));
+      return isMoved ? movePlace(lobby, place, learner.id, change) : change;
     },
     context,
   );
-  const isBooked = (await loadLobby(lobbyId, context)).startsAt === at;
+  const { startsAt, place } = await loadLobby(lobbyId, context);
   return privateReply(
     text(
-      isBooked
+      startsAt === at
         ? `It’s booked for ${formatTimeTag(at)}.`
         : `You proposed ${formatTimeTag(at)}. I’ll send you a calendar entry once it’s accepted.`,
     ),
+    ...(place ? [text(formatMeetingPlace(place))] : []),
   );
 }
 

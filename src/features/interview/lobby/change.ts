@@ -132,7 +132,7 @@ export const changeLobby = (
     await publishLobbyChanges(id, context);
     const lobby = await store.lobbies.get(id);
     if (!lobby || (lobby.card && isPressOnCard(before, context))) return EMPTY_REPLY;
-    if (lobby.card && showsSettings) return reply(...buildLobbySettings(lobby, learner.id, now()));
+    if (lobby.card && showsSettings) return reply(...(await buildLobbySettings(lobby, learner.id, context)));
     if (lobby.card && !listPeople(lobby).includes(learner.id)) return reply(text(LEFT_TEXT));
     return reply(...(await buildLobbyCard(lobby, context, lobby.card ? learner.id : undefined)));
   });

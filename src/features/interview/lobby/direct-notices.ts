@@ -21,10 +21,11 @@ import type { OutboxMessage } from '../../../infra/db/index.ts';
 import { hasClosedUnused, type Lobby, type LobbyNotice } from '../rules/lobby.ts';
 import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
 import { isOpenStage, lacksChannel } from '../rules/lobby-rules.ts';
-import type { InterviewServices } from '../services.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
 import { LOBBY_MESSAGES } from '../store/lobbies.ts';
 import { createCalendarFile } from '../views/calendar.ts';
 import { createLobbyButton, loadPeople } from '../views/lobby-card.ts';
+import { formatMeetingPlace, getMeetingUrl } from '../views/meeting-place.ts';
 import { formatBoldName } from '../views/names.ts';
 import { createSheetButton } from '../views/prep-sheet.ts';
 import { openLobbyThread } from './post-card.ts';
@@ -45,18 +46,19 @@ type NoticeMessageKind = MessageKind<InterviewServices, LobbyNotice['kind']>;
 
 async function loadNotice(
   { subject, learner, details: kind }: OutboxMessage<LobbyNotice['kind']>,
+  audience: 'private' | 'public',
   services: InterviewServices,
 ) {
   const lobby = await services.store.lobbies.get(Number(subject));
   const user = lobby && (await findAccount(learner ?? lobby.learner, lobby, services));
-  const blocks = user ? await buildNotice({ kind, learner }, lobby, user, services) : [];
+  const blocks = user ? await buildNotice({ kind, learner }, lobby, user, audience, services) : [];
   return user && blocks.length > 0 ? { lobby, user, blocks } : undefined;
 }
 
 export const directNotice: NoticeMessageKind = {
   name: LOBBY_MESSAGES.notice,
   async render(message, services) {
-    const notice = await loadNotice(message, services);
+    const notice = await loadNotice(message, 'private', services);
     if (!notice) return undefined;
     const { lobby, user, blocks } = notice;
     return {
@@ -92,7 +94,7 @@ export const directNotice: NoticeMessageKind = {
 export const publicNotice: NoticeMessageKind = {
   name: LOBBY_MESSAGES.publicNotice,
   async render(message, services) {
-    const notice = await loadNotice(message, services);
+    const notice = await loadNotice(message, 'public', services);
     if (!notice?.lobby.card || notice.lobby.channelRef.isDirect) return undefined;
     const blocks = [mention(notice.user), ...notice.blocks].map(markChatOnly);
     if (!hasClosedUnused(notice.lobby))
@@ -103,11 +105,12 @@ export const publicNotice: NoticeMessageKind = {
   },
 };
 
-/** Returns no blocks if the notice is no longer true. */
+/** Returns no blocks if the notice is no longer true. A public one has only a button for the place to meet. */
 async function buildNotice(
   { kind, learner }: LobbyNotice,
   lobby: Lobby,
   recipient: ChatUser,
+  audience: 'private' | 'public',
   services: InterviewServices,
 ): Promise<MessageBlock[]> {
   const { id: lobbyId, startsAt, channelRef, stage } = lobby;
@@ -130,24 +133,15 @@ async function buildNotice(
   if (startsAt === null) return kind === 'canceled' && !isAttending ? [text(cancellation)] : [];
 
   const time = formatTimeTag(startsAt);
+  const place = audience === 'private' && isAttending ? lobby.place : null;
   const buildFile = () =>
-    createCalendarFile(
-      lobby,
-      recipient,
-      {
-        title: `Mock interview: ${joinWithAnd(people.map(({ name }) => name))}`,
-        startsAt,
-        isCancellation: !isAttending,
-        channelUrl: services.messenger(channelRef.platform)?.getChannelUrl?.(channelRef),
-      },
-      services.now(),
-    );
+    buildCalendarEntry({ ...lobby, startsAt, place }, recipient, !isAttending, services);
   if (kind === 'canceled')
     return isAttending
       ? []
       : [
           text(`${cancellation} It was booked for ${time}.`),
-          buildFile(),
+          await buildFile(),
           footnote(
             'Open the file to remove the event from your calendar. If that doesn’t work, delete it manually.',
           ),
@@ -155,12 +149,44 @@ async function buildNotice(
   if (!isAttending) return [];
   const hasSheet = learner !== lobby.learner || findPartner(lobby) !== undefined;
   const controls = buttons(
+    ...(lobby.place && !place ? [createLobbyButton(lobby, 'place')] : []),
     ...(hasSheet ? [createSheetButton({ lobbyId })] : []),
     createLobbyButton(lobby, 'withdraw'),
   );
+  const where = place ? `\n${formatMeetingPlace(place)}` : '';
   return kind === 'reminder'
-    ? [text(`Reminder: your ${subject} starts ${time}.`), controls]
-    : [text(`Your ${subject} is booked for ${time}.`), buildFile(), controls];
+    ? [text(`Reminder: your ${subject} starts ${time}.${where}`), controls]
+    : [text(`Your ${subject} is booked for ${time}.${where}`), await buildFile(), controls];
+}
+
+async function buildCalendarEntry(
+  lobby: Lobby & { readonly startsAt: number },
+  recipient: ChatUser,
+  isCancellation: boolean,
+  services: InterviewServices,
+): Promise<MessageBlock> {
+  const { channelRef, startsAt, place } = lobby;
+  const names = (await loadPeople(lobby, services)).map(({ name }) => name);
+  const details = {
+    title: `Mock interview: ${joinWithAnd(names)}`,
+    startsAt,
+    isCancellation,
+    channelUrl: services.messenger(channelRef.platform)?.getChannelUrl?.(channelRef),
+    meetingUrl: place ? getMeetingUrl(place, channelRef, services) : undefined,
+  };
+  return createCalendarFile(lobby, recipient, details, services.now());
+}
+
+/** Builds what Where to meet shows. Until the booked time, that includes the calendar entry, which a public notice has without the place. */
+export async function buildPlaceBlocks(lobby: Lobby, context: InterviewContext): Promise<MessageBlock[]> {
+  const { place, startsAt } = lobby;
+  if (!place)
+    return [text('This interview has no place to meet. To give it one, press *Propose a time* on its card.')];
+  const isAhead = isOpenStage(lobby) && startsAt !== null && startsAt > context.now();
+  return compact([
+    text(formatMeetingPlace(place)),
+    isAhead && (await buildCalendarEntry({ ...lobby, startsAt }, context.user, false, context)),
+  ]);
 }
 
 /** Whoever lost a turn as the candidate is offered that turn with Quorum as the interviewer. */

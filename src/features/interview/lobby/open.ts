@@ -8,6 +8,7 @@ import {
   type ChannelRef,
   EMPTY_REPLY,
   footnote,
+  formatChannelTag,
   markChatOnly,
   privateReply,
   type Reply,
@@ -34,6 +35,7 @@ import type { InterviewContext } from '../services.ts';
 import { getRoundKey, listInterviewers, loadFinishedInterview } from '../store/rounds.ts';
 import { buildLobbyCard, countSeats, loadPeople } from '../views/lobby-card.ts';
 import { buildMentionBlocks, formatBoldName } from '../views/names.ts';
+import { offerPairing } from '../views/pairs.ts';
 import { finishTurnIfOver } from './advance.ts';
 import { isInterviewedOn, joinLobby, loadLobby, lockLobby, publishLobbyChanges } from './change.ts';
 import { parseStartOptions, resolveNamedPeople, type StartOptions } from './options.ts';
@@ -74,7 +76,7 @@ const canOthersJoin = async ({ channelRef, messenger }: InterviewContext): Promi
     (await messenger(channelRef.platform)?.hasSeveralMembers?.()) ??
     false);
 
-async function completeSetup(
+export async function completeSetup(
   choices: Partial<RoundSetup>,
   candidate: Learner,
   context: InterviewContext,
@@ -154,6 +156,14 @@ export async function openLobby(
   if (!card.message)
     return privateReply(text('I haven’t posted your card yet, but I’ll try again in a minute.'));
   if (channelRef.isDirect) return EMPTY_REPLY;
+  if (setup.isMutual && !(await store.lobbies.hasPartnerRequest(lobby.id)))
+    return privateReply(
+      text(
+        'I’ve posted your card, but had nobody to ask. I ask only members who played in the last week, and each only once a week. Anyone who sees the card can still join.',
+      ),
+      ...(await offerPairing(context)),
+      ...(await buildThreadWarning(channelRef, context, listPeople(lobby))),
+    );
   const receipt =
     people.length > 0
       ? `invited ${joinWithAnd(people.map(formatBoldName))}`
@@ -235,6 +245,13 @@ const showCardPrivately = async (headline: string, lobby: Lobby, context: Interv
     text(headline),
     ...(await buildThreadWarning(lobby.channelRef, context, listPeople(lobby))),
     ...(await buildLobbyCard(lobby, context, context.learner.id)),
+  );
+
+export const showOwnCard = (lobby: Lobby, context: InterviewContext): Promise<Reply> =>
+  showCardPrivately(
+    `Your interview’s card is ${lobby.channelRef.isDirect ? 'in your direct messages' : `in ${formatChannelTag(lobby.channelRef.channel)}`}.`,
+    lobby,
+    context,
   );
 
 /** A solo interview can be paused for days, so a partner who turns up during one can move their turn to a card of its own. */

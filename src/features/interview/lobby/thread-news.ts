@@ -80,7 +80,10 @@ function wordNews(
       };
     case 'opened':
       if (stage !== 'called') return undefined;
-      return { words: 'It’s time to start.', controls: highlightFirst(start, sheet, alone, time) };
+      return {
+        words: 'It’s time to start.',
+        controls: highlightFirst(start, lobby.place !== null && create('place'), sheet, alone, time),
+      };
     case 'next-turn':
       return {
         words: 'It’s your turn as the candidate. Start when you’re ready.',

@@ -55,6 +55,18 @@ export const bookTime = (lobby: Lobby, startsAt: number, now: number): LobbyChan
   stage: startsAt - now > REMINDER_LEAD_MS ? 'waiting' : 'reminded',
 });
 
+/** Gives a change a new place to meet. If a time is booked, everyone's calendar entry is sent again. */
+export const movePlace = (
+  lobby: Lobby,
+  place: Lobby['place'],
+  giver: number,
+  change: LobbyChange,
+): LobbyChange => {
+  const update = change.revision === undefined ? updateCalendars(lobby, listPeople(lobby), 'agreed') : {};
+  const notices = [...(change.notices ?? []), ...(update.notices ?? [])];
+  return { ...change, ...update, notices, place, placeGiver: giver };
+};
+
 /** Adds news for the card's thread to a change. `actor` is whoever made it, and so needn't be told. */
 export const announce = (kind: NewsKind, actor: number | null, change: LobbyChange): LobbyChange => ({
   ...change,

@@ -4,6 +4,7 @@ import type { PostedMessage } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
+import type { MeetingPlace } from './meeting-place.ts';
 import type { RoundKind } from './round-kinds.ts';
 
 /** What one candidate has chosen. */
@@ -15,8 +16,10 @@ export interface Turn {
   readonly skippedProblems?: readonly string[];
   /** The name of a Leadership Principle. */
   readonly principle?: string;
-  /** The candidate's own question. */
+  /** The candidate's own question, as Markdown. If it is a copy of `teamQuestion`, it is plain text. */
   readonly question?: string;
+  /** The ID of a question of the team's own, whose strong answer goes in the prep sheet. */
+  readonly teamQuestion?: number;
   /** The text matched no problem, so the card has no Start, time or sheet yet. */
   readonly isUndecided?: true;
   /** When the candidate last saw the drawn problem, in epoch milliseconds. */
@@ -90,6 +93,8 @@ export interface Lobby {
   /** The time that one side has proposed, and the other has yet to accept. */
   readonly proposedAt: number | null;
   readonly proposedBy: LobbySide | null;
+  /** It leaves the lobby with the member who gave it. */
+  readonly place: MeetingPlace | null;
   /** The calendar entry's SEQUENCE. */
   readonly revision: number;
   /** The calendar entry's UID, if it isn't the one derived from the lobby, as for a pair's second turn. */
@@ -103,6 +108,8 @@ export interface Lobby {
 
 /** A change to a lobby, which is applied atomically. */
 export interface LobbyChange extends Partial<Omit<Lobby, 'id'>> {
+  /** Whoever gave `place`. */
+  readonly placeGiver?: number;
   readonly joining?: { readonly learner: number; readonly at: number };
   readonly leaving?: readonly number[];
   readonly notices?: readonly LobbyNotice[];

@@ -2,6 +2,7 @@
 
 import { definePreferences } from '../../../infra/db/preferences.ts';
 import { practicePreferences } from '../../practice/rules/preferences.ts';
+import type { MeetingPlace } from './meeting-place.ts';
 
 export const interviewPreferences = definePreferences<{
   /** The level that the learner last chose for a mock interview. */
@@ -10,6 +11,8 @@ export const interviewPreferences = definePreferences<{
   readonly declinesPartnerRequests?: true;
   /** When they were last asked. */
   readonly partnerRequestedAt?: number;
+  /** The place to meet that they last gave for a booking, and that booking's workspace. */
+  readonly meetingPlace?: { readonly place: MeetingPlace; readonly scope: string };
   /** What the learner wants to do better in interviews, as one line of their own plain text. It is private. */
   readonly focus?: string;
   /** The weak problems that the plan's last week brings back as sketches, and when they were chosen. */

@@ -34,6 +34,8 @@ import {
   OPEN_STAGES,
   type RoundSetup,
 } from '../rules/lobby.ts';
+import type { MeetingPlace } from '../rules/meeting-place.ts';
+import { markLearnerPairsStale } from './pairs.ts';
 
 /** The kinds of message in the outbox whose subject is a lobby. */
 export const LOBBY_MESSAGES = {
@@ -91,7 +93,20 @@ export const lobbyTables = defineTables((schema) => {
     (t) => [primaryKey(t.lobby, t.learner), index('lobby_interviewers_learner').on(t.learner)],
   );
 
-  return { lobbies, lobbyInterviewers };
+  /** A lobby's place to meet belongs to the member who gave it, and so is exported and erased with them. */
+  const meetingPlaces = table(
+    'meeting_places',
+    {
+      lobby: integer()
+        .primaryKey()
+        .references(() => lobbies.id, { onDelete: 'cascade' }),
+      learner: defineLearnerForeignKey(schema).notNull(),
+      place: json<MeetingPlace>().notNull(),
+    },
+    (t) => [index('meeting_places_learner').on(t.learner)],
+  );
+
+  return { lobbies, lobbyInterviewers, meetingPlaces };
 });
 
 type LobbyRow = RowOf<typeof lobbyTables, 'lobbies'>;
@@ -119,7 +134,7 @@ export const createPartnerRequest = ({ id, channelRef }: Pick<Lobby, 'id' | 'cha
 });
 
 /**
- * Marks the cards and the requests for a partner that may name a learner to be rendered again. Searching JSON as text can
+ * Marks the cards, pairs and requests for a partner that may name a learner to be rendered again. Searching JSON as text can
  * find too many, which is harmless, because a message that hasn't changed isn't edited.
  */
 export async function markLearnerCardsStale(tx: Transaction, learner: number): Promise<void> {
@@ -128,6 +143,7 @@ export async function markLearnerCardsStale(tx: Transaction, learner: number): P
     union select lobbies.id from lobbies join interview_attendance attended on attended.learner = ${learner}
       and (lobbies."roundKey" = attended.round or lobbies.setup like '%"' || attended.round || '"%')`;
   await markMessagesStale(tx, matchSubjects([LOBBY_MESSAGES.card], lobbyIds));
+  await markLearnerPairsStale(tx, learner);
   await markMessagesStale(
     tx,
     sql`kind = ${LOBBY_MESSAGES.partnerRequest} and details like ${`%${learner}%`}`,
@@ -137,15 +153,20 @@ export async function markLearnerCardsStale(tx: Transaction, learner: number): P
 export type LobbyRepository = ReturnType<typeof createLobbyRepository>;
 
 export function createLobbyRepository(database: Database) {
-  const { lobbies, lobbyInterviewers: seats } = lobbyTables(database);
+  const { lobbies, lobbyInterviewers: seats, meetingPlaces } = lobbyTables(database);
 
   const selectLobby = prepareQuery((db) => db.select().from(lobbies).where(equalsPlaceholder(lobbies.id)));
   const selectSeats = prepareQuery((db) =>
     db.select().from(seats).where(equalsPlaceholder(seats.lobby)).orderBy(seats.at, seats.learner),
   );
 
+  const selectPlace = prepareQuery((db) =>
+    db.select().from(meetingPlaces).where(equalsPlaceholder(meetingPlaces.lobby)),
+  );
+
   const toLobby = async (db: DatabaseConnection, row: LobbyRow): Promise<Lobby> => ({
     ...row,
+    place: (await fetchFirstRow(selectPlace(db, { lobby: row.id })))?.place ?? null,
     // Linking two accounts can give the candidate a seat.
     interviewers: (await selectSeats(db, { lobby: row.id }))
       .map(({ learner }) => learner)
@@ -202,7 +223,8 @@ export function createLobbyRepository(database: Database) {
         );
         for (const learner of interviewers) await tx.insert(seats).values({ lobby: row.id, learner, at });
         await enqueueCard(tx, row, invited);
-        if (row.card && row.setup.isMutual) await enqueueMessage(tx, createPartnerRequest(row));
+        if (row.card && row.setup.isMutual && interviewers.length === 0)
+          await enqueueMessage(tx, createPartnerRequest(row));
         return toLobby(tx, row);
       }),
     get: (id: number): Promise<Lobby | undefined> =>
@@ -214,12 +236,22 @@ export function createLobbyRepository(database: Database) {
     listOpen: (learner?: number) => listLobbies(and(isOpen, isOnCard(learner))),
     /** Lists the open or running lobbies. With a learner, it lists those that they are on. */
     listUnfinished: (learner?: number) => listLobbies(and(isUnfinished, isOnCard(learner))),
+    /** Finds the lobby that has this `dedupeKey` and hasn't closed. */
+    findByKey: (dedupeKey: string): Promise<Lobby | undefined> =>
+      fetchFirstRow(listLobbies(and(eq(lobbies.dedupeKey, dedupeKey), ne(lobbies.stage, 'closed')))),
+    /** Checks whether a lobby has asked for a partner, or is still trying to. A request that finds nobody is dropped. */
+    hasPartnerRequest: (id: number): Promise<boolean> =>
+      database.read((db) => {
+        const { outbox } = outboxTables(db);
+        const isRequest = and(eq(outbox.kind, LOBBY_MESSAGES.partnerRequest), eq(outbox.subject, String(id)));
+        return hasRows(db.select({ id: outbox.id }).from(outbox).where(isRequest));
+      }),
     findByRound: (roundKey: string): Promise<Lobby | undefined> =>
       fetchFirstRow(listLobbies(eq(lobbies.roundKey, roundKey))),
     /** Enqueues the card and any notices with the change. `interviewers` replaces every seat, before anyone joins or leaves. */
     update: (
       id: number,
-      { interviewers, joining, leaving = [], notices = [], ...columns }: LobbyChange,
+      { interviewers, joining, leaving = [], notices = [], place, placeGiver, ...columns }: LobbyChange,
     ): Promise<void> =>
       database.transaction(async (tx) => {
         await lockRows(tx, lobbies.id, [id]);
@@ -231,6 +263,12 @@ export function createLobbyRepository(database: Database) {
         for (const learner of joining ? [...leaving, joining.learner] : leaving)
           await tx.delete(seats).where(and(eq(seats.lobby, id), eq(seats.learner, learner)));
         if (joining) await tx.insert(seats).values({ lobby: id, ...joining, hasJoined: true });
+        if (place !== undefined || leaving.length > 0) {
+          const isLeaving = place === undefined ? inArray(meetingPlaces.learner, leaving) : undefined;
+          await tx.delete(meetingPlaces).where(and(eq(meetingPlaces.lobby, id), isLeaving));
+        }
+        if (place && placeGiver)
+          await tx.insert(meetingPlaces).values({ lobby: id, learner: placeGiver, place });
         const row = await fetchFirstRow(selectLobby(tx, { id }));
         if (!row) return;
         await enqueueCard(tx, row);

@@ -7,6 +7,7 @@
  */
 
 import { HOUR_MS } from '@quorum/util';
+import { compact } from 'es-toolkit';
 import ical, {
   ICalAlarmType,
   ICalAttendeeStatus,
@@ -30,13 +31,15 @@ interface CalendarDetails {
   readonly isCancellation: boolean;
   /** The address of the lobby's channel. */
   readonly channelUrl: string | undefined;
+  /** The address of the place to meet. */
+  readonly meetingUrl: string | undefined;
 }
 
 /** Creates the calendar file for one person. */
 export function createCalendarFile(
   { id, at, revision, calendarId, stage, setup }: Lobby,
   recipient: ChatUser,
-  { title, startsAt, isCancellation, channelUrl }: CalendarDetails,
+  { title, startsAt, isCancellation, channelUrl, meetingUrl }: CalendarDetails,
   now: number,
 ): Extract<MessageBlock, { kind: 'file' }> {
   const description = `${setup.isMutual ? 'You will each interview the other. ' : ''}At the start time, Quorum will notify you where this was booked.`;
@@ -52,9 +55,11 @@ export function createCalendarFile(
     // A round and its feedback take an hour.
     end: new Date(startsAt + (setup.isMutual ? 2 : 1) * HOUR_MS),
     summary: title,
-    description: channelUrl ? `${description}\n\n${channelUrl}` : description,
-    location: channelUrl,
-    url: channelUrl,
+    description: compact([meetingUrl && `Where to meet: ${meetingUrl}`, description, channelUrl]).join(
+      '\n\n',
+    ),
+    location: meetingUrl ?? channelUrl,
+    url: meetingUrl ?? channelUrl,
     organizer: { name: 'Quorum', email: `organizer@${ADDRESS_DOMAIN}` },
     attendees: [
       {

@@ -18,6 +18,7 @@ import {
   OWN_QUESTION_ID,
   PAST_PROJECT_ID,
 } from '../../../content/problems/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { lobbyActions } from '../actions.ts';
 import { LEVEL_NAMES } from '../rules/agenda.ts';
@@ -36,7 +37,7 @@ import { ROUND_OPTIONS, ROUNDS, type RoundKind } from '../rules/round-kinds.ts';
 import type { InterviewViewServices } from '../services.ts';
 import { listInterviewers, loadRoundByKey } from '../store/rounds.ts';
 import { highlightFirst } from './controls.ts';
-import { buildGeneralNotices } from './general-problems.ts';
+import { buildGeneralNotices, toProblemChoice } from './general-problems.ts';
 import { formatBoldName, getProblemTitle, loadLearnerNames } from './names.ts';
 import { createSheetButton } from './prep-sheet.ts';
 
@@ -104,6 +105,7 @@ export async function buildLobbyCard(
 const BUTTON_USERS: Readonly<Record<string, typeof isCandidate>> = {
   'lobby-join': () => false,
   'lobby-time': () => true,
+  'lobby-place': () => true,
   'lobby-accept': canAcceptTime,
   'lobby-sheet': isInterviewer,
 };
@@ -150,11 +152,12 @@ async function buildStartedCard(lobby: Lobby, services: InterviewViewServices): 
   const company = interviewers.length > 0 ? ` with ${joinWithAnd(interviewers)}` : '';
   const kind = round?.stories ? nameRound(round.stories.state).withArticle : 'a mock interview';
   const isPartnerWaiting = setup.nextTurn && !round?.isTeam;
+  const controls = compact([isPartnerWaiting && 'split', lobby.place && 'place'] as const);
   return [
     text(
       `${candidate} ${setup.turnCount ? 'took the next turn' : `started ${kind}`}${company}: ${formatTitle(setup)}. It is in progress.`,
     ),
-    ...(isPartnerWaiting ? [buttons(createLobbyButton(lobby, 'split'))] : []),
+    ...(controls.length > 0 ? [buttons(...controls.map((name) => createLobbyButton(lobby, name)))] : []),
   ];
 }
 
@@ -190,18 +193,24 @@ function listCardButtons(lobby: Lobby, now: number): Button[] {
   const join = isSharedPlace(channelRef) && hasFreeSeat(lobby) && create('join');
   const time = canBookIn(channelRef) && create('time');
   const sheet = createSheetButton({ lobbyId });
+  const place = lobby.place !== null && create('place');
 
   if (interviewers.length > 0 && proposedAt !== null)
-    return highlightFirst(createAcceptButton(lobbyId, proposedAt), time, sheet);
-  if (isLongBeforeBooking(lobby, now)) return compact([interviewers.length > 0 && sheet, join, time, start]);
+    return highlightFirst(createAcceptButton(lobbyId, proposedAt), time, sheet, place);
+  if (isLongBeforeBooking(lobby, now))
+    return compact([interviewers.length > 0 && sheet, join, time, place || start]);
   if (interviewers.length > 0)
-    return highlightFirst(start, sheet, time, (stage !== 'called' && join) || create('alone'));
+    return highlightFirst(start, sheet, time, place || (stage !== 'called' && join) || create('alone'));
   const problem = setup.round !== 'behavioral' && create('problem');
-  return highlightFirst(...(setup.isMutual ? [join, start] : [start, join]), time, problem);
+  return highlightFirst(...(setup.isMutual ? [join, start] : [start, join]), time, place || problem);
 }
 
 /** Builds what More shows: the controls that a learner may use, and that the card has no room for. */
-export function buildLobbySettings(stored: Lobby, learner: number, now: number): MessageBlock[] {
+export async function buildLobbySettings(
+  stored: Lobby,
+  learner: number,
+  { store, now }: InterviewViewServices,
+): Promise<MessageBlock[]> {
   const lobby = { ...stored, ...putFirst(stored, learner) };
   const { id: lobbyId, setup, interviewers } = lobby;
   const create = (name: LobbyButtonName) => createLobbyButton(lobby, name);
@@ -215,7 +224,12 @@ export function buildLobbySettings(stored: Lobby, learner: number, now: number):
       ? [text('This interview has a free seat.'), buttons(create('join'))]
       : [text('This interview is full. You can watch once it starts, or use `/mock start` for your own.')];
 
-  const onCard = listCardButtons(lobby, now).map(({ action }) => action);
+  const onCard = listCardButtons(lobby, now()).map(({ action }) => action);
+  const teamQuestions = await store.teamQuestions.list(getWorkspaceScope(lobby.channelRef));
+  const problemButtons = [
+    ...listProblemButtons(lobby),
+    ...(teamQuestions.length > 0 ? [create('team')] : []),
+  ];
   const starts = needsProblem(lobby)
     ? []
     : compact([create('start'), interviewers.length > 0 && create('alone')]);
@@ -234,7 +248,7 @@ export function buildLobbySettings(stored: Lobby, learner: number, now: number):
       placeholder: `Level: ${LEVEL_NAMES[setup.level]}`,
       options: INTERVIEW_LEVELS.map((level) => ({ value: String(level), label: LEVEL_NAMES[level] })),
     },
-    ...(setup.round === 'behavioral' ? [] : [buttons(...listProblemButtons(lobby))]),
+    ...(setup.round === 'behavioral' ? [] : [buttons(...problemButtons)]),
     buttons(...starts.filter(({ action }) => !onCard.includes(action)), {
       ...create('leave'),
       ...(!setup.nextTurn && { label: 'Cancel' }),
@@ -244,7 +258,8 @@ export function buildLobbySettings(stored: Lobby, learner: number, now: number):
 
 /** Builds what the card says about its problem, besides the title. */
 function buildProblemNotes({ setup, channelRef, activeAt }: Lobby): MessageBlock[] {
-  const { round, problem, question = '', isUndecided, seenAt } = setup;
+  const { round, isUndecided, seenAt } = setup;
+  const { problem, question = '' } = toProblemChoice(setup);
   if (round === 'behavioral') return [];
   if (isUndecided)
     return [
@@ -291,6 +306,9 @@ const BUTTON_LABELS = {
   time: 'Propose a time',
   problem: 'Another problem',
   question: 'Use my question',
+  team: 'A team question',
+  show: 'Show our card',
+  place: 'Where to meet',
   leave: 'Leave',
   withdraw: 'I can’t attend',
   more: 'More',

@@ -4,6 +4,7 @@ import { capitalize } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import type { Button } from '../../../chat/index.ts';
 import type { InterviewLevel, Problem, Topic } from '../../../content/problems/index.ts';
+import { escapeMemberLines } from '../../practice/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { SheetPage } from '../api.ts';
 import {
@@ -54,14 +55,24 @@ function summarizeTopic(topic: Topic, problem: Problem, level: InterviewLevel): 
   return `**${isStandard ? getTopicTitle(topic) : question}**${terms.length > 0 ? `\nListen for: ${terms.join(', ')}` : ''}`;
 }
 
-/** Lists up to five pages on the questions that an interview plans to ask. They give away the solution. */
-export function listSheetPages(interview: InterviewState, problem: Problem): SheetPage[] {
+/**
+ * Lists up to five pages on the questions that an interview plans to ask. They give away the solution.
+ *
+ * @param teamAnswer The strong answer to a question of the team's own, as plain text.
+ */
+export function listSheetPages(
+  interview: InterviewState,
+  problem: Problem,
+  teamAnswer?: string,
+): SheetPage[] {
   const { level, deepDives } = interview;
   const central = getTopic(problem, deepDives[0] ?? 'design');
   const pages = {
     'The crux': [
       problem.prompt,
-      problem.general && NO_VETTED_ANSWER_TEXT,
+      teamAnswer
+        ? `**Your team’s strong answer:** ${escapeMemberLines(teamAnswer)}`
+        : problem.general && NO_VETTED_ANSWER_TEXT,
       `**The central question:** ${central.question}`,
       central.pushback && `**Then push back:** ${central.pushback}`,
       central.answer && `**A strong answer:** ${central.answer}`,

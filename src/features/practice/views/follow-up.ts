@@ -21,7 +21,7 @@ export function offerSayIt(item: QuizItem): Button | undefined {
   };
 }
 
-/** @param followUp It is absent if the question has left the bank since its button was posted. */
+/** @param followUp It is absent if the question isn't in the bank. */
 export const buildSayItForm = (action: string, followUp: string | undefined, value?: string): Form => ({
   action,
   title: SAY_IT_LABEL,
@@ -33,7 +33,7 @@ export const buildSayItForm = (action: string, followUp: string | undefined, val
       label: 'Your answer',
       value,
       maxLength: MAX_MEMBER_TEXT_LENGTH,
-      hint: 'Leave it blank to see only a strong answer.',
+      hint: followUp && 'Leave it blank to see only a strong answer.',
     },
   ],
 });
@@ -59,6 +59,10 @@ const MARKUP_BREAK_POINT =
  */
 export const escapeMemberText = (typed: string): string =>
   escapeDisplayName(typed.replace(MARKUP_BREAK_POINT, '\u200b'));
+
+/** Works like `escapeMemberText`, for a text with several lines. */
+export const escapeMemberLines = (typed: string): string =>
+  typed.split('\n').map(escapeMemberText).join('\n');
 
 export const buildComparisonBlocks = (
   own: string | undefined,

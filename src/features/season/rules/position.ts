@@ -45,6 +45,8 @@ interface SeasonPosition {
   readonly nextSlot: number;
   /** How many posts the unit has had. */
   readonly postCount: number;
+  /** When the unit's first post was due. */
+  readonly unitOpenedAt?: number;
   /** The unit's last Sunday, which its third post settles. */
   readonly unitEndsOn?: string;
   readonly lastPostedOn?: string;
@@ -155,7 +157,7 @@ export function advanceSeason(
   const isChoiceApplied = isRestartPending(season) ? post.isFirst : season.choice?.unitId === post.unitId;
   return {
     ...season,
-    ...(isNewUnit && { finishedUnitIds: [...season.finishedUnitIds, season.unitId] }),
+    ...(isNewUnit && { finishedUnitIds: [...season.finishedUnitIds, season.unitId], unitOpenedAt: at }),
     ...(post.isFirst && createNextSeason(season, post.ending?.to ?? at)),
     ...(isChoiceApplied && { choice: undefined }),
     unitId: post.unitId,

@@ -11,9 +11,10 @@ import { defineTables } from '../../../infra/db/sql/index.ts';
 import type { SeasonChoice } from '../rules/position.ts';
 
 /**
- * A schedule posts a channel's daily question, or a learner's personal question or their daily reminder.
+ * A schedule posts a channel's daily question, or a learner's personal question or their daily reminder. One of the kind
+ * `team` is never due. It holds the posts of one team question in one channel, apart from the channel's daily posts.
  */
-export type DailyQuestionOrReminderKind = 'channel' | 'personal' | 'reminder';
+export type DailyQuestionOrReminderKind = 'channel' | 'personal' | 'reminder' | 'team';
 
 export const DAILY_CONTENTS = ['season', 'questions', 'puzzles', 'alternate'] as const;
 export type DailyContent = (typeof DAILY_CONTENTS)[number];

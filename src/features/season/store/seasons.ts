@@ -47,6 +47,7 @@ export const seasonTables = defineTables(({ table, integer, text, json, index })
       finishedUnitIds: json<readonly string[]>().notNull(),
       nextSlot: integer().notNull(),
       postCount: integer().notNull(),
+      unitOpenedAt: integer(),
       unitEndsOn: text(),
       lastPostedOn: text(),
       plan: json<SeasonPlan>(),
@@ -96,7 +97,14 @@ const selectBySchedule = prepareQuery((db) =>
 
 const updatePosition = prepareQuery((db) => {
   const { seasons } = seasonTables(db);
-  const dates = placeholdersFor(seasons, 'startedAt', 'pastSpans', 'unitEndsOn', 'lastPostedOn');
+  const dates = placeholdersFor(
+    seasons,
+    'startedAt',
+    'pastSpans',
+    'unitOpenedAt',
+    'unitEndsOn',
+    'lastPostedOn',
+  );
   return db
     .update(seasons)
     .set({ ...dates, ...placeholdersFor(seasons, 'unitId', 'finishedUnitIds', 'nextSlot', 'postCount') })

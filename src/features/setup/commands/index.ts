@@ -4,7 +4,12 @@ import { type Command, defineCommand, PermissionError, UserError } from '../../.
 import { createCommandButton, createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { buttons, privateReply, reply, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { buildSetupForm, refreshPostAndListSchedules, SET_UP_BUTTON } from '../../daily/index.ts';
+import {
+  buildSetupForm,
+  buildTeamQuestionList,
+  refreshPostAndListSchedules,
+  SET_UP_BUTTON,
+} from '../../daily/index.ts';
 import type { SetupServices } from '../services.ts';
 
 const GREETING = reply(
@@ -28,17 +33,17 @@ const EXAM_SETTINGS = privateReply(
 const setupCommand: Command<SetupServices> = defineCommand({
   name: 'setup',
   synonyms: ['admin', 'config', 'configure'],
-  summary: 'Start your group’s daily question, or manage schedules and the exam.',
+  summary: 'Start your group’s daily question, or manage schedules, your own questions and the exam.',
   private: true,
   readOnly: true,
   isForManagers: true,
   input: z.object({
     manage: z
-      .enum(['schedules', 'exam'])
+      .enum(['schedules', 'questions', 'exam'])
       .optional()
       .describe('What to manage (default: start a daily question)'),
   }),
-  examples: ['/setup', '/setup schedules'],
+  examples: ['/setup', '/setup schedules', '/setup questions'],
   policy: {
     audienceDescription: 'channel managers',
     check({ manage }, context) {
@@ -60,6 +65,7 @@ const setupCommand: Command<SetupServices> = defineCommand({
     PLATFORM_TRAITS[event.channelRef.platform].isBotGuest ? buildSetupForm(event) : undefined,
   async run({ manage }, context) {
     if (manage === 'exam') return EXAM_SETTINGS;
+    if (manage === 'questions') return privateReply(...(await buildTeamQuestionList(context)));
     const { isBotGuest } = PLATFORM_TRAITS[context.channelRef.platform];
     const adminButtons = [
       createCommandButton('/setup exam', 'Exam'),
@@ -67,7 +73,10 @@ const setupCommand: Command<SetupServices> = defineCommand({
     ];
     return privateReply(
       ...(await refreshPostAndListSchedules(context)).blocks,
-      ...(context.user.managesChannelOnly ? [] : [buttons(...adminButtons)]),
+      buttons(
+        createCommandButton('/setup questions', 'Our own questions'),
+        ...(context.user.managesChannelOnly ? [] : adminButtons),
+      ),
     );
   },
   async buildGreeting({ platform, workspaceId, channel }, { store }) {

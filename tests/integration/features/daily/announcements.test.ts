@@ -52,7 +52,7 @@ it('gives a question two other buttons and the role, and leaves the rest to its 
   expect(listLabels(1)).toEqual(['Play for practice', 'See the answer', 'Study this unit']);
   expect(read(1)).toMatch(inOrder('**A**', 'Closed · 2 played'));
   expect(listLabels(4)).toEqual(['Play for practice', 'See the answer', 'Interview each other']);
-  expect(listLabels(6)).toEqual(['Interview each other', 'My rank']);
+  expect(listLabels(6)).toEqual(['Interview each other', 'Pair me every week', 'My rank']);
   const naming = listSent().filter(({ reply, edits }) =>
     [reply, ...edits].some(({ blocks }) => /\b(Ana|Ben|got it)\b/.test(toPlainText(blocks))),
   );

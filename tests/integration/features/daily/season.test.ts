@@ -88,7 +88,7 @@ describe('a unit’s week', () => {
     const [card, lobby] = ['plan:card:estimation-and-caching', 'mock:lobby:autocomplete'];
     expect(
       range(6).map((index) => listActions(index).filter((action) => !action.startsWith('daily:'))),
-    ).toEqual([[lobby], [card], [card], [card], [lobby], ['mock:sketch:url-shortener']]);
+    ).toEqual([[lobby, 'mock:pool:on'], [card], [card], [card], [lobby], ['mock:sketch:url-shortener']]);
     expect(readOpenings()[1]).toContain(`Unit 2 of ${units.length}: Rate limits`);
   });
 

@@ -19,7 +19,7 @@ import {
   requestFollowUpFeedback,
 } from '../../../practice/index.ts';
 import type { DailyPostArgs, SayArgs } from '../../actions.ts';
-import { toOpenPost } from '../../rules/post.ts';
+import { type DailyPost, toOpenPost } from '../../rules/post.ts';
 import type { DailyContext } from '../../services.ts';
 import { type Discussion, loadAccess, requireDiscussion } from '../../views/discussion/access.ts';
 import {
@@ -29,7 +29,8 @@ import {
   getAudience,
   getAudienceName,
 } from '../../views/discussion/answers.ts';
-import { gradePlay } from '../grading.ts';
+import { findTeamQuestion } from '../../views/team-questions/post.ts';
+import { gradePlay, recordPlay } from '../grading.ts';
 import { changeAnswer } from './thread.ts';
 import { enqueueWithheldAnswer, getAnswerPlace } from './withheld-answers.ts';
 
@@ -42,13 +43,27 @@ export async function gradeAndShowDiscussion(
   const { post, question } = discussion;
   const access = await loadAccess(discussion, context);
   const { play, ownAnswer, canRead } = access;
-  if (play) await gradePlay(post, question, play, context);
+  if (play && question) await gradePlay(post, question, play, context);
   const blocks = await buildDiscussionBlocks(discussion, access, context, page);
   if (play || canRead) {
     cacheFormText(getAnswerTextName(post.id), ownAnswer?.text ?? '', context);
     cacheFormText(getAudienceName(post.id), ownAnswer ? getAudience(ownAnswer) : '', context);
   }
   return blocks;
+}
+
+/**
+ * A team's question that has no choices is played by writing an answer.
+ *
+ * @throws UserError for any other post, and if the answer is blank or late.
+ */
+async function playByWriting(post: DailyPost, typed: string, context: DailyContext): Promise<void> {
+  const question = await findTeamQuestion(post, context);
+  if (!question) throw new UserError('Play the question first. Use `/daily` to see today’s.');
+  if (question.choices.length > 0) throw new UserError('Choose an answer on the question’s post first.');
+  if (!typed) throw new UserError('Write your answer first. You’ll then see a strong one.');
+  if (!(await recordPlay(post, 'written', context)))
+    throw new UserError('This question has closed. Press **See the answer** on its post.');
 }
 
 export async function saveWrittenAnswer(
@@ -58,8 +73,8 @@ export async function saveWrittenAnswer(
   const { store, learner, now } = context;
   const discussion = await requireDiscussion(args, context);
   const { play, ownAnswer, isRemoved } = await loadAccess(discussion, context);
-  if (!play) throw new UserError('Play the question first. Use `/daily` to see today’s.');
   const typed = readMemberText(fields.answer);
+  if (!play) await playByWriting(discussion.post, typed, context);
   const audience = String(fields.audience) === 'channel' ? 'channel' : 'me';
   // A blank form changes only the earlier answer's audience. Sharing is the default, so it must have opened on Only me to publish that.
   const isMoved =
@@ -109,7 +124,7 @@ export async function saveWrittenAnswer(
 export async function requestAnswerFeedback(args: DailyPostArgs, context: DailyContext): Promise<Reply> {
   const { post, question } = await requireDiscussion(args, context);
   const answer = await context.store.discussions.findAnswer(post.id, context.learner.id);
-  if (!answer)
+  if (!answer || !question)
     throw new UserError(
       'You have no written answer to this question, so there is nothing to give feedback on.',
     );

@@ -4,13 +4,19 @@ import { assertCanReadChannel, canModerateChannel } from '../../../../bot/access
 import { assertSenderCan } from '../../../../bot/assistant-policy.ts';
 import type { ChannelRef } from '../../../../chat/index.ts';
 import type { Question } from '../../../../content/questions/index.ts';
+import { escapeMemberLines } from '../../../practice/index.ts';
 import type { DailyPost } from '../../rules/post.ts';
 import type { DailyViewContext, DailyViewServices } from '../../services.ts';
 import { createPostNotFoundError, findOwnPlay, getPostedQuestion } from '../find-post.ts';
+import { findTeamQuestion, TEAM_QUESTION_TITLE } from '../team-questions/post.ts';
 
 export interface Discussion {
   readonly post: DailyPost;
-  readonly question: Question;
+  /** It is absent if the post has a question of the team's own. */
+  readonly question?: Question;
+  /** These two are Markdown. */
+  readonly followUp: string;
+  readonly strongAnswer: string | undefined;
   readonly channelRef: ChannelRef;
   /** Plain text that names it in a menu. */
   readonly title: string;
@@ -25,11 +31,22 @@ export async function loadDiscussion(
 ): Promise<Discussion | undefined> {
   const post = await store.dailyPosts.get(postId);
   if (post?.closesAt === undefined) return undefined;
-  const question = await getPostedQuestion(post, learning);
   const channelRef = (await store.schedules.get(post.schedule))?.channelRef;
-  if (!question?.followUp || !channelRef) return undefined;
-  const title = question.subject ?? `Question for ${post.day}`;
-  return { post, question, channelRef, title, closesAt: post.closesAt };
+  if (!channelRef) return undefined;
+  const common = { post, channelRef, closesAt: post.closesAt };
+  const own = await findTeamQuestion(post, { store });
+  // Its thread repeats none of its text, so that editing or deleting the question has to change only the post.
+  if (own)
+    return {
+      ...common,
+      title: TEAM_QUESTION_TITLE,
+      followUp: 'How would you answer it in two sentences?',
+      strongAnswer: escapeMemberLines(own.strongAnswer),
+    };
+  const question = await getPostedQuestion(post, learning);
+  if (!question?.followUp) return undefined;
+  const { subject: title = `Question for ${post.day}`, followUp, strongAnswer } = question;
+  return { ...common, question, title, followUp, strongAnswer };
 }
 
 /** @throws UserError if `loadDiscussion` finds none. */

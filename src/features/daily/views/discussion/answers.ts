@@ -4,6 +4,8 @@ import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit';
 import type { ActionInteraction } from '../../../../bot/command.ts';
 import { getFormDraft } from '../../../../bot/form-drafts.ts';
+import { createContinueButton } from '../../../../bot/links.ts';
+import { MENU_LIMITS } from '../../../../bot/paged-menu.ts';
 import { type PublishRefusal, REFUSAL_REASONS } from '../../../../bot/publishing.ts';
 import { disambiguateNames } from '../../../../chat/display-names.ts';
 import {
@@ -30,9 +32,8 @@ import {
   formatFeedbackNotice,
   offerFix,
   offerReviewsOrContinue,
-  SAY_IT_LABEL,
 } from '../../../practice/index.ts';
-import { createReadButton, dailyActions, type SayArgs } from '../../actions.ts';
+import { createReadButton, createSayButton, dailyActions, type SayArgs } from '../../actions.ts';
 import type { DailyPost } from '../../rules/post.ts';
 import type { DailyViewContext, DailyViewServices } from '../../services.ts';
 import { assertNotOpenAgain, type Play } from '../find-post.ts';
@@ -40,8 +41,6 @@ import { buildOwnAnswerButton } from '../question.ts';
 import type { Discussion, DiscussionAccess } from './access.ts';
 
 const PAGE_SIZE = 5;
-/** These are Discord's limit on a menu's options, and Slack's on the length of one. */
-export const MENU_LIMITS = { options: 25, length: 75 };
 
 export const toMemberOption = (member: {
   readonly learner: number;
@@ -49,11 +48,6 @@ export const toMemberOption = (member: {
 }): SelectOption => ({
   value: String(member.learner),
   label: truncateAtWord(member.name, MENU_LIMITS.length),
-});
-
-const createSayButton = (postId: number, question: Question): Button => ({
-  action: dailyActions.say.id({ kind: 'post', postId, questionId: question.id }),
-  label: SAY_IT_LABEL,
 });
 
 export const createFeedbackButton = (postId: number): Button => ({
@@ -91,7 +85,7 @@ export async function offerFollowUp(
 ): Promise<Button | undefined> {
   if (!question.followUp) return undefined;
   const hasWritten = await store.discussions.findAnswer(id, learner.id);
-  return { ...(hasWritten ? createReadButton(id) : createSayButton(id, question)), style: 'primary' };
+  return { ...(hasWritten ? createReadButton(id) : createSayButton(id, question.id)), style: 'primary' };
 }
 
 /** A design review goes on to its fixes, which its verdict keeps for after the follow-up. */
@@ -101,6 +95,7 @@ async function offerNextStep(
   context: DailyViewContext,
 ): Promise<Button> {
   const { learning, now } = context;
+  if (!question) return createContinueButton();
   const isReview = play?.session !== undefined && learning.bank.getFix(question.id) !== undefined;
   const item = isReview && (await learning.findItem(play.session, 0, now(), question));
   const fixButton = item && offerFix(item, learning.bank);
@@ -121,7 +116,7 @@ export async function buildDiscussionBlocks(
   page: number | 'none' = 0,
 ): Promise<MessageBlock[]> {
   const { store, learner } = context;
-  const { post, question, title, closesAt, channelRef } = discussion;
+  const { post, question, followUp, strongAnswer, title, closesAt, channelRef } = discussion;
   const args = { kind: 'post', postId: post.id } as const;
   const hasPlayed = play !== undefined;
   if (!hasPlayed && !canRead)
@@ -131,7 +126,7 @@ export async function buildDiscussionBlocks(
       ),
       buttons({ ...buildOwnAnswerButton(post), label: 'Play it', style: 'primary' }),
     ];
-  if (!hasPlayed) await assertNotOpenAgain(post, context);
+  if (!hasPlayed && question) await assertNotOpenAgain(post, context);
   // The exam draws on the same questions.
   const isWithheld = await store.exams.isTakingExam(learner.id, context.now());
   const shared = disambiguateNames(
@@ -144,9 +139,9 @@ export async function buildDiscussionBlocks(
   const isPaged = shown.length > 0 && pages.length > 1;
   const canRemove = isModerator && shown.length > 0;
   // Only the first page shows the member's own answer.
-  const model = ownAnswer && index === 0 && !isWithheld ? findFeedbackModel(context) : undefined;
+  const model = question && ownAnswer && index === 0 && !isWithheld ? findFeedbackModel(context) : undefined;
   // A phone has room for five controls, and the closed post has this one too.
-  const offersResult = !isOpen && !(model && (isPaged || canRemove));
+  const offersResult = question !== undefined && !isOpen && !(model && (isPaged || canRemove));
   const notes = compact([
     ownAnswer &&
       (others.length < shared.length
@@ -159,13 +154,16 @@ export async function buildDiscussionBlocks(
     others.length > 0 &&
       !canRead &&
       `To read ${formatCountWithNoun(others.length, 'answer')} from your group, write your own, or wait until ${formatTimeTag(closesAt)}.`,
-    isOpen && ownAnswer && 'The next post’s **Previous** button will show any answers that come later.',
+    isOpen &&
+      ownAnswer &&
+      question &&
+      'The next post’s **Previous** button will show any answers that come later.',
     model && formatFeedbackNotice(model),
   ]);
   const controls = compact<Button | false | undefined>([
     await offerNextStep(discussion, play, context),
     model && createFeedbackButton(post.id),
-    hasPlayed && !ownAnswer && createSayButton(post.id, question),
+    hasPlayed && !ownAnswer && createSayButton(post.id, question?.id),
     page === 'none' && canRead && others.length > 0 && createReadButton(post.id),
     isPaged && {
       action: dailyActions['answer-page'].id({ ...args, page: index + 1 }),
@@ -176,7 +174,7 @@ export async function buildDiscussionBlocks(
       ownAnswer && {
         action: dailyActions.say.id({
           ...args,
-          questionId: question.id,
+          questionId: question?.id,
           editing: getAudience(ownAnswer),
         }),
         label: 'Edit mine',
@@ -184,10 +182,8 @@ export async function buildDiscussionBlocks(
     ownAnswer && { action: dailyActions['delete-answer'].id(args), label: 'Delete mine' },
   ]);
   return compact<MessageBlock | false>([
-    text(`**${title}**\n*${question.followUp}*`),
-    ...(index === 0
-      ? buildComparisonBlocks(ownAnswer?.text, isWithheld ? undefined : question.strongAnswer)
-      : []),
+    text(`**${title}**\n*${followUp}*`),
+    ...(index === 0 ? buildComparisonBlocks(ownAnswer?.text, isWithheld ? undefined : strongAnswer) : []),
     ...shown.map(buildAnswerBlock),
     notes.length > 0 && footnote(notes.join(' ')),
     buttons(...controls),

@@ -6,6 +6,7 @@
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, differenceBy } from 'es-toolkit';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
+import { MENU_LIMITS } from '../../../../bot/paged-menu.ts';
 import { disambiguateNames } from '../../../../chat/display-names.ts';
 import {
   buttons,
@@ -25,7 +26,11 @@ import type { DailySchedule } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';
 import { requireScheduleById } from '../setup/find-schedule.ts';
 import { loadDiscussion } from './access.ts';
-import { MENU_LIMITS, toMemberOption } from './answers.ts';
+import { toMemberOption } from './answers.ts';
+
+/** The posts of a team's own question have a schedule of their own. */
+export const requireModeratedSchedule = (id: number, context: DailyViewContext): Promise<DailySchedule> =>
+  requireScheduleById(id, context, ['channel', 'team']);
 
 /** Lists whom a channel's moderators have stopped, and the other `authors` whose answers they have seen there. */
 async function listModeratedMembers({ id, channelRef }: DailySchedule, { store }: DailyViewContext) {
@@ -89,7 +94,7 @@ export async function requireMember(
   { args, selectedValues }: ActionInteraction<SharingArgs>,
   context: DailyViewContext,
 ) {
-  const schedule = await requireScheduleById(args.scheduleId, context);
+  const schedule = await requireModeratedSchedule(args.scheduleId, context);
   const learner = args.learner ?? Number(selectedValues[0]);
   const { stopped, authors } = await listModeratedMembers(schedule, context);
   const member = [...stopped, ...authors].find((one) => one.learner === learner);

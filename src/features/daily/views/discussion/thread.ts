@@ -21,8 +21,8 @@ import { type Discussion, loadDiscussion } from './access.ts';
 
 export const MAX_MENTIONED_WRITERS = 5;
 
-const buildOpening = ({ post, question }: Discussion, invitation: string): MessageBlock[] => [
-  text(`**${question.followUp}**`),
+const buildOpening = ({ post, followUp }: Discussion, invitation: string): MessageBlock[] => [
+  text(`**${followUp}**`),
   text(`${invitation} Reply here.`),
   buttons(createReadButton(post.id)),
 ];
@@ -48,6 +48,7 @@ export async function planThread(
   const { store } = services;
   const discussion = await loadDiscussion(post.id, services);
   if (!discussion) {
+    if (post.teamQuestion) return undefined;
     if (!(await hasGroup(post, services)) || (await store.dailyPosts.countAnswers(post.id)) === 0)
       return undefined;
     const prompt = post.puzzle

@@ -26,16 +26,18 @@ export function resolveNamedOrCurrentChannel(
 
 /**
  * Loads the schedule that a button refers to.
- * @throws UserError if it is not a channel schedule in this workspace.
+ * @throws UserError if it is not in this workspace, or of another kind.
  */
 export async function requireScheduleById(
   scheduleId: number,
   context: DailyViewContext,
+  kinds: readonly DailySchedule['kind'][] = ['channel'],
 ): Promise<DailySchedule> {
   const schedule = await context.store.schedules.get(scheduleId);
   const { platform, workspaceId } = context.channelRef;
   if (
-    schedule?.kind !== 'channel' ||
+    !schedule ||
+    !kinds.includes(schedule.kind) ||
     schedule.channelRef.platform !== platform ||
     schedule.channelRef.workspaceId !== workspaceId
   )

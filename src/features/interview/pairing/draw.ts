@@ -1,0 +1,139 @@
+/** Pairs a group's pool once a unit has opened. The pairing and its messages are saved together, so a crash repeats neither. */
+
+import { DAY_MS, MINUTE_MS } from '@quorum/util';
+import { limitAsync, partition, range } from 'es-toolkit';
+import { canBeNotified, listUserIds } from '../../../bot/access.ts';
+import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
+import { findPublishRefusal } from '../../../bot/publishing.ts';
+import type { ChannelRef } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { settleAll } from '../../../lib/settle.ts';
+import { drawPairs, hasStoppedResponding } from '../rules/pairing.ts';
+import type { InterviewServices } from '../services.ts';
+import { PAIRING_MESSAGES } from '../store/pairs.ts';
+import { buildMentionBlocks, loadLearnerNames } from '../views/names.ts';
+import { buildPairingNotice, buildPairsMessage, type PairingNotice, type PairRange } from '../views/pairs.ts';
+
+/** After a longer outage, too little of the week is left. */
+const MAX_DELAY_MS = 4 * DAY_MS;
+/** For this long, a pairing waits for a platform that can't say whether a member may write. It then goes on without them. */
+const MAX_CHECK_DELAY_MS = 30 * MINUTE_MS;
+const MAX_CONCURRENT_CHECKS = 4;
+
+const pairsMessage: MessageKind<InterviewServices, PairRange> = {
+  name: PAIRING_MESSAGES.pairs,
+  async render({ subject, details }, services) {
+    const pairing = await services.store.pairs.get(Number(subject));
+    return pairing && { blocks: await buildPairsMessage(pairing, details, services) };
+  },
+};
+
+/** It is a direct message, unless it was enqueued for the channel, because its member takes none. */
+const pairingNotice: MessageKind<InterviewServices, PairingNotice> = {
+  name: PAIRING_MESSAGES.notice,
+  async render({ subject, learner, details, channelRef: place }, services) {
+    const pairing = await services.store.pairs.get(Number(subject));
+    if (!pairing || learner === null) return undefined;
+    const { channelRef } = pairing;
+    const blocks = buildPairingNotice(details, pairing);
+    if (place) {
+      const people = await loadLearnerNames([learner], channelRef, services);
+      return {
+        blocks: [...(await buildMentionBlocks(people, channelRef, services)), ...blocks],
+        isFinal: true,
+      };
+    }
+    const [id] = await listUserIds(learner, channelRef, services.store);
+    const { platform, workspaceId } = channelRef;
+    return id === undefined
+      ? undefined
+      : { to: { platform, workspaceId, id, name: '' }, blocks, isFinal: true };
+  },
+  async onUndeliverable({ kind, subject, learner, details, channelRef }, { store }) {
+    const pairing = channelRef ? undefined : await store.pairs.get(Number(subject));
+    if (pairing) await store.outbox.enqueue({ kind, subject, learner, details, place: pairing.channelRef });
+  },
+};
+
+/** @throws Whatever the platform threw. */
+async function checkMember(
+  learner: number,
+  channelRef: ChannelRef,
+  services: InterviewServices,
+): Promise<'available' | 'unavailable' | 'departed'> {
+  const { platform, workspaceId } = channelRef;
+  // An interview is held in a thread.
+  const refusal = await findPublishRefusal(learner, { thread: 'any', ...channelRef }, services);
+  if (refusal === 'departed') return refusal;
+  const [id] = await listUserIds(learner, channelRef, services.store);
+  if (refusal || id === undefined || (await services.store.learners.get(learner))?.hidden !== false)
+    return 'unavailable';
+  return (await canBeNotified({ platform, workspaceId, id, name: '' }, channelRef, services))
+    ? 'available'
+    : 'unavailable';
+}
+
+async function pairGroup(scope: string, services: InterviewServices): Promise<void> {
+  const { store, now, random, messenger } = services;
+  const { season } = await store.seasons.getGroup(scope);
+  if (!season?.unitOpenedAt || season.isStopped || !messenger(season.channelRef.platform)) return;
+  const { channelRef, unitId, unitOpenedAt } = season;
+  const { platform, workspaceId } = channelRef;
+  const check = limitAsync(
+    (learner: number) =>
+      checkMember(learner, channelRef, services).catch((error: unknown) => {
+        if (now() < unitOpenedAt + MAX_CHECK_DELAY_MS) throw error;
+        return 'unavailable' as const;
+      }),
+    MAX_CONCURRENT_CHECKS,
+  );
+  const checked = await Promise.all(
+    (await store.pairs.listMembers(scope)).map(async (member) => ({
+      ...member,
+      status: await check(member.learner),
+    })),
+  );
+  const history = await store.pairs.listHistory(scope);
+  const [removed, members] = partition(
+    checked.filter(({ status }) => status === 'available'),
+    (member) => hasStoppedResponding(member, history),
+  );
+  const pairs = drawPairs(members, history, random);
+  const pairsPerMessage = Math.floor(
+    (PLATFORM_TRAITS[platform].maxNamedMentions ?? Number.MAX_SAFE_INTEGER) / 2,
+  );
+  await store.transaction(async () => {
+    const subject = await store.pairs.add({ scope, unitOpenedAt, unitId, channelRef }, pairs, now());
+    if (subject === undefined) return;
+    for (const from of range(0, pairs.length, pairsPerMessage)) {
+      const details: PairRange = { from, to: from + pairsPerMessage };
+      await store.outbox.enqueue({
+        kind: pairsMessage.name,
+        subject,
+        occasion: String(from),
+        details,
+        place: channelRef,
+      });
+    }
+    const tell = (learner: number, details: PairingNotice) =>
+      store.outbox.enqueue({
+        kind: pairingNotice.name,
+        subject,
+        learner,
+        details,
+        place: { platform, workspaceId },
+      });
+    for (const { learner } of pairs.length === 0 ? members : []) await tell(learner, 'alone');
+    for (const { learner } of removed) await tell(learner, 'removed');
+    for (const { learner } of [...removed, ...checked.filter(({ status }) => status === 'departed')])
+      await store.pairs.leave(scope, learner);
+  });
+}
+
+/** Runs once a minute, and repeats whatever failed. */
+export async function drawDuePairs(services: InterviewServices): Promise<void> {
+  const scopes = await services.store.pairs.listDue(services.now() - MAX_DELAY_MS);
+  await settleAll(scopes.map((scope) => pairGroup(scope, services))).finally(() =>
+    deliverDueMessages([pairsMessage, pairingNotice], services),
+  );
+}
