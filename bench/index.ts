@@ -43,6 +43,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     return rows;
   },
   ...LOAD_BENCHMARKS,
+  organizing: async () => (await import('./waits/organizing.ts')).benchmarkOrganizing(),
   par: async () => (await import('./par.ts')).benchmarkChallengePars(),
   'slack-stepping': async () => (await import('./waits/stepping.ts')).benchmarkSlackStepping(),
   stalls: async () => (await import('./stalls/index.ts')).benchmarkMainThreadBlocks(),

@@ -11,6 +11,7 @@ import {
   MessageFlags,
   Routes,
 } from 'discord.js';
+import { shareLookup } from '../../src/chat/shared-lookups.ts';
 import { retry } from '../../src/lib/retry.ts';
 import type { DiscordInteraction } from './decode.ts';
 import { createMessageNonce } from './encode.ts';
@@ -77,6 +78,8 @@ export function createDiscordApi(
       return change();
     }
   }
+
+  const getShared = (route: `/${string}`) => shareLookup(rest, route, () => rest.get(route));
 
   return {
     listPublicResponses,
@@ -238,11 +241,9 @@ export function createDiscordApi(
       }
     },
 
-    async getChannel(channel: string): Promise<APIChannel> {
-      return (await rest.get(Routes.channel(channel))) as APIChannel;
-    },
+    getChannel: (channel: string) => getShared(Routes.channel(channel)) as Promise<APIChannel>,
 
-    getGuild: (guild: string) => rest.get(Routes.guild(guild)) as Promise<APIGuild>,
+    getGuild: (guild: string) => getShared(Routes.guild(guild)) as Promise<APIGuild>,
 
     getMember: (guild: string, user: string) =>
       rest.get(Routes.guildMember(guild, user)) as Promise<APIGuildMember>,

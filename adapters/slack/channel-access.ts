@@ -1,8 +1,10 @@
 /** Finds out whether the bot and other users can read a channel, and write in it. */
+
 import type { webApi } from '@slack/bolt';
 import * as z from 'zod';
 import type { ChannelAccess, ListeningLimit, WriteRefusal } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser } from '../../src/chat/index.ts';
+import { shareLookup } from '../../src/chat/shared-lookups.ts';
 import {
   describeSlackError,
   formatMissingScopeError,
@@ -79,7 +81,11 @@ export async function isChannelMember(
 ): Promise<boolean> {
   let cursor: string | undefined;
   for (let page = 0; page < MAX_MEMBER_PAGES; page++) {
-    const found = await client.conversations.members({ channel, limit: MEMBERS_PER_PAGE, cursor });
+    const found: webApi.ConversationsMembersResponse = await shareLookup(
+      client,
+      `members ${channel} ${cursor}`,
+      () => client.conversations.members({ channel, limit: MEMBERS_PER_PAGE, cursor }),
+    );
     if (found.members?.includes(id)) return true;
     cursor = found.response_metadata?.next_cursor;
     if (!cursor) break;

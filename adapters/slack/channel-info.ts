@@ -2,10 +2,12 @@
  * Looks up a channel once for all the checks that a request makes in a row. Slack guarantees a workspace only 50 such
  * calls per minute, and starting an interview checks its channel several times.
  */
+
 import type { webApi } from '@slack/bolt';
 import { LRUCache } from 'lru-cache';
 import { getChatEventKey } from '../../src/chat/index.ts';
 import { getCurrentChatEvent } from '../../src/chat/request-context.ts';
+import { shareLookup } from '../../src/chat/shared-lookups.ts';
 import type { SlackWebClient } from './api.ts';
 
 export type SlackChannel = webApi.ConversationsInfoResponse['channel'];
@@ -29,6 +31,6 @@ export async function fetchChannel(channel: string, client: SlackWebClient): Pro
   const event = getCurrentChatEvent();
   const response = event
     ? responses.forceFetch(`${getChatEventKey(event)} ${channel}`, { context: { client, channel } })
-    : client.conversations.info({ channel });
+    : shareLookup(client, `info ${channel}`, () => client.conversations.info({ channel }));
   return (await response).channel;
 }

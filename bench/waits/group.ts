@@ -59,6 +59,20 @@ export class SlowGroup {
     return this.#measure(name, (user) => user.press(message, button), expected);
   }
 
+  /** Opens a form, and submits it. It times only the submission. */
+  async fill(
+    name: string,
+    open: UserAction,
+    fields: Record<string, string>,
+    expected: RegExp,
+  ): Promise<Wait> {
+    await this.#channel.member(name).perform(async (user) => {
+      await open(user);
+      await user.getOpenForm();
+    });
+    return this.#measure(name, (user) => user.submit(fields), expected);
+  }
+
   /** Lists what a member sees in the channel, and then their direct messages. */
   listMessages(name: string): PostedBotMessage[] {
     const { id, listDirectMessages } = this.#channel.member(name);

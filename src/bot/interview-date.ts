@@ -7,6 +7,7 @@ import { UserError } from './command.ts';
 import { getLearnerTimezone, getLocalDate, type ZonedLearner } from './learner-days.ts';
 
 const MAX_DAYS_UNTIL_INTERVIEW = 366;
+const RECENT_DAYS = 90;
 const MONTHS = 'january february march april may june july august september october november december'.split(
   ' ',
 );
@@ -44,14 +45,15 @@ function parseRelativeDate(words: string, today: string): string | undefined {
   return addDays(today, (count === 'a' ? 1 : Number(count)) * (getUnitSeconds(unit) / SECONDS_PER_DAY));
 }
 
-/** Without a year, the date is its next occurrence. */
+/** Without a year, a day from the last three months is taken to be past, and any other to be its next occurrence. */
 function parseMonthAndDay(words: string, today: string): string | undefined {
   const monthFirst = words.replace(/(\d)(?:st|nd|rd|th)\b/, '$1').replace(/^(\d{1,2}) ([a-z]+)/, '$2 $1');
   const [, name = '', day, year] = /^([a-z]{3,})\.? (\d{1,2})(?:,? (\d{4}))?$/.exec(monthFirst) ?? [];
   const month = MONTHS.findIndex((one) => one.startsWith(name)) + 1;
   if (day === undefined || month === 0) return undefined;
   const monthAndDay = `${String(month).padStart(2, '0')}-${day.padStart(2, '0')}`;
-  return `${year ?? Number(today.slice(0, 4)) + Number(monthAndDay < today.slice(5))}-${monthAndDay}`;
+  const earliest = addDays(today, -RECENT_DAYS);
+  return `${year ?? Number(earliest.slice(0, 4)) + Number(monthAndDay < earliest.slice(5))}-${monthAndDay}`;
 }
 
 export const quoteInput = (input: string): string => `\`${stripMarkdown(input).trim().slice(0, 20) || ' '}\``;

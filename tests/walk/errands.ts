@@ -35,6 +35,7 @@ const STORIES = `B Partner guide, ${TALK}, B Next story, A say`;
 const DESIGN = `B Interviewer guide, ${TALK}, ${repeat(11, 'B Next topic|Finish?')}, ${giveFeedback('B')}, A My debrief, C My debrief`;
 const SHORT_TURN = `A Start, ${TALK}, A /mock end, A End now?, ${giveFeedback('B')}`;
 const ERASE = 'A /privacy export, A /privacy erase, A Erase everything';
+const POST_TEAM_QUESTION = 'O /setup questions, O Add a question, O submit, O Post';
 const playPost = (role: string) => `${role} [A-E]|Answer?, ${role} submit`;
 const sayIt = (role: string) => `${role} Say it in two sentences?, ${role} submit`;
 
@@ -100,6 +101,21 @@ export const ERRANDS: readonly Errand[] = [
   defineErrand('erasure in an interview', [0, 1, 0], PAIR, 'A Start', TALK, ERASE),
   defineErrand('an interviewer’s erasure', [1, 0, 0], PAIR, SHORT_TURN, swapRoles(ERASE), 'A My debrief'),
   defineErrand('erasure after booking', [0, 0, 0], PAIR, BOOK, ERASE),
+  defineErrand(
+    'weekly pairs',
+    [0, 0, 0],
+    ...['A', 'B', 'C'].map((role) => `${role} /help, ${role} Pair me every week`),
+    `${playPost('A')}, wait 10100, A My pair, A .*local time?, A Propose a time, A submit, B Accept?, C Accept?`,
+    'B My pair, B Stop pairing me, C Where to meet?, wait 10100',
+    swapRoles(ERASE),
+  ),
+  defineErrand(
+    'a team’s own question',
+    [0, 0, 0],
+    `${POST_TEAM_QUESTION}, ${shareAnswer('A')}, O Edit, O submit, ${shareAnswer('B')}, O Delete, O Delete question`,
+    `${POST_TEAM_QUESTION}, ${shareAnswer('C')}, A /mock start, A A team question, A Choose a question`,
+    'B Join, B Prep sheet, wait 1500, O Post, O Edit, O submit',
+  ),
   defineErrand('a card that nobody joins', [0, 0, 0], 'A /mock start, wait 5760, B Join?'),
   defineErrand(
     'an onlooker',

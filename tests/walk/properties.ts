@@ -16,6 +16,8 @@ import { findBlockErrors } from '../support/slack/blockkit.ts';
 const PUBLIC_SOURCE = /^(say|\/ask|\/simulate|\/mock|mock:(said|asked|figured|drawn|lobby-pick|star-answer))/;
 /** These actions take back an answer, or what two linked accounts both earned. */
 const LOWERING_ACTION = /undo|merge|restore|unhide|flagged|reported/;
+/** A team's own question outlasts its author's data. */
+const TEAM_SOURCE = /^(daily:team-write|\/daily add)/;
 const WRONG_ROLE =
   /^Only |only for interviewers|someone else’s|You’re the candidate|private to the candidate/;
 const LIVE_LABEL = /^(Join|Start|Start alone|Accept|Propose a time|Interviewer guide|Partner guide)$/;
@@ -83,7 +85,8 @@ export function watchProperties(
     select(
       `select 1 from (
         select p.closesAt <= :now as isClosed,
-          exists (select 1 from practice_sessions where learner = :reader and instr(filter, '"daily ' || p.id || '"')) as hasPlayed,
+          exists (select 1 from practice_sessions where learner = :reader and instr(filter, '"daily ' || p.id || '"'))
+            or exists (select 1 from daily_answers where learner = :reader and postId = p.id and p.teamQuestion) as hasPlayed,
           exists (select 1 from written_answers own
             where own.learner = :reader and own.postId = p.id) as hasWritten
         from written_answers a join learners author on author.id = a.learner
@@ -99,6 +102,17 @@ export function watchProperties(
       const evidence = `${marker}, from ${source}, reached ${readerId ?? 'the channel'}`;
       if (isErased) fail('erased text is never shown', evidence);
       if (PUBLIC_SOURCE.test(source) || readerId === author.user.id) continue;
+      if (TEAM_SOURCE.test(source)) {
+        if (source.endsWith(' strong') && !readerId) fail('a strong answer is never public', evidence);
+        continue;
+      }
+      if (source === 'link') {
+        const readers = select('select learner from lobbies union select learner from lobby_interviewers');
+        const isOnCard = (one: Member) => readers.includes(JSON.stringify({ learner: learnerIds.get(one) }));
+        if (!members.some((one) => one.user.id === readerId && isOnCard(one)))
+          fail('only those on a card see a link', evidence);
+        continue;
+      }
       if (source.startsWith('mock:focus-saved')) {
         if (!readerId || !focusReaders.get(marker)?.has(readerId))
           fail('nobody reads a focus that wasn’t shared with them', evidence);
@@ -163,11 +177,27 @@ export function watchProperties(
       }
   }
 
+  function checkTeamPosts(): void {
+    const kept = select('select prompt from team_questions').join();
+    const isPending =
+      select(`select 1 from outbox where kind = 'daily-post' and dueAt is not null`).length > 0;
+    for (const { blocks, onlyFor } of isPending ? [] : listMessages()) {
+      const shown = toPlainText(blocks);
+      if (
+        !onlyFor &&
+        shown.includes('**Your team’s own question**') &&
+        findMarkers(shown).some((one) => !kept.includes(one))
+      )
+        fail('no post shows a question that was changed or deleted', shown);
+    }
+  }
+
   const countWithdrawals = () => [...postedAnswers].filter((one) => !listMessages().includes(one)).length;
 
   function checkErasure(member: Member): void {
     erased.add(member);
-    for (const marker of markers.values()) marker.isErased ||= marker.author === member;
+    for (const marker of markers.values())
+      marker.isErased ||= marker.author === member && !TEAM_SOURCE.test(marker.source);
     for (const row of dumpRows())
       if (row.includes(member.user.name) || findMarkers(row).some((one) => markers.get(one)!.isErased))
         fail('erasure leaves no name or text', row);
@@ -196,6 +226,7 @@ export function watchProperties(
       }
     }
     checkThreads();
+    checkTeamPosts();
     // Back to form repeats the heading that the member already had, which was checked when the form first opened.
     if (member?.hasOpenForm)
       checkLeaks(
@@ -206,7 +237,8 @@ export function watchProperties(
       fail('a private control or a form is only for those who may use it', member.replyText);
     if (action === '/privacy export' && member?.reply && !member.reply.isRejection) {
       const exported = readWithFiles(member.reply.blocks);
-      for (const marker of findMarkers(dumpRows().join()))
+      const orphaned = select('select * from team_questions where author is null').join();
+      for (const marker of findMarkers(dumpRows().join()).filter((one) => !orphaned.includes(one)))
         if (markers.get(marker)!.author === member && !exported.includes(marker))
           fail('an export has all of a member’s text', marker);
     }

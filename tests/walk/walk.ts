@@ -251,12 +251,17 @@ export class Walk {
     if (!member.hasOpenForm) return;
     const { action, title, fields } = member.form;
     const values: Record<string, string | string[]> = {};
+    const hasChoices = action.startsWith('daily:team-write') && this.#roll(0.5);
     for (const field of fields) {
       const { name, kind, value, required } = field;
       if (action.startsWith('daily:say:post') && name === 'answer' && !audience && this.#roll(0.2)) continue;
       // A thread takes only answers of ten words.
       const padding = action.startsWith('daily:say:post') ? ' and so on'.repeat(3) : '';
-      if (kind === 'paragraph')
+      if (name === 'choices' || name === 'right')
+        values[name] = hasChoices ? { choices: 'This one\nThat one', right: 'B' }[name] : '';
+      else if (name === 'link')
+        values[name] = `meet.example/${this.#properties.createMarker(member, 'link')}`;
+      else if (kind === 'paragraph')
         values[name] = `${value ? `${value}\n# ` : ''}${this.#write(member, `${action} ${name}`)}${padding}`;
       else if (name === 'audience' && (audience || this.#roll(0.3))) values[name] = audience ?? 'me';
       else if (value?.length || (!required && this.#roll(0.5))) continue;

@@ -21,6 +21,7 @@ export {
   planSeasonPost,
 } from './rules/calendar.ts';
 export {
+  createNextSeason,
   findSeasonSpan,
   getSeasonStatus,
   isAwaitingFirstPost,

@@ -225,7 +225,10 @@ it('denies a command to users without permission however it is invoked, and says
       one.policy === allowAll ? [] : `/${name} ${verb}`,
     ),
   );
-  expect([...lines.map((line) => line.split(' ', 2).join(' ')), '/setup '].sort()).toEqual(guarded.sort());
+  // The last two are for the organizer of any channel, and have tests of their own.
+  expect([...lines.map((line) => line.split(' ', 2).join(' ')), '/daily add', '/setup '].sort()).toEqual(
+    guarded.sort(),
+  );
   for (const line of lines) {
     const [name, ...rest] = line.slice(1).split(' ');
     for (const user of [bystander, otherChannelManager, directMessageUser])

@@ -7,7 +7,7 @@ import { DAILY_CONTENTS } from '../../season/index.ts';
 import { dailyActions } from '../actions.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../flows/pauses.ts';
 import { snoozeUntilTomorrow, stopPersonalSchedule } from '../flows/personal.ts';
-import { saveChannelSchedule, setPause } from '../flows/setup.ts';
+import { saveChannelSchedule, setPause, warnOfLostUnits } from '../flows/setup.ts';
 import { askOrPostTodaysQuestion } from '../flows/today.ts';
 import { refreshPostAndListSchedules } from '../flows/update.ts';
 import { POINTS_CHOICES } from '../rules/schedule.ts';
@@ -115,7 +115,9 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
           .describe('Reward taking part (the default), or right answers, which the board then shows'),
       }),
       run: ({ channel, ...input }, context) =>
-        saveChannelSchedule(input, resolveNamedOrCurrentChannel(channel, context), context),
+        warnOfLostUnits(context, () =>
+          saveChannelSchedule(input, resolveNamedOrCurrentChannel(channel, context), context),
+        ),
     }),
     now: defineSubcommand({
       summary: 'Show today’s question or puzzle, or get a question if none is scheduled',
@@ -140,7 +142,7 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
         until: z.string().max(20).describe('The date to resume, such as 2027-01-07'),
         channel: channelOption,
       }),
-      run: ({ until, channel }, context) => setPause(until, channel, context),
+      run: ({ until, channel }, context) => warnOfLostUnits(context, () => setPause(until, channel, context)),
     }),
     resume: defineSubcommand({
       summary: 'Resume paused daily questions',

@@ -100,11 +100,9 @@ export const seasonHandlers = {
     ackMode: 'private',
     async run({ args: { scheduleId } }, context) {
       const { channelRef } = await requireScheduleById(scheduleId, context);
-      const confirm = { action: dailyActions.restarted.id({ scheduleId }), label: 'Restart from unit 1' };
-      return privateReply(
-        text(describeRestart(await requireSeason(context), channelRef, context.now())),
-        buttons(await offerConfirmation(confirm, context)),
-      );
+      const { question, label } = describeRestart(await requireSeason(context), channelRef, context.now());
+      const confirm = { action: dailyActions.restarted.id({ scheduleId }), label };
+      return privateReply(text(question), buttons(await offerConfirmation(confirm, context)));
     },
   },
   restarted: {

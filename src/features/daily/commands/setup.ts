@@ -24,7 +24,7 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { dailyActions, type ScheduleActionArgs, type ScheduleArgs } from '../actions.ts';
 import { postEarly } from '../flows/post-now.ts';
-import { endAutomaticPause, saveChannelSchedule, startSchedule } from '../flows/setup.ts';
+import { endAutomaticPause, saveChannelSchedule, startSchedule, warnOfLostUnits } from '../flows/setup.ts';
 import { repostOpenPost } from '../flows/update.ts';
 import { keepEditedFields } from '../rules/edited-fields.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
@@ -161,7 +161,7 @@ async function handleScheduleForm(interaction: ScheduleInteraction, context: Dai
     );
   const { channelRef } = await requireScheduleById(scheduleId, context);
   const input = parseScheduleForm(keepEditedFields(interaction, shown));
-  return saveChannelSchedule(input, channelRef, context, true);
+  return warnOfLostUnits(context, () => saveChannelSchedule(input, channelRef, context, true));
 }
 
 export function assertBotIsMember({ channelRef }: DailyContext): void {

@@ -6,6 +6,7 @@ import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { parseInterviewDate } from '../../../bot/interview-date.ts';
 import type { Reply } from '../../../chat/index.ts';
 import type { Unit } from '../../../content/syllabus.ts';
+import { ONLY_MESSAGE } from '../../../infra/db/index.ts';
 import {
   getSeasonStatus,
   hasUnitsLeft,
@@ -17,6 +18,7 @@ import type { dailyActions } from '../actions.ts';
 import { parseScheduleSettings } from '../rules/settings.ts';
 import type { DailyContext } from '../services.ts';
 import { computeNextDueTime } from '../views/due-time.ts';
+import { dateNotice } from '../views/notices.ts';
 import { buildSetUpReply } from '../views/setup/confirmations.ts';
 import { requireScheduleById } from '../views/setup/find-schedule.ts';
 import { parseScheduleForm } from '../views/setup/forms.ts';
@@ -35,6 +37,8 @@ export const showSeasonUnits = async (scheduleId: number, context: DailyContext)
 /** @throws UserError if the change would leave the season nothing to post. */
 async function changePlan(season: Season, change: Partial<SeasonPlan>, context: DailyContext): Promise<void> {
   const { store, now } = context;
+  if (getSeasonStatus(season, now()) === 'ended')
+    throw new UserError('The season has ended. Press **Start another season** under `/setup schedules`.');
   const plan = { ...season.plan, ...change };
   if (!hasUnitsLeft({ ...season, plan }, now()))
     throw new UserError(
@@ -46,6 +50,13 @@ async function changePlan(season: Season, change: Partial<SeasonPlan>, context: 
     await store.seasons.savePlan(season, plan);
     if (plan.leftOutUnitIds.includes(season.choice?.unitId ?? ''))
       await store.schedules.setSeasonChoice(season.schedule, undefined);
+    if (season.startedAt !== undefined && plan.lastInterviewOn !== season.plan.lastInterviewOn)
+      await store.outbox.enqueue({
+        kind: dateNotice.name,
+        subject: season.schedule,
+        occasion: ONLY_MESSAGE,
+        place: season.channelRef,
+      });
     // The finale may have moved.
     const schedule = await requireScheduleById(season.schedule, context);
     if (schedule.nextDueAt !== undefined)

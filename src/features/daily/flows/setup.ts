@@ -25,7 +25,7 @@ import {
 } from '../views/setup/confirmations.ts';
 import { requireScheduleForChannel } from '../views/setup/find-schedule.ts';
 import { buildSetupForm, parseScheduleForm } from '../views/setup/forms.ts';
-import { buildSeasonConflict } from '../views/setup/season.ts';
+import { buildLostUnitsWarning, buildSeasonConflict, loadSeason } from '../views/setup/season.ts';
 import { buildDateQuestion } from '../views/setup/season-units.ts';
 import { startPersonalSchedule } from './personal.ts';
 import { assertCanPost, postTodaysQuestionNow } from './post-now.ts';
@@ -60,6 +60,14 @@ export async function saveSchedule(
     await schedules.setContent(saved.id, 'questions');
     return { ...saved, content: 'questions' };
   });
+}
+
+/** Makes a change to a schedule's days. Its reply then starts with any units that this has cost the season. */
+export async function warnOfLostUnits(context: DailyContext, change: () => Promise<Reply>): Promise<Reply> {
+  const before = await loadSeason(context);
+  const response = await change();
+  const warning = buildLostUnitsWarning(before, await loadSeason(context), context.now());
+  return { ...response, blocks: [...warning, ...response.blocks] };
 }
 
 /** A command starts a stopped schedule again, whereas a form only edits it. */
@@ -129,7 +137,8 @@ export async function startSchedule(
   context: DailyContext,
 ): Promise<Reply> {
   const existing = await context.store.schedules.findByChannel(channelRef);
-  if (existing && !isStopped(existing)) return editExistingSchedule(existing, interaction, context);
+  if (existing && !isStopped(existing))
+    return warnOfLostUnits(context, () => editExistingSchedule(existing, interaction, context));
   const input = { ...parseScheduleForm(interaction), until: '' };
   const settings = parseScheduleSettings(input, channelRef, existing, context, context.now());
   await assertCanPost(channelRef, context);

@@ -49,7 +49,11 @@ async function buildHardestQuestions(
       return `- ${subject} · ${correct} of ${total} got it`;
     }),
   );
-  return lines.length > 0 ? [text(['**Hardest questions**', ...lines].join('\n'))] : [];
+  if (lines.length === 0) return [];
+  return [
+    text(['**Hardest questions**', ...lines].join('\n')),
+    footnote('A question that nearly everyone missed isn’t listed, because that would show their answers.'),
+  ];
 }
 
 /**

@@ -1,7 +1,10 @@
 /** The messages that tell a channel or an organizer why posts have stopped, moved or changed. */
 
+import { formatCountWithNoun } from '@quorum/util';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, footnote, formatChannelTag, text } from '../../../chat/index.ts';
+import { formatDay } from '../../../lib/time/parse-and-format.ts';
+import { findFinaleDay, listUnitsAhead } from '../../season/index.ts';
 import { MAX_LOST_POSTS, MAX_UNPLAYED_POSTS } from '../rules/schedule.ts';
 import type { DailyViewServices } from '../services.ts';
 import { buildResumeButton } from './setup/schedule.ts';
@@ -46,6 +49,21 @@ export const moveNotice: MessageKind<DailyViewServices> = {
   },
   // A season often moves because its channel is gone.
   onUndeliverable: async () => {},
+};
+
+/** An opening says how many units the season has, so the channel hears when a new date changes that. */
+export const dateNotice: MessageKind<DailyViewServices> = {
+  name: 'season-date-changed',
+  async render({ subject }, { store, now }) {
+    const season = await store.seasons.findBySchedule(Number(subject));
+    if (!season || season.isStopped) return undefined;
+    const finaleDay = findFinaleDay(season, now());
+    const left = `It has ${formatCountWithNoun(listUnitsAhead(season, now()).length, 'unit')} to go`;
+    const news = finaleDay
+      ? `The season’s date has changed. ${left}, and ends on ${formatDay(finaleDay)}.`
+      : `The season no longer has a date. ${left}.`;
+    return { blocks: [text(news)], isFinal: true };
+  },
 };
 
 /** Tells the creator of a schedule that its posts have stopped paying more for a right answer. */

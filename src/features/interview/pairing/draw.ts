@@ -1,14 +1,14 @@
 /** Pairs a group's pool once a unit has opened. The pairing and its messages are saved together, so a crash repeats neither. */
 
 import { DAY_MS, MINUTE_MS } from '@quorum/util';
-import { limitAsync, partition, range } from 'es-toolkit';
-import { canBeNotified, listUserIds } from '../../../bot/access.ts';
+import { chunk, partition, range } from 'es-toolkit';
+import { listUserIds } from '../../../bot/access.ts';
 import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
 import { findPublishRefusal } from '../../../bot/publishing.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { settleAll } from '../../../lib/settle.ts';
-import { drawPairs, hasStoppedResponding } from '../rules/pairing.ts';
+import { drawPairs, hasStoppedResponding, type PoolMember } from '../rules/pairing.ts';
 import type { InterviewServices } from '../services.ts';
 import { PAIRING_MESSAGES } from '../store/pairs.ts';
 import { buildMentionBlocks, loadLearnerNames } from '../views/names.ts';
@@ -18,7 +18,7 @@ import { buildPairingNotice, buildPairsMessage, type PairingNotice, type PairRan
 const MAX_DELAY_MS = 4 * DAY_MS;
 /** For this long, a pairing waits for a platform that can't say whether a member may write. It then goes on without them. */
 const MAX_CHECK_DELAY_MS = 30 * MINUTE_MS;
-const MAX_CONCURRENT_CHECKS = 4;
+const MAX_CONCURRENT_CHECKS = 25;
 
 const pairsMessage: MessageKind<InterviewServices, PairRange> = {
   name: PAIRING_MESSAGES.pairs,
@@ -55,22 +55,48 @@ const pairingNotice: MessageKind<InterviewServices, PairingNotice> = {
   },
 };
 
-/** @throws Whatever the platform threw. */
-async function checkMember(
-  learner: number,
+type CheckedMembers = Readonly<Record<'available' | 'departed', readonly PoolMember[]>>;
+
+/**
+ * Sorts members by whether they can be paired in a channel. Each step asks about all of them at once, so that they share
+ * its lookups of the channel.
+ *
+ * @param canWait Whether to reject if the platform gives no answer about someone. Otherwise, they are left out.
+ */
+async function checkMembers(
+  members: readonly PoolMember[],
   channelRef: ChannelRef,
+  canWait: boolean,
   services: InterviewServices,
-): Promise<'available' | 'unavailable' | 'departed'> {
+): Promise<CheckedMembers> {
+  const { store, messenger } = services;
   const { platform, workspaceId } = channelRef;
+  const askEach = <Answer>(asked: readonly PoolMember[], ask: (learner: number) => Promise<Answer>) =>
+    Promise.all(
+      asked.map(({ learner }) =>
+        ask(learner).catch((error: unknown) => {
+          if (canWait) throw error;
+          return 'unchecked' as const;
+        }),
+      ),
+    );
   // An interview is held in a thread.
-  const refusal = await findPublishRefusal(learner, { thread: 'any', ...channelRef }, services);
-  if (refusal === 'departed') return refusal;
-  const [id] = await listUserIds(learner, channelRef, services.store);
-  if (refusal || id === undefined || (await services.store.learners.get(learner))?.hidden !== false)
-    return 'unavailable';
-  return (await canBeNotified({ platform, workspaceId, id, name: '' }, channelRef, services))
-    ? 'available'
-    : 'unavailable';
+  const refusals = await askEach(members, (learner) =>
+    findPublishRefusal(learner, { thread: 'any', ...channelRef }, services),
+  );
+  const writers = members.filter((_, index) => !refusals[index]);
+  const reachable = await askEach(writers, async (learner) => {
+    const [id] = await listUserIds(learner, channelRef, store);
+    if (id === undefined || (await store.learners.get(learner))?.hidden !== false) return false;
+    return (
+      (await messenger(platform)?.isChannelMember?.({ platform, workspaceId, id, name: '' }, channelRef)) ??
+      true
+    );
+  });
+  return {
+    available: writers.filter((_, index) => reachable[index] === true),
+    departed: members.filter((_, index) => refusals[index] === 'departed'),
+  };
 }
 
 async function pairGroup(scope: string, services: InterviewServices): Promise<void> {
@@ -79,23 +105,12 @@ async function pairGroup(scope: string, services: InterviewServices): Promise<vo
   if (!season?.unitOpenedAt || season.isStopped || !messenger(season.channelRef.platform)) return;
   const { channelRef, unitId, unitOpenedAt } = season;
   const { platform, workspaceId } = channelRef;
-  const check = limitAsync(
-    (learner: number) =>
-      checkMember(learner, channelRef, services).catch((error: unknown) => {
-        if (now() < unitOpenedAt + MAX_CHECK_DELAY_MS) throw error;
-        return 'unavailable' as const;
-      }),
-    MAX_CONCURRENT_CHECKS,
-  );
-  const checked = await Promise.all(
-    (await store.pairs.listMembers(scope)).map(async (member) => ({
-      ...member,
-      status: await check(member.learner),
-    })),
-  );
+  const checked: CheckedMembers[] = [];
+  for (const batch of chunk(await store.pairs.listMembers(scope), MAX_CONCURRENT_CHECKS))
+    checked.push(await checkMembers(batch, channelRef, now() < unitOpenedAt + MAX_CHECK_DELAY_MS, services));
   const history = await store.pairs.listHistory(scope);
   const [removed, members] = partition(
-    checked.filter(({ status }) => status === 'available'),
+    checked.flatMap(({ available }) => available),
     (member) => hasStoppedResponding(member, history),
   );
   const pairs = drawPairs(members, history, random);
@@ -125,7 +140,7 @@ async function pairGroup(scope: string, services: InterviewServices): Promise<vo
       });
     for (const { learner } of pairs.length === 0 ? members : []) await tell(learner, 'alone');
     for (const { learner } of removed) await tell(learner, 'removed');
-    for (const { learner } of [...removed, ...checked.filter(({ status }) => status === 'departed')])
+    for (const { learner } of [...removed, ...checked.flatMap(({ departed }) => departed)])
       await store.pairs.leave(scope, learner);
   });
 }

@@ -73,7 +73,7 @@ export async function buildPairsMessage(
   const lines = pairs.map((pair) => `- ${pair.map(({ learner }) => names.get(learner)).join(' and ')}`);
   return [
     ...(await buildMentionBlocks(people, channelRef, services)),
-    text(['**This week’s interview pairs**', ...lines].join('\n')),
+    text(`**This week’s interview pairs**\n${lines.join('\n') || 'Nobody is on this list anymore.'}`),
     buttons(
       { action: pairActions['pair-mine'].id({ pairingId: id }), label: 'My pair', style: 'primary' },
       PAIR_ME_BUTTON,
@@ -140,7 +140,7 @@ async function buildPairBlocks(
     return [text(introduction), buttons({ ...createLobbyButton(lobby, 'show'), style: 'primary' })];
   const { timezone } = learner;
   return [
-    text(introduction),
+    text(timezone ? introduction : `${introduction} To propose a time, first choose yours below.`),
     buttons(
       ...compact([
         timezone && {

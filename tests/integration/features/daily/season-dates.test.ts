@@ -82,7 +82,7 @@ describe('setup', () => {
     ['March 3', 'No unit fits'],
   ])('refuses the date %s, and changes nothing', async (date, cause) => {
     await expect(mia.fill('Set the date', { date, points: 'Right answers count' })).rejects.toThrow(cause);
-    expect(await mia.press('Choose the units')).toContain('has no date');
+    expect(await mia.press('Choose the units')).toContain('With no date');
     expect(await mia.run('/daily post')).not.toContain('right answers count');
   });
 
@@ -148,7 +148,7 @@ describe('a season with a date', () => {
     await changeDate('tomorrow');
     await group.advance({ days: 1 });
     expect(readChannel().slice(-2)).toEqual([
-      expect.stringContaining('Closed'),
+      expect.stringContaining('ends on Sat, Mar 6'),
       expect.stringContaining('complete'),
     ]);
   });
@@ -160,6 +160,48 @@ describe('a season with a date', () => {
     expect(await mia.run('/daily pause 2027-03-20')).toMatch(warning);
     expect(await mia.run('/daily resume')).toContain('next question will be posted 2027-03-08');
     expect(await mia.run('/daily post off=2027-03-08..2027-03-19')).toMatch(warning);
+  });
+
+  it('doesn’t take a day that has just passed for next year’s', async () => {
+    await expect(mia.fill('Set the date', { date: 'Feb 20' })).rejects.toThrow(
+      'February 20, 2027 is not in the future',
+    );
+    await expect(mia.fill('Set the date', { date: 'Dec 20' })).rejects.toThrow(
+      'December 20, 2026 is not in the future',
+    );
+    expect(await mia.fill('Set the date', { date: 'Feb 20, 2028' })).toContain('13 units');
+  });
+
+  it('names the units that days off, a pause or a restart would cost', async () => {
+    await start('in 4 weeks');
+    expect(await mia.run('/daily post off=2027-03-15..2027-03-19')).toMatch(
+      /no longer has time for \*Idempotency/,
+    );
+    expect(await mia.run('/daily post at=08:00')).not.toContain('no longer has time');
+    expect(await mia.run('/daily pause 2027-03-22')).toMatch(/no longer has time for .*Sagas/);
+    await openUnits();
+    expect(await mia.press('Restart the season')).toMatch(
+      inOrder('keeps its date', 'only *Failover', '[Restart it]'),
+    );
+  });
+
+  it('tells the channel when its date changes', async () => {
+    await start('in 2 weeks');
+    await changeDate('in 4 weeks');
+    await changeDate('2027-03-29');
+    await group.advance({ minutes: 1 });
+    expect(readChannel().filter((shown) => shown.includes('date has changed'))).toEqual([
+      'The season’s date has changed. It has 4 units to go, and ends on Sun, Mar 28.',
+    ]);
+  });
+
+  it('takes no new date once it has ended, and offers another season', async () => {
+    await start('in 1 week');
+    await openUnits();
+    const button = mia.findControl('Date and points');
+    await passWeeks(1);
+    await expect(mia.fill(button, { date: 'in 3 weeks' })).rejects.toThrow('Start another season');
+    expect(await mia.press('Dates and units')).toBe('The season has ended.\n[Start another season]');
   });
 
   it('goes on for good once its date is removed', async () => {

@@ -10,7 +10,7 @@ import type { DailyPostingServices } from '../../services.ts';
 import { ANNOUNCEMENTS } from '../../views/announcements.ts';
 import { isScheduleIdle } from '../../views/due-time.ts';
 import { finale } from '../../views/finale.ts';
-import { blockedNotice, moveNotice, pauseNotice, pointsNotice } from '../../views/notices.ts';
+import { blockedNotice, dateNotice, moveNotice, pauseNotice, pointsNotice } from '../../views/notices.ts';
 import { endSeasonIfDue } from '../closing.ts';
 import { threadMessage } from '../discussion/thread.ts';
 import { withheldAnswer } from '../discussion/withheld-answers.ts';
@@ -50,6 +50,7 @@ const MESSAGE_KINDS = [
   blockedNotice,
   moveNotice,
   pointsNotice,
+  dateNotice,
 ];
 
 /** No work is still in progress when this settles. It rejects on database errors. */

@@ -36,7 +36,7 @@ export async function buildSetUpReply(
   const status = { posted: 'is in', pending: 'is on its way to', dropped: 'couldn’t be posted in' }[outcome];
   return privateReply(
     text(
-      `**You’re set up.** Today’s ${getPostNoun(schedule)} ${status} ${formatChannelTag(channelRef.channel)}. From tomorrow, I’ll post ${formatWeekdays(schedule.weekdays)} at ${formatTimeOfDay(schedule.minuteOfDay)} (${schedule.timezone}).`,
+      `**You’re set up.** Today’s ${getPostNoun(schedule)} ${status} ${formatChannelTag(channelRef.channel)}. After this one, I’ll post ${formatWeekdays(schedule.weekdays)} at ${formatTimeOfDay(schedule.minuteOfDay)} (${schedule.timezone}).`,
     ),
     ...(await buildThreadWarning(channelRef, context)),
     buttons({ action: dailyActions.manage.id({ scheduleId: schedule.id }), label: 'Edit' }),

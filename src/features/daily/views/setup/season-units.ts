@@ -1,6 +1,6 @@
 /** The page on which an organizer fits the season to their group: its date, its units and its points. */
 
-import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { formatCountWithNoun } from '@quorum/util';
 import { compact, difference } from 'es-toolkit';
 import {
   type Button,
@@ -16,6 +16,7 @@ import { listUnits, type Unit } from '../../../../content/syllabus.ts';
 import { formatDay } from '../../../../lib/time/parse-and-format.ts';
 import {
   findFinaleDay,
+  getSeasonStatus,
   isAwaitingFirstPost,
   isUnderWay,
   listUnitsAhead,
@@ -25,7 +26,7 @@ import { createRestartButton, dailyActions } from '../../actions.ts';
 import type { DailySchedule } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';
 import { getPointsChoice } from './forms.ts';
-import { buildSeasonStatus } from './season.ts';
+import { buildSeasonStatus, formatUnitTitles } from './season.ts';
 
 /** A post takes a minute to answer, and two more to explain. */
 const MINUTES = { posts: 15, explaining: 10 };
@@ -97,10 +98,9 @@ function describeUnits(season: Season, absent: readonly Unit[], now: number): st
   return compact([
     lastInterviewOn && finaleDay
       ? `**${count}.** The last interview is on ${formatDay(lastInterviewOn)}, and the season ends on ${formatDay(finaleDay)}.`
-      : `**${count}.** The season has no date, so it then starts over.`,
+      : `**${count}.** With no date, the season starts over after the last one.`,
     ...weeks.map(({ unit, endsOn }) => `- **${unit.title}**, until ${formatDay(endsOn)}`),
-    crowdedOut.length > 0 &&
-      `\nThere is no time left for ${joinWithAnd(crowdedOut.map(({ title }) => `*${title}*`))}.`,
+    crowdedOut.length > 0 && `\nThere is no time left for ${formatUnitTitles(crowdedOut)}.`,
   ]).join('\n');
 }
 
@@ -127,6 +127,8 @@ export async function buildSeasonUnits(
   schedule: DailySchedule,
   context: DailyViewContext,
 ): Promise<Reply> {
+  if (getSeasonStatus(season, context.now()) === 'ended')
+    return privateReply(...buildSeasonStatus(season, context));
   const args = { scheduleId: schedule.id };
   const { ahead, unstarted, absent } = listEditableUnits(season, context.now());
   const isNew = isAwaitingFirstPost(season);

@@ -1,6 +1,7 @@
 /** What an organizer is told about the workspace's season. */
 
-import { getElementOrThrow } from '@quorum/util';
+import { getElementOrThrow, joinWithAnd } from '@quorum/util';
+import { difference } from 'es-toolkit';
 import { UserError } from '../../../../bot/command.ts';
 import {
   buttons,
@@ -9,8 +10,10 @@ import {
   type MessageBlock,
   text,
 } from '../../../../chat/index.ts';
+import { listUnits, type Unit } from '../../../../content/syllabus.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import {
+  createNextSeason,
   formatUnitNumber,
   getSeasonStatus,
   isRestartPending,
@@ -82,5 +85,38 @@ export async function requireSeason(context: DailyViewContext, scheduleId?: numb
   return season;
 }
 
-export const describeRestart = (season: Season, { channel }: ChannelRef, now: number): string =>
-  `The season ${describePosition(season, now)}. Restart it for everyone with the next post in ${formatChannelTag(channel)}? It asks the other question of each pair, and its leaderboard starts from zero. Members keep their progress and their all-time points.`;
+export const formatUnitTitles = (units: readonly Unit[]): string =>
+  joinWithAnd(units.map(({ title }) => `*${title}*`));
+
+const listUnitsLeft = (season: Season, now: number): Unit[] =>
+  listUnitsAhead(season, now).map(({ unit }) => unit);
+
+/** Names the units that a change to the posting days has crowded out of a season with a date. */
+export function buildLostUnitsWarning(
+  before: Season | undefined,
+  after: Season | undefined,
+  now: number,
+): MessageBlock[] {
+  const lost =
+    before && after?.plan.lastInterviewOn
+      ? difference(listUnitsLeft(before, now), listUnitsLeft(after, now))
+      : [];
+  if (lost.length === 0) return [];
+  return [
+    text(
+      `⚠ The season no longer has time for ${formatUnitTitles(lost)}. You can choose its units, or change its date, under **Dates and units** in \`/setup schedules\`.`,
+    ),
+  ];
+}
+
+/** Returns the question that confirms a restart, and the label of the button that answers it. */
+export function describeRestart(season: Season, { channel }: ChannelRef, now: number) {
+  const units = listUnitsLeft(createNextSeason(season, now), now);
+  const fit = season.plan.lastInterviewOn
+    ? ` It keeps its date, which leaves time for only ${formatUnitTitles(units)}.`
+    : '';
+  return {
+    question: `The season ${describePosition(season, now)}. Restart it for everyone with the next post in ${formatChannelTag(channel)}? It asks the other question of each pair, and its leaderboard starts from zero. Members keep their progress and their all-time points.${fit}`,
+    label: units[0] === listUnits()[0] ? 'Restart from unit 1' : 'Restart it',
+  };
+}
