@@ -66,11 +66,12 @@ export class SlowGroup {
     fields: Record<string, string>,
     expected: RegExp,
   ): Promise<Wait> {
-    await this.#channel.member(name).perform(async (user) => {
+    const member = this.#channel.member(name);
+    await member.perform(async (user) => {
       await open(user);
       await user.getOpenForm();
     });
-    return this.#measure(name, (user) => user.submit(fields), expected);
+    return this.#measure(name, (user) => user.submit(fields), expected, member);
   }
 
   /** Lists what a member sees in the channel, and then their direct messages. */
@@ -80,14 +81,19 @@ export class SlowGroup {
   }
 
   /** Waits for a new or changed message that matches `expected`, which sees each button as `[label]`. */
-  async #measure(name: string, act: UserAction, expected: RegExp): Promise<Wait> {
+  async #measure(
+    name: string,
+    act: UserAction,
+    expected: RegExp,
+    member = this.#channel.member(name),
+  ): Promise<Wait> {
     const format = ({ id, text, buttons }: PostedBotMessage) => `${id} ${text} [${buttons.join('] [')}]`;
     const before = new Set(this.listMessages(name).map(format));
     const listChanges = () => this.listMessages(name).filter((one) => !before.has(format(one)));
     const describe = () => `${expected}. ${name} sees: ${listChanges().map(format).join('\n')}`;
     const options = { timeoutMs: 120_000 };
     const startMs = performance.now();
-    await this.#channel.member(name).perform(act);
+    await member.perform(act);
     await waitFor(describe, () => listChanges().length > 0, options);
     const signMs = performance.now() - startMs;
     const message = await waitFor(

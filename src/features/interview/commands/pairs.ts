@@ -150,7 +150,7 @@ export const pairHandlers: ActionHandlers<
       // A mistake in the form must not leave a card behind.
       parseProposedTime(proposal, context.now());
       parseProposedPlace(proposal, { ...pairing, place: null }, context);
-      const lobby = await openPairLobby(pairing, proposal.args.pair, context);
+      const lobby = await openPairLobby(pairing, proposal.args.pair, 'proposal', context);
       // The form can't have shown a place that the partner has given since.
       return proposeTime(
         lobby.id,
@@ -166,7 +166,12 @@ export const pairHandlers: ActionHandlers<
       const isRetry = context.chatEvent.crashedAttemptCount;
       if (!isRetry && (await context.store.interviews.findActive(context.learner.id)))
         return offerRunningInterview(context);
-      const { id } = await openPairLobby(await loadPairing(press, context), press.args.pair, context);
+      const { id } = await openPairLobby(
+        await loadPairing(press, context),
+        press.args.pair,
+        'start',
+        context,
+      );
       return startFromLobby({ lobbyId: id }, false, context);
     },
   },

@@ -154,13 +154,15 @@ export function parseProposedPlace(
 }
 
 /** A candidate who is alone books at once, unless the card is waiting for a partner. */
-function decideProposal(lobby: Lobby, at: number, { learner, now }: InterviewContext): LobbyChange {
+function decideProposal(lobby: Lobby, at: number, { learner, eventKey, now }: InterviewContext): LobbyChange {
   const side = getSide(lobby, learner.id);
   const isAlone = lobby.interviewers.length === 0;
   if (at === lobby.startsAt) return { proposedAt: null, proposedBy: null };
   if (at === lobby.proposedAt && side === lobby.proposedBy) return {};
   if (at === lobby.proposedAt || (isAlone && !lobby.setup.isMutual)) return bookTime(lobby, at, now());
-  return announce('proposed', learner.id, { proposedAt: at, proposedBy: side });
+  const proposal = { proposedAt: at, proposedBy: side };
+  // A card that this proposal opens is itself the news.
+  return lobby.openEvent === eventKey ? proposal : announce('proposed', learner.id, proposal);
 }
 
 export async function proposeTime(

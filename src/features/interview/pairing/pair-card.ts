@@ -20,6 +20,7 @@ import { findPairPartner } from '../views/pairs.ts';
 export async function openPairLobby(
   { id, unitId, channelRef }: Pairing,
   pair: number,
+  purpose: 'proposal' | 'start',
   context: InterviewContext,
 ): Promise<Lobby> {
   const { store, learner, eventKey, messenger, now } = context;
@@ -44,8 +45,8 @@ export async function openPairLobby(
       card: {},
       at: now(),
     },
-    // The proposal or the start notifies the partner, so the card doesn't.
-    [],
+    // An interview's opening notifies the partner by itself.
+    purpose === 'start' ? [] : [partner.id],
   );
   if (!listPeople(lobby).includes(learner.id))
     throw new UserError('You’ve left this pair’s card. Press *Join* on it to come back.');
