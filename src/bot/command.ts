@@ -174,8 +174,6 @@ export interface Subcommand<in Services = unknown> {
   readonly private?: boolean;
   readonly assistantTool?: AssistantToolSpec;
   readonly input: CommandInputSchema;
-  /** Builds a form to open instead of running the typed subcommand. The policy isn't checked first. */
-  buildTypedForm?(event: ChatEvent, argumentText: string): Form | undefined;
   run(input: never, context: RequestContext & Services): Promise<Reply> | Reply;
 }
 

@@ -52,8 +52,6 @@ export type RouteMatch =
       readonly private: boolean;
       /** A form to open instead of running the command. */
       readonly form?: Form;
-      /** Builds the form of a subcommand that was typed as a slash command. */
-      buildTypedForm?(event: ChatEvent): Form | undefined;
       run(context: RequestContext): Promise<Reply> | Reply;
     }
   | {
@@ -82,8 +80,7 @@ export function routeEvent(event: ChatEvent, commands: CommandRegistry): RouteMa
         /^\/?(\S+)\s*(.*)$/s.exec(line ?? '') ?? [];
       const match = routeCommand(commands, name, argumentText, event.subcommand, event.options);
       const hasOptions = argumentText?.trim() || Object.keys(event.options ?? {}).length > 0;
-      if (!('run' in match)) return match;
-      return { ...match, form: hasOptions ? match.buildTypedForm?.(event) : match.command.form?.(event) };
+      return 'run' in match && !hasOptions ? { ...match, form: match.command.form?.(event) } : match;
     }
     case 'message':
       return routeMessage(event.text.trim(), commands);
@@ -321,7 +318,6 @@ function routeCommand(
   return {
     command,
     private: subcommand?.private ?? command.private ?? false,
-    buildTypedForm: (event) => subcommand?.buildTypedForm?.(event, remainingText),
     run(context) {
       const rawOptions = options
         ? unwrapOptionValues(options, input)

@@ -247,7 +247,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       await write('Private', open, false);
       await write('Ana', closed);
       const ana = await write('Ana', open);
-      expect((await discussions.listAuthors(id, 'page:page')).map(({ name }) => name)).toEqual([
+      expect((await discussions.listAuthors([id], 'page:page')).map(({ name }) => name)).toEqual([
         'Ana',
         'Removed',
       ]);
@@ -258,7 +258,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       ]).toEqual([true, false]);
       expect(await sharingStops.list(channelRef)).toEqual([{ learner: ana, name: 'Ana' }]);
       expect(await sharingStops.has(ana, { ...channelRef, channel: 'other' })).toBe(false);
-      await discussions.withholdOpenAnswers(id, ana);
+      await discussions.withholdOpenAnswers([id], ana);
       expect(await discussions.findAnswer(open, ana)).toMatchObject({ isShared: false, refusal: 'stopped' });
       expect(await discussions.withholdAnswer(open, ana, 'muted')).toBe(false);
       expect(await discussions.withholdAnswer(closed, ana, 'muted')).toBe(true);

@@ -57,8 +57,8 @@ const lobbyArgs = z.object({ lobbyId: integerArg });
 /** `confirmedAt` is the booked time that the candidate has agreed to give up. */
 const startArgs = lobbyArgs.extend({ confirmedAt: integerArg.optional() });
 
-/** Only a submitted form has `place`, and only if it opened on the current place to meet, so that a blank removes that. */
-const proposalArgs = { timezone: z.string(), place: z.literal('shown').optional() };
+/** Only a submitted form has `placeKey`, which identifies the place to meet that it opened with. */
+const proposalArgs = { timezone: z.string(), placeKey: z.string().optional() };
 
 /** A select supplies the round or the level as its value. */
 export const lobbyActions = defineActions('mock', {

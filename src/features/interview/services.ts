@@ -30,11 +30,13 @@ import type { PairRepository } from './store/pairs.ts';
 import type { SavedStoryRepository } from './store/saved-stories.ts';
 import type { SketchRepository } from './store/sketches.ts';
 
-/** A workspace's own questions, which the daily feature stores. Their text is plain text. */
-interface TeamQuestionSource {
-  list(
-    scope: string,
-  ): Promise<readonly { readonly id: number; readonly prompt: string; readonly strongAnswer: string }[]>;
+/** One of a workspace's own questions, which the daily feature stores. It is plain text. */
+export interface TeamQuestion {
+  readonly id: number;
+  readonly prompt: string;
+  readonly strongAnswer: string;
+  readonly choices: readonly string[];
+  readonly rightChoice: string | null;
 }
 
 /** The repositories that this feature uses. */
@@ -58,7 +60,7 @@ interface InterviewStore
   readonly leaderboards: LeaderboardRepository;
   readonly schedules: { findByChannel(channelRef: ChannelRef): Promise<object | undefined> };
   readonly pairs: PairRepository;
-  readonly teamQuestions: TeamQuestionSource;
+  readonly teamQuestions: { list(scope: string): Promise<readonly TeamQuestion[]> };
   readonly threads: ThreadBindingRepository;
   readonly webChat: Pick<WebChatStore, 'exportUserMessages' | 'delete'>;
   readonly ratings: RatingRepository;

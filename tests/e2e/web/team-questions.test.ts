@@ -13,7 +13,7 @@ it('writes, posts and answers a team’s own question, whose markup stays text',
   const submit = () => page.getByRole('dialog').locator('button[type="submit"]').click();
   const prompt = 'Why do 3*4*5 shards call <b>charge()</b> **twice**?';
   await sendComposerMessage(page, `/daily add ${prompt}`);
-  await press('Your team’s own question');
+  await press('Write the question');
   await page.getByLabel('A strong answer').fill('The retry made a new key.');
   expect(await auditView(page, 'team-question-form')).toEqual([]);
   await submit();

@@ -137,7 +137,7 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await group.advance({ days: 1 });
   },
   async 'a team’s own question'(_group, ana, ben) {
-    await ana.run('/daily add Which one?');
+    await play(ana, '/daily add Which one?', 'Write the question');
     await ana.submit({ strong: PRIVATE_MARKER, choices: 'This\nThat', right: 'A' });
     await ana.press('Post');
     await play(ben, 'A', 'Show a strong answer');

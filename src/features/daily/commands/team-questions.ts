@@ -16,7 +16,6 @@ import { cacheFormText, getFormDraft } from '../../../bot/form-drafts.ts';
 import { assertCanPublish } from '../../../bot/publishing.ts';
 import {
   buttons,
-  type ChatEvent,
   createOpenFormButtonReply,
   type MessageBlock,
   privateReply,
@@ -41,13 +40,10 @@ import { canSeePostPolicy } from './answers.ts';
 
 type QuestionPress = ActionInteraction<{ readonly questionId?: number | undefined }>;
 
-const isInGroup = ({ channelRef }: Pick<ChatEvent, 'channelRef'>): boolean =>
-  !channelRef.isDirect && !channelRef.isBotAbsent;
-
 const organizerPolicy: AuthorizationPolicy<DailyServices, unknown> = {
   audienceDescription: 'channel managers',
   check(_subject, context) {
-    if (!isInGroup(context))
+    if (context.channelRef.isDirect || context.channelRef.isBotAbsent)
       throw new UserError(
         'An organizer can add and change your team’s questions in your group’s channel, with `/setup questions`.',
       );
@@ -105,18 +101,14 @@ export const addSubcommand: Subcommand<DailyServices> = defineSubcommand({
       .describe('The question')
       .meta({ takesWholeInput: true }),
   }),
-  // The web chat opens forms only from buttons.
-  buildTypedForm: (event, prompt) =>
-    PLATFORM_TRAITS[event.channelRef.platform].isBotGuest &&
-    event.user.isManager &&
-    isInGroup(event) &&
-    prompt.length <= MAX_PROMPT_LENGTH
-      ? buildTeamQuestionForm({ prompt: prompt.trim() })
-      : undefined,
+  // Slack says who is an organizer only after a command's form would have had to open.
   run({ question: prompt }, context) {
     cacheFormText(getCacheName(), JSON.stringify({ prompt }), context);
     const action = dailyActions['team-write'].id({ source: 'typed' });
-    return createOpenFormButtonReply({ ...buildTeamQuestionForm({}), action });
+    return privateReply(
+      text('Add a strong answer to your question, and then you can post it.'),
+      buttons({ action, label: 'Write the question', style: 'primary' }),
+    );
   },
 });
 

@@ -53,10 +53,19 @@ export function parseChoices(
     throw new InvalidInputError('Two of the choices are the same. Change or remove one.');
   const marker = /^\(?(\w)[.):]?$/.exec(right)?.[1]?.toUpperCase();
   const isRight = (text = '') => text.toLowerCase() === right.toLowerCase();
-  const rightChoice =
+  const byText =
     choices.find((choice) => choice === right) ??
-    choices.find((choice, index) => isRight(choice) || isRight(lines[index])) ??
-    choices.find((_, index) => marker === OPTION_LETTERS[index] || marker === String(index + 1));
+    choices.find((choice, index) => isRight(choice) || isRight(lines[index]));
+  const byMarker = choices.find(
+    (_, index) => marker === OPTION_LETTERS[index] || marker === String(index + 1),
+  );
+  if (byText && byMarker && byText !== byMarker) {
+    const [one, other] = [byText, byMarker].map((choice) => OPTION_LETTERS[choices.indexOf(choice)]).sort();
+    throw new InvalidInputError(
+      `The right choice could mean choice ${one} or choice ${other}. Enter \`${one})\` or \`${other})\`.`,
+    );
+  }
+  const rightChoice = byText ?? byMarker;
   if (rightChoice === undefined)
     throw new InvalidInputError(
       `Name the one right choice by its letter, from A to ${OPTION_LETTERS[choices.length - 1]}, or repeat its text.`,

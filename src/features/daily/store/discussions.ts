@@ -120,13 +120,13 @@ export function createDiscussionRepository(database: Database) {
           .where(and(isOwn(postId, learner), eq(answers.refusal, 'unchecked'))),
       ),
 
-    /** Withholds a stopped member's answers to a schedule's open posts. */
-    withholdOpenAnswers: (schedule: number, learner: number): Promise<void> =>
+    /** Withholds a stopped member's answers to these schedules' open posts. */
+    withholdOpenAnswers: (schedules: readonly number[], learner: number): Promise<void> =>
       database.transaction(async (tx) => {
         const openIds = tx
           .select({ id: dailyPosts.id })
           .from(dailyPosts)
-          .where(and(eq(dailyPosts.schedule, schedule), isNull(dailyPosts.revealedAt)));
+          .where(and(inArray(dailyPosts.schedule, schedules), isNull(dailyPosts.revealedAt)));
         await tx
           .update(answers)
           .set({ ...PRIVATE, refusal: 'stopped' })
@@ -210,8 +210,8 @@ export function createDiscussionRepository(database: Database) {
       return row?.total ?? 0;
     },
 
-    /** Lists the members whose answers to a schedule's posts are shared or were removed, starting with the latest post's. */
-    listAuthors: (schedule: number, scope: string) =>
+    /** Lists the members whose answers to these schedules' posts are shared or were removed, starting with the latest post's. */
+    listAuthors: (schedules: readonly number[], scope: string) =>
       database.read((db) => {
         const authors = db
           .select({ learner: answers.learner, postId: answers.postId })
@@ -224,20 +224,20 @@ export function createDiscussionRepository(database: Database) {
           .from(authors)
           .innerJoin(learners, eq(learners.id, authors.learner))
           .innerJoin(dailyPosts, eq(dailyPosts.id, authors.postId))
-          .where(eq(dailyPosts.schedule, schedule))
+          .where(inArray(dailyPosts.schedule, schedules))
           .groupBy(learners.id)
           .orderBy(desc(max(dailyPosts.id)), learners.id);
       }),
 
-    /** Lists a schedule's posts that have shared answers, starting with the one that was written in last. */
-    listLatest: (schedule: number, limit: number) =>
+    /** Lists these schedules' posts that have shared answers, starting with the one that was written in last. */
+    listLatest: (schedules: readonly number[], limit: number) =>
       database.read((db) =>
         db
           .select({ postId: answers.postId, answerCount: count() })
           .from(answers)
           .innerJoin(learners, IS_SHARED_BY)
           .innerJoin(dailyPosts, eq(dailyPosts.id, answers.postId))
-          .where(eq(dailyPosts.schedule, schedule))
+          .where(inArray(dailyPosts.schedule, schedules))
           .groupBy(answers.postId)
           .orderBy(desc(max(answers.at)))
           .limit(limit),

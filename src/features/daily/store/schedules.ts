@@ -4,7 +4,7 @@
  */
 
 import { HOUR_MS } from '@quorum/util';
-import { and, eq, isNotNull, lte, or, type SQL, sql } from 'drizzle-orm';
+import { and, eq, isNotNull, isNull, lte, or, type SQL, sql } from 'drizzle-orm';
 import { omit } from 'es-toolkit';
 import type { ChannelRef, ChatUser, Platform } from '../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
@@ -210,6 +210,17 @@ export function createScheduleRepository(database: Database) {
     /** Returns a workspace's channel schedules, except for stopped ones. */
     listByWorkspace: (platform: Platform, workspaceId: string): Promise<readonly DailySchedule[]> =>
       readSchedules((db) => selectByWorkspace(db, { platform, workspaceId })),
+    /** Lists the IDs of the schedules that hold a channel's posts: its daily ones, and those of the team's own questions. */
+    async listIdsInChannel(channelRef: ChannelRef): Promise<number[]> {
+      const rows = await database.read((db) =>
+        db
+          .select({ id: schedules.id, channelRef: schedules.channelRef })
+          .from(schedules)
+          .where(and(matchWorkspace(database, channelRef), isNull(schedules.owner)))
+          .orderBy(schedules.id),
+      );
+      return rows.filter((row) => row.channelRef.channel === channelRef.channel).map(({ id }) => id);
+    },
     /** Returns the schedules that are due, most overdue first. */
     listDue: (platform: Platform, now: number, limit: number): Promise<readonly DailySchedule[]> =>
       readSchedules((db) => selectDue(db, { platform, now, limit })),

@@ -53,10 +53,16 @@ const MAX_OPEN_POSTS = 100;
 
 /** @throws UserError if a closed post's question is open in its workspace, and the member could still answer it there. */
 export async function assertNotOpenAgain(
-  { id, schedule, question }: DailyPost,
+  { id, schedule, question, teamQuestion }: DailyPost,
   context: MemberViewContext,
 ): Promise<void> {
   const { store, learner, now } = context;
+  if (teamQuestion) {
+    const open = await findOpenPost({ id: schedule }, context);
+    if (open && !(await store.dailyPosts.findAnswer(open.id, learner.id)))
+      throw new UserError('This question is open again. Answer it on its new post first.');
+    return;
+  }
   const workspace = (await store.schedules.get(schedule))?.channelRef ?? context.channelRef;
   for (const { post, channelRef } of await store.dailyPosts.listOpen(workspace, now(), MAX_OPEN_POSTS)) {
     if (post.id === id || post.question !== question) continue;
@@ -117,7 +123,10 @@ export async function findOwnPlay(
   return late && { isLate: true, session: late.id };
 }
 
-export async function findOpenPost({ id }: DailySchedule, { store, now }: DailyViewServices) {
+export async function findOpenPost(
+  { id }: Pick<DailySchedule, 'id'>,
+  { store, now }: Pick<DailyViewServices, 'store' | 'now'>,
+) {
   const post = await store.dailyPosts.findPrevious(id, '9999-12-31');
   return post && isPostOpen(post, now()) ? post : undefined;
 }

@@ -40,6 +40,11 @@ export async function buildTurnoutReply(context: DailyViewContext): Promise<Repl
   const schedules = await store.schedules.listByWorkspace(channelRef.platform, channelRef.workspaceId);
   const scope = getWorkspaceScope(channelRef);
   const { timezone, season } = await store.seasons.getGroup(scope);
+  // A channel without a daily question may still have answers to the team's own.
+  const [moderated] = canModerateChannel(channelRef, context)
+    ? await store.schedules.listIdsInChannel(channelRef)
+    : [];
+  const moderation = moderated === undefined ? [] : [buttons(createModerateButton(moderated))];
   // The results of a season outlast its posts.
   if (schedules.length === 0 && !(season && findSeasonSpan(season))) {
     // On Discord, a direct message belongs to no server, so the member may well have a group.
@@ -50,6 +55,7 @@ export async function buildTurnoutReply(context: DailyViewContext): Promise<Repl
     return privateReply(
       text('Your group has no daily question yet. An organizer can start one with `/setup`.'),
       ...(user.isManager ? [buttons(SET_UP_BUTTON)] : []),
+      ...moderation,
     );
   }
   const spans = listWeeks(timezone, now(), WEEK_COUNT);
@@ -73,14 +79,11 @@ export async function buildTurnoutReply(context: DailyViewContext): Promise<Repl
               ? `The schedule is ${describeNextPostTime(schedule)}.`
               : `The next post is due ${formatTimeTag(schedule.nextDueAt)}.`,
           ),
-          buttons(createModerateButton(schedule.id), {
+          buttons(createModerateButton(moderated ?? schedule.id), {
             action: dailyActions.manage.id({ scheduleId: schedule.id }),
             label: 'Edit schedule',
           }),
         ]
-      : []),
-    ...(schedule && user.isModerator && canModerateChannel(schedule.channelRef, context)
-      ? [buttons(createModerateButton(schedule.id))]
-      : []),
+      : moderation),
   );
 }

@@ -166,7 +166,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   isGroupActivity: true,
   summary: 'Take a mock system design or behavioral interview and get detailed feedback.',
   defaultSubcommand: 'start',
-  pickerSubcommands: ['start', 'problems', 'history', 'stories'],
+  pickerSubcommands: ['start', 'status', 'problems', 'history', 'stories'],
   examples: [
     '/mock start problem=ticket-sales',
     '/mock start level=4',

@@ -19,7 +19,7 @@ import { type MockPress, pairActions } from '../actions.ts';
 import { offerRunningInterview } from '../flows/start-design.ts';
 import {
   buildTimeForm,
-  cacheSuggestedPlace,
+  cacheSuggestion,
   parseProposedPlace,
   parseProposedTime,
   proposeTime,
@@ -124,7 +124,7 @@ async function offerOwnPairs(press: MockPress<'pair-mine'>, request: InterviewCo
       pair,
       timezone: learner.timezone ?? '',
     });
-    cacheSuggestedPlace(action, { ...pairing, place: null }, context);
+    cacheSuggestion(action, { channelRef: pairing.channelRef }, context);
   }
   return privateReply(...(await buildOwnPairs(pairing, pairs, context)));
 }
@@ -149,14 +149,9 @@ export const pairHandlers: ActionHandlers<
       const pairing = await loadPairing(proposal, context);
       // A mistake in the form must not leave a card behind.
       parseProposedTime(proposal, context.now());
-      parseProposedPlace(proposal, { ...pairing, place: null }, context);
+      parseProposedPlace(proposal, null);
       const lobby = await openPairLobby(pairing, proposal.args.pair, 'proposal', context);
-      // The form can't have shown a place that the partner has given since.
-      return proposeTime(
-        lobby.id,
-        lobby.place ? { ...proposal, args: { timezone: proposal.args.timezone } } : proposal,
-        context,
-      );
+      return proposeTime(lobby.id, proposal, context);
     },
   },
   'pair-start': {

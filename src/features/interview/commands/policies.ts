@@ -271,7 +271,7 @@ export const lobbyReaderPolicy = createLobbyPolicy('people in its channel', () =
 export const lobbyMemberPolicy = createLobbyPolicy(
   'the candidate and the interviewers',
   (lobby, learner) => listPeople(lobby).includes(learner),
-  'You aren’t on this card. Press *Join* to take part.',
+  'You aren’t on this card. If it has a free seat, press *Join* to take part.',
 );
 
 export const lobbyJoinPolicy = createLobbyPolicy(

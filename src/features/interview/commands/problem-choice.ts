@@ -20,7 +20,8 @@ import type { RoundSetup } from '../rules/lobby.ts';
 import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { createQuestionField } from '../views/controls.ts';
-import { buildTeamQuestionMenu, createOwnQuestion } from '../views/general-problems.ts';
+import { createOwnQuestion } from '../views/general-problems.ts';
+import { buildTeamQuestionMenu, formatTeamQuestion } from '../views/team-questions.ts';
 import { lobbyCandidatePolicy } from './policies.ts';
 
 /** Discord's limit on the value of a suggestion. */
@@ -83,8 +84,18 @@ async function pickTeamQuestion(
   const questions = await context.store.teamQuestions.list(getWorkspaceScope(channelRef));
   const chosen = questions.find(({ id }) => String(id) === value);
   if (chosen) {
-    const choice = replaceProblem({ problem: OWN_QUESTION_ID, question: chosen.prompt });
-    return changeLobbySetup(lobbyId, async () => ({ ...choice, teamQuestion: chosen.id }), context);
+    const choice = replaceProblem({ problem: OWN_QUESTION_ID, question: formatTeamQuestion(chosen) });
+    return changeLobbySetup(
+      lobbyId,
+      async ({ setup }) => {
+        if (setup.nextTurn?.teamQuestion === chosen.id)
+          throw new UserError(
+            'Your partner has chosen that question, so your prep sheet has its answer. Choose another.',
+          );
+        return { ...choice, teamQuestion: chosen.id };
+      },
+      context,
+    );
   }
   if (value !== undefined || questions.length === 0)
     throw new UserError('An organizer has deleted that question.');

@@ -17,6 +17,7 @@ import type { InterviewContext } from '../services.ts';
 import { getRoundKey, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
 import { toProblemChoice } from '../views/general-problems.ts';
 import { buildStoriesPage, getSheetAction, listSheetPages, type SheetSource } from '../views/prep-sheet.ts';
+import { formatTeamAnswer } from '../views/team-questions.ts';
 import { revealModelAnswer } from '../whiteboard/sketch.ts';
 import { recordPress } from './activity.ts';
 
@@ -25,7 +26,8 @@ async function findTeamAnswer(
   { store }: InterviewContext,
 ): Promise<string | undefined> {
   const questions = setup.teamQuestion ? await store.teamQuestions.list(getWorkspaceScope(channelRef)) : [];
-  return questions.find(({ id }) => id === setup.teamQuestion)?.strongAnswer;
+  const question = questions.find(({ id }) => id === setup.teamQuestion);
+  return question && formatTeamAnswer(question);
 }
 
 /** @throws UserError if the reader is being interviewed on the same problem. */

@@ -26,13 +26,13 @@ import {
   resolveTimeZone,
   toLocalTimeMs,
 } from '../../../lib/time/index.ts';
-import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
+import { formatTimeOfDay, parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { lobbyActions, type MockPress } from '../actions.ts';
 import type { Lobby, LobbyChange } from '../rules/lobby.ts';
 import { canBookIn } from '../rules/lobby.ts';
 import { canAcceptTime, findPartner, getSide } from '../rules/lobby-pairs.ts';
 import { announce, bookTime, movePlace, needsProblem } from '../rules/lobby-rules.ts';
-import type { MeetingPlace } from '../rules/meeting-place.ts';
+import { getPlaceKey, type MeetingPlace } from '../rules/meeting-place.ts';
 import { interviewPreferences } from '../rules/preferences.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { buildPlaceFields, formatMeetingPlace, parsePlaceFields } from '../views/meeting-place.ts';
@@ -53,22 +53,26 @@ async function assertCanBook(lobby: Lobby, context: InterviewContext): Promise<v
   throw new UserError(`I can’t send reminders here. ${obstacle || 'Press *Start* when you’re ready.'}`);
 }
 
-/** Returns a lobby's place to meet, or else the one that the requester last gave, if it can be used in this workspace. */
-function suggestPlace(
-  { place, channelRef }: Pick<Lobby, 'place' | 'channelRef'>,
-  { learner }: InterviewContext,
-): MeetingPlace | null {
-  const last = interviewPreferences.of(learner).meetingPlace;
-  const isUsable = last && ('link' in last.place || last.scope === getWorkspaceScope(channelRef));
-  return place ?? (isUsable ? last.place : null);
+/** What the form opens with. `at` is in epoch milliseconds. */
+interface Suggestion {
+  readonly place: MeetingPlace | null;
+  readonly at?: number | null;
 }
 
-/** Lets the form that this action opens start from the suggested place. */
-export const cacheSuggestedPlace = (
+/** Lets the form that an action opens start from a lobby's time and place, or else from the place that the requester last gave. */
+export function cacheSuggestion(
   action: string,
-  lobby: Pick<Lobby, 'place' | 'channelRef'>,
+  { channelRef, place, proposedAt, startsAt }: Pick<Lobby, 'channelRef'> & Partial<Lobby>,
   context: InterviewContext,
-): void => cacheFormText(action, JSON.stringify(suggestPlace(lobby, context)), context);
+): void {
+  const last = interviewPreferences.of(context.learner).meetingPlace;
+  const isUsable = last && ('link' in last.place || last.scope === getWorkspaceScope(channelRef));
+  const suggestion: Suggestion = {
+    place: place ?? (isUsable ? last.place : null),
+    at: proposedAt ?? startsAt,
+  };
+  cacheFormText(action, JSON.stringify(suggestion), context);
+}
 
 /** A form opens before anything can be looked up, so this private step puts the time zone in its button. */
 export const handleTimePrompt = (
@@ -83,7 +87,7 @@ export const handleTimePrompt = (
         ...buildTimezonePrompt(context.learner, context.now(), lobbyActions['lobby-zone'].id({ lobbyId })),
       );
     const action = lobbyActions['lobby-propose'].id({ lobbyId, timezone });
-    cacheSuggestedPlace(action, lobby, context);
+    cacheSuggestion(action, lobby, context);
     return privateReply(
       text(
         `Enter the time in your time zone (${formatTimezoneCity(timezone)}). Everyone else will see it in theirs.`,
@@ -106,6 +110,7 @@ export function buildTimeForm<Args extends Proposal['args']>(
   const timezone = resolveTimeZone(args.timezone);
   if (timezone === undefined) return undefined;
   const cached = getFormDraft(user, action.id(args))?.text;
+  const { place, at }: Suggestion = cached ? JSON.parse(cached) : { place: null };
   const today = formatIsoDate(toLocalTimeMs(timezone, now()));
   const dayFormat = new Intl.DateTimeFormat('en-US', {
     weekday: 'short',
@@ -116,14 +121,26 @@ export function buildTimeForm<Args extends Proposal['args']>(
   const options = Array.from({ length: SELECTABLE_DAYS }, (_, offset) => addDays(today, offset)).map(
     (day) => ({ value: day, label: dayFormat.format(new Date(day)) }),
   );
+  const current =
+    at && at > now()
+      ? options.find(({ value }) => value === formatIsoDate(toLocalTimeMs(timezone, at)))
+      : undefined;
+  const time = at && current ? formatTimeOfDay(getLocalMinuteOfDay(timezone, at)) : '18:00';
   return {
-    action: action.id({ ...args, place: cached && 'shown' }),
+    action: action.id({ ...args, placeKey: getPlaceKey(place) || undefined }),
     title: 'Propose a time',
     submit: 'Propose',
     fields: [
-      { kind: 'one', name: 'day', label: 'Day', required: true, options, value: [addDays(today, 1)] },
-      { kind: 'line', name: 'time', label: 'Your local time', required: true, maxLength: 20, value: '18:00' },
-      ...buildPlaceFields(cached ? JSON.parse(cached) : null, channelRef),
+      {
+        kind: 'one',
+        name: 'day',
+        label: 'Day',
+        required: true,
+        options,
+        value: [current?.value ?? addDays(today, 1)],
+      },
+      { kind: 'line', name: 'time', label: 'Your local time', required: true, maxLength: 20, value: time },
+      ...buildPlaceFields(place, channelRef),
     ],
   };
 }
@@ -142,15 +159,15 @@ export function parseProposedTime(proposal: Proposal, now: number): number {
   return at;
 }
 
-/** @throws UserError or InvalidInputError if the form names no single place. */
-export function parseProposedPlace(
-  proposal: Proposal,
-  lobby: Pick<Lobby, 'place' | 'channelRef'>,
-  context: InterviewContext,
-): MeetingPlace | null {
-  const suggested = suggestPlace(lobby, context);
-  // A form that opened without the place, as after a restart, can't have removed it.
-  return parsePlaceFields(proposal, suggested) ?? (proposal.args.place ? null : lobby.place);
+/**
+ * Returns the place to meet after a form. One that leaves its place as it was keeps the lobby's, which may be newer.
+ *
+ * @throws UserError or InvalidInputError if the form names no single place.
+ */
+export function parseProposedPlace(proposal: Proposal, current: MeetingPlace | null): MeetingPlace | null {
+  const { placeKey = '' } = proposal.args;
+  const entered = parsePlaceFields(proposal, placeKey);
+  return getPlaceKey(entered) === placeKey ? (current ?? entered) : entered;
 }
 
 /** A candidate who is alone books at once, unless the card is waiting for a partner. */
@@ -177,11 +194,11 @@ export async function proposeTime(
     async (lobby) => {
       await assertCanBook(lobby, context);
       const change = decideProposal(lobby, at, context);
-      const place = parseProposedPlace(proposal, lobby, context);
+      const place = parseProposedPlace(proposal, lobby.place);
       const isMoved = !isEqual(place, lobby.place);
       const meetingPlace = place ? { place, scope: getWorkspaceScope(lobby.channelRef) } : undefined;
       // Leaving someone else's place in the form doesn't make it this member's.
-      if (isMoved || (!place && proposal.args.place))
+      if (isMoved || (!place && proposal.args.placeKey))
         await store.learners.updatePreferences(learner.id, interviewPreferences.change({ meetingPlace }));
       return isMoved ? movePlace(lobby, place, learner.id, change) : change;
     },

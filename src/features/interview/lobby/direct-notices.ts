@@ -16,6 +16,7 @@ import {
   mention,
   text,
 } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { isGeneralProblem } from '../../../content/problems/index.ts';
 import type { OutboxMessage } from '../../../infra/db/index.ts';
 import { hasClosedUnused, type Lobby, type LobbyNotice } from '../rules/lobby.ts';
@@ -183,9 +184,11 @@ export async function buildPlaceBlocks(lobby: Lobby, context: InterviewContext):
   if (!place)
     return [text('This interview has no place to meet. To give it one, press *Propose a time* on its card.')];
   const isAhead = isOpenStage(lobby) && startsAt !== null && startsAt > context.now();
+  // In Slack, a file would move the reply to a direct message, and everyone has already had the entry there.
+  const canAttach = !PLATFORM_TRAITS[context.channelRef.platform].lacksPrivateImages;
   return compact([
     text(formatMeetingPlace(place)),
-    isAhead && (await buildCalendarEntry({ ...lobby, startsAt }, context.user, false, context)),
+    isAhead && canAttach && (await buildCalendarEntry({ ...lobby, startsAt }, context.user, false, context)),
   ]);
 }
 

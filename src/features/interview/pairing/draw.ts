@@ -8,7 +8,14 @@ import { findPublishRefusal } from '../../../bot/publishing.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { settleAll } from '../../../lib/settle.ts';
-import { drawPairs, hasStoppedResponding, type PoolMember } from '../rules/pairing.ts';
+import { listRoundKeys } from '../rules/lobby.ts';
+import {
+  drawPairs,
+  getPairKey,
+  hasStoppedResponding,
+  type PairSeat,
+  type PoolMember,
+} from '../rules/pairing.ts';
 import type { InterviewServices } from '../services.ts';
 import { PAIRING_MESSAGES } from '../store/pairs.ts';
 import { buildMentionBlocks, loadLearnerNames } from '../views/names.ts';
@@ -61,7 +68,8 @@ type CheckedMembers = Readonly<Record<'available' | 'departed', readonly PoolMem
  * Sorts members by whether they can be paired in a channel. Each step asks about all of them at once, so that they share
  * its lookups of the channel.
  *
- * @param canWait Whether to reject if the platform gives no answer about someone. Otherwise, they are left out.
+ * @param canWait Whether to reject if the platform gives no answer about someone. Otherwise, they are left out, unless
+ *   that is half of the members or more.
  */
 async function checkMembers(
   members: readonly PoolMember[],
@@ -71,15 +79,12 @@ async function checkMembers(
 ): Promise<CheckedMembers> {
   const { store, messenger } = services;
   const { platform, workspaceId } = channelRef;
-  const askEach = <Answer>(asked: readonly PoolMember[], ask: (learner: number) => Promise<Answer>) =>
-    Promise.all(
-      asked.map(({ learner }) =>
-        ask(learner).catch((error: unknown) => {
-          if (canWait) throw error;
-          return 'unchecked' as const;
-        }),
-      ),
-    );
+  async function askEach<Answer>(asked: readonly PoolMember[], ask: (learner: number) => Promise<Answer>) {
+    const results = await Promise.allSettled(asked.map(({ learner }) => ask(learner)));
+    const failures = results.filter((result) => result.status === 'rejected');
+    if (failures[0] && (canWait || failures.length * 2 >= asked.length)) throw failures[0].reason;
+    return results.map((result) => (result.status === 'fulfilled' ? result.value : 'unchecked'));
+  }
   // An interview is held in a thread.
   const refusals = await askEach(members, (learner) =>
     findPublishRefusal(learner, { thread: 'any', ...channelRef }, services),
@@ -99,6 +104,25 @@ async function checkMembers(
   };
 }
 
+/** Someone who turned up to a pair's interview has responded, even without pressing anything. */
+async function loadHistory(scope: string, { store }: InterviewServices): Promise<PairSeat[]> {
+  const history = await store.pairs.listHistory(scope);
+  const [latest, previous] = new Set(history.map(({ pairing }) => pairing));
+  const seats: PairSeat[] = [];
+  for (const seat of history) {
+    const isInDoubt = !seat.hasResponded && [latest, previous].includes(seat.pairing);
+    const lobbies = isInDoubt ? await store.lobbies.listByKey(getPairKey(seat)) : [];
+    const rows = await Promise.all(
+      lobbies.flatMap(listRoundKeys).map((key) => store.attendance.listByRound(key)),
+    );
+    seats.push({
+      ...seat,
+      hasResponded: seat.hasResponded || rows.flat().some(({ learner }) => learner === seat.learner),
+    });
+  }
+  return seats;
+}
+
 async function pairGroup(scope: string, services: InterviewServices): Promise<void> {
   const { store, now, random, messenger } = services;
   const { season } = await store.seasons.getGroup(scope);
@@ -108,7 +132,7 @@ async function pairGroup(scope: string, services: InterviewServices): Promise<vo
   const checked: CheckedMembers[] = [];
   for (const batch of chunk(await store.pairs.listMembers(scope), MAX_CONCURRENT_CHECKS))
     checked.push(await checkMembers(batch, channelRef, now() < unitOpenedAt + MAX_CHECK_DELAY_MS, services));
-  const history = await store.pairs.listHistory(scope);
+  const history = await loadHistory(scope, services);
   const [removed, members] = partition(
     checked.flatMap(({ available }) => available),
     (member) => hasStoppedResponding(member, history),

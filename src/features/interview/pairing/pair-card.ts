@@ -1,7 +1,7 @@
 /** A weekly pair has no card until one of them proposes a time or starts. */
 
 import { UserError } from '../../../bot/command.ts';
-import { assertCanPublish } from '../../../bot/publishing.ts';
+import { assertCanPublish, findPublishRefusal } from '../../../bot/publishing.ts';
 import { findUnit, getUnitRound } from '../../../content/syllabus.ts';
 import { completeSetup } from '../lobby/open.ts';
 import { createCannotPostError } from '../lobby/post-card.ts';
@@ -25,12 +25,17 @@ export async function openPairLobby(
 ): Promise<Lobby> {
   const { store, learner, eventKey, messenger, now } = context;
   const partner = await findPairPartner(id, pair, context);
-  if (!partner)
+  const [isGone, obstacle] = await Promise.all([
+    // If the platform doesn't answer, the interview goes ahead.
+    partner &&
+      findPublishRefusal(partner.id, { thread: 'any', ...channelRef }, context).catch(() => undefined),
+    messenger(channelRef.platform)?.checkCanPost(channelRef),
+    assertCanPublish(channelRef, context),
+  ]);
+  if (!partner || isGone)
     throw new UserError(
       'That partner is no longer taking part. Press *Interview each other* to find another.',
     );
-  await assertCanPublish(channelRef, context);
-  const obstacle = await messenger(channelRef.platform)?.checkCanPost(channelRef);
   if (obstacle) throw createCannotPostError(obstacle);
   const unit = findUnit(unitId);
   const choices = { round: getUnitRound(unit), isMutual: true } as const;

@@ -1,9 +1,14 @@
 /** Where a booking's participants meet. Nobody else may see it. */
 
+import { hash } from 'node:crypto';
 import { InvalidInputError } from '@quorum/util';
 
 /** A call's address, or the ID of a voice channel in the booking's workspace. */
 export type MeetingPlace = { readonly link: string } | { readonly voiceChannel: string };
+
+/** Identifies the place that a form opened with. It is empty for none. */
+export const getPlaceKey = (place: MeetingPlace | null): string =>
+  place ? hash('sha256', 'link' in place ? place.link : place.voiceChannel).slice(0, 8) : '';
 
 /** Some invitations to Microsoft Teams have several hundred characters. */
 export const MAX_LINK_LENGTH = 1000;

@@ -236,9 +236,8 @@ export function createLobbyRepository(database: Database) {
     listOpen: (learner?: number) => listLobbies(and(isOpen, isOnCard(learner))),
     /** Lists the open or running lobbies. With a learner, it lists those that they are on. */
     listUnfinished: (learner?: number) => listLobbies(and(isUnfinished, isOnCard(learner))),
-    /** Finds the lobby that has this `dedupeKey` and hasn't closed. */
-    findByKey: (dedupeKey: string): Promise<Lobby | undefined> =>
-      fetchFirstRow(listLobbies(and(eq(lobbies.dedupeKey, dedupeKey), ne(lobbies.stage, 'closed')))),
+    /** Lists the lobbies that have had this `dedupeKey`, oldest first. All but the last have closed. */
+    listByKey: (dedupeKey: string): Promise<Lobby[]> => listLobbies(eq(lobbies.dedupeKey, dedupeKey)),
     /** Checks whether a lobby has asked for a partner, or is still trying to. A request that finds nobody is dropped. */
     hasPartnerRequest: (id: number): Promise<boolean> =>
       database.read((db) => {

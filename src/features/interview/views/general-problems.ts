@@ -3,7 +3,6 @@
 import { truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
 import { UserError } from '../../../bot/command.ts';
-import { buildPagedMenu } from '../../../bot/paged-menu.ts';
 import { type ChannelRef, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import {
   findProblemByName,
@@ -15,7 +14,6 @@ import {
 } from '../../../content/problems/index.ts';
 import { breakLinks, findOwnProblemStatement } from '../../design/index.ts';
 import { escapeMemberLines } from '../../practice/index.ts';
-import { lobbyActions } from '../actions.ts';
 import type { Turn } from '../rules/lobby.ts';
 import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
 import type { InterviewViewContext } from '../services.ts';
@@ -54,25 +52,6 @@ export async function findProblemChoice(
   const statement = await findOwnProblemStatement(name, context);
   return statement === undefined ? undefined : createOwnQuestion(statement);
 }
-
-export const buildTeamQuestionMenu = (
-  lobbyId: number,
-  questions: readonly { readonly id: number; readonly prompt: string }[],
-  page: number,
-): MessageBlock[] => [
-  text(
-    'Choose one of your team’s own questions. Your interviewers get its strong answer in their prep sheet.',
-  ),
-  ...buildPagedMenu(
-    {
-      action: lobbyActions['lobby-team'].id({ lobbyId }),
-      placeholder: 'Choose a question',
-      options: questions.map(({ id, prompt }) => ({ value: String(id), label: prompt })),
-      getPageAction: (next) => lobbyActions['lobby-team'].id({ lobbyId, page: next }),
-    },
-    page,
-  ),
-];
 
 /** How an MCP assistant names an interview's subject. */
 export const assistantChoiceSchema = z.object({

@@ -1,10 +1,10 @@
 /** A booking's place to meet, in words and in the form that proposes a time. */
 
-import { compact, isEqual } from 'es-toolkit';
+import { compact } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { type ChannelRef, type FormField, formatChannelTag } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { MAX_LINK_LENGTH, type MeetingPlace, parseLink } from '../rules/meeting-place.ts';
+import { getPlaceKey, MAX_LINK_LENGTH, type MeetingPlace, parseLink } from '../rules/meeting-place.ts';
 import type { InterviewViewServices } from '../services.ts';
 
 /** Returns Markdown. A link's label is its host, so that it can't hide where it leads. */
@@ -29,7 +29,7 @@ export const buildPlaceFields = (
       kind: 'line',
       name: 'link',
       label: 'A call’s link',
-      hint: 'Optional. Only those on the card see it, and I remember it for next time.',
+      hint: 'Only those on the card see it, and I remember it for next time.',
       maxLength: MAX_LINK_LENGTH,
       value: place && 'link' in place ? place.link : undefined,
     },
@@ -44,13 +44,10 @@ export const buildPlaceFields = (
   ]);
 
 /**
- * @param shown The place that the form opened with. A member who fills in the other field means to replace it.
+ * @param shownKey Identifies the place that the form opened with. A member who fills in the other field means to replace it.
  * @throws UserError or InvalidInputError if the fields name no single place.
  */
-export function parsePlaceFields(
-  submission: ActionInteraction,
-  shown: MeetingPlace | null,
-): MeetingPlace | null {
+export function parsePlaceFields(submission: ActionInteraction, shownKey: string): MeetingPlace | null {
   const typed = getFormFieldValue(submission, 'link').trim();
   const voiceChannel = getFormFieldValue(submission, 'voice');
   if (!/^\w{0,40}$/.test(voiceChannel)) throw new UserError('Choose a voice channel from the list.');
@@ -58,7 +55,8 @@ export function parsePlaceFields(
     typed && { link: parseLink(typed) },
     voiceChannel && { voiceChannel },
   ]);
-  const [place = null, second] = entered.length > 1 ? entered.filter((one) => !isEqual(one, shown)) : entered;
+  const [place = null, second] =
+    entered.length > 1 ? entered.filter((one) => getPlaceKey(one) !== shownKey) : entered;
   if (second) throw new UserError('Enter a link or choose a voice channel, but not both.');
   return place;
 }

@@ -133,7 +133,9 @@ async function buildPairBlocks(
   const [name] = (await loadLearnerNames(compact([partner?.id]), channelRef, context)).map(formatBoldName);
   if (!partner) return [text('Your partner is no longer taking part.')];
   const introduction = `Your partner is ${name}. ${describeLocalTime(partner, now())}`;
-  const lobby = await store.lobbies.findByKey(getPairKey({ pairing: pairingId, pair }));
+  const lobby = (await store.lobbies.listByKey(getPairKey({ pairing: pairingId, pair }))).find(
+    ({ stage }) => stage !== 'closed',
+  );
   if (lobby?.stage === 'ended') return [text(`You and ${name} have held this week’s interview.`)];
   if (lobby && !listPeople(lobby).includes(learner.id)) return [text(`You’ve left your card with ${name}.`)];
   if (lobby && (lobby.stage === 'started' || isLobbyOpen(lobby, now())))

@@ -49,9 +49,9 @@ export function readMemberText(value: string | readonly string[] = ''): string {
   return /[^ \p{Default_Ignorable_Code_Point}\u2800]/u.test(line) ? line : '';
 }
 
-/** Matches where to interrupt a leading quote or bullet, a mention or link in angle brackets, a URL, `@everyone` and an invitation. */
+/** Matches where to interrupt a leading quote, heading or list marker, a mention or link in angle brackets, a URL, `@everyone` and an invitation. */
 const MARKUP_BREAK_POINT =
-  /^(?=[>+-])|(?<=<)(?=\S)|(?<=:)(?=\/\/)|(?<=@)(?=everyone|here)|(?<=discord(?:app)?)(?=\.(?:gg|com))/gi;
+  /^(?=[>+#-]|\d+[.)] )|(?<=<)(?=\S)|(?<=:)(?=\/\/)|(?<=@)(?=everyone|here)|(?<=discord(?:app)?)(?=\.(?:gg|com))/gi;
 
 /**
  * Members write things like `SELECT *` or `Map<id:int>`, which must appear as typed. A zero-width space stops the markup
@@ -60,9 +60,12 @@ const MARKUP_BREAK_POINT =
 export const escapeMemberText = (typed: string): string =>
   escapeDisplayName(typed.replace(MARKUP_BREAK_POINT, '\u200b'));
 
-/** Works like `escapeMemberText`, for a text with several lines. */
+/** Works like `escapeMemberText`, for a text with several lines. Markdown drops ordinary spaces at the start of one. */
 export const escapeMemberLines = (typed: string): string =>
-  typed.split('\n').map(escapeMemberText).join('\n');
+  typed.replace(
+    /^( *)(.*)$/gm,
+    (_, indent: string, line: string) => '\u00a0'.repeat(indent.length) + escapeMemberText(line),
+  );
 
 export const buildComparisonBlocks = (
   own: string | undefined,

@@ -32,13 +32,10 @@ async function addQuestion(fields = {}): Promise<string> {
 const postQuestion = (fields = {}) => addQuestion(fields).then(() => mia.press('Post'));
 
 it('gives an organizer the form with the typed text, and tells anyone else whom to ask', async () => {
-  await mia.run(`/daily add ${PROMPT}`);
+  await play(mia, `/daily add ${PROMPT}`, 'Write the question');
   expect(mia.form.fields[0]!.value).toBe(PROMPT);
   expect(mia.form.about).toContain('stays with the team, without your name');
   await expect(ana.run(`/daily add ${PROMPT}`)).rejects.toThrow('An organizer can add a question');
-  const owner = group.join('Owner', { isManager: true }, { platform: 'page' });
-  await play(owner, `/daily add ${PROMPT}`, 'Your team’s own question');
-  expect(owner.form.fields[0]!.value).toBe(PROMPT);
 });
 
 it('posts only on request, shows the strong answer after a member’s own, and opens a thread at closing', async () => {
@@ -57,6 +54,16 @@ it('posts only on request, shows the strong answer after a member’s own, and o
   expect(readPublic()).not.toContain(STRONG);
   expect(await play(group.join('Ben'), 'See the answer', 'Show a strong answer')).toContain(STRONG);
   expect(await mia.press('Post')).toContain('I’ve posted it');
+  const cy = group.join('Cy');
+  await expect(cy.press('See the answer')).rejects.toThrow('open again');
+  await expect(cy.press('Read the answers')).rejects.toThrow('open again');
+});
+
+it('keeps a question’s indentation, and starts no heading or list', async () => {
+  await postQuestion({ prompt: '# of tries\n1. for i in x:\n\tpay()\n  log()' });
+  expect(readPublic()).toContain(
+    '\u200b# of tries\n\u200b1. for i in x:\n\u00a0\u00a0\u00a0\u00a0pay()\n\u00a0\u00a0log()',
+  );
 });
 
 it('grades a choice, earns nothing, and leaves the day’s question open', async () => {
@@ -83,6 +90,7 @@ it.each([
   [{ choices: 'One\nTwo' }, 'Name the one right choice'],
   [{ choices: 'One\nTwo', right: 'C' }, 'from A to B'],
   [{ choices: 'One\nOne', right: 'A' }, 'the same'],
+  [{ choices: '2\n3\n5', right: '3' }, 'could mean choice B or choice C'],
   [{ strong: '\u200b' }, 'Write both'],
 ])('refuses %j, and keeps what was typed', async (fields, message) => {
   await expect(addQuestion(fields)).rejects.toThrow(message);
@@ -105,7 +113,7 @@ it('edits and deletes a question that is open', async () => {
   expect(await group.join('Ben').press(stale)).toMatch(inOrder('changed', 'Why twice?'));
   await play(mia, 'Delete', 'Delete question');
   await group.advance({ days: 2 });
-  expect(readPublic()).toBe('An organizer deleted this question of your team’s own.');
+  expect(readPublic()).toBe('An organizer deleted this question.');
   expect(await ana.press(stale)).toContain('deleted this question');
   await ana.run('/privacy export');
   expect(ana.readFile('.json')).toContain(OWN_ANSWER);
@@ -118,12 +126,20 @@ it('posts again if someone deleted the open post', async () => {
   expect(listPublic()).toHaveLength(1);
 });
 
-it('lets a moderator stop the author of an answer', async () => {
-  await postQuestion();
-  await ana.fill('Answer', { answer: OWN_ANSWER });
-  await mia.fill('Answer', { answer: 'A new key.' });
-  await mia.choose(/^Remove an answer/, 'Ana');
-  expect(await mia.press('Stop its author from sharing')).toContain('can no longer share');
+it('lets a moderator read, stop and allow an author across the channel’s questions', async () => {
+  for (const prompt of ['First?', 'Second?']) {
+    await postQuestion({ prompt });
+    await ana.fill('Answer', { answer: OWN_ANSWER });
+  }
+  await play(mia, '/progress group', 'Read answers');
+  expect(mia.findControl('Choose a question').options).toHaveLength(2);
+  await mia.choose('Stop a member from sharing', 'Ana');
+  expect([
+    await group.store.discussions.countShared(1),
+    await group.store.discussions.countShared(2),
+  ]).toEqual([0, 0]);
+  await play(mia, '/progress group', 'Read answers');
+  expect(await mia.choose('Allow a member to share again', 'Ana')).toContain('can share in');
 });
 
 it('keeps 200 for a workspace, 25 to a menu, and shows them to no other', async () => {
@@ -158,13 +174,24 @@ it('exports a question with its author, and keeps it for the team when they eras
 });
 
 it('can be an interview’s question, with its strong answer only in the prep sheet', async () => {
-  await addQuestion();
+  await addQuestion(CHOICES);
   const ben = group.join('Ben');
   await play(ana, '/mock start', 'More', 'A team question');
-  expect(await ana.choose('Choose a question', PROMPT)).toContain(PROMPT);
-  expect(await play(ben, 'Join', 'Prep sheet')).toMatch(inOrder(PROMPT, STRONG));
+  expect(await ana.choose('Choose a question', PROMPT)).toMatch(inOrder(PROMPT, 'A slow replica'));
+  expect(await play(ben, 'Join', 'Prep sheet')).toMatch(inOrder(PROMPT, 'The right choice is A', STRONG));
   await ana.press('Start');
   expect(await ben.forgePress('mock:sheet:1')).toContain(STRONG);
   await ana.run('/privacy export');
   expect(`${ana.read()}${ana.readFile('.json')}`).not.toContain(STRONG);
+});
+
+it('isn’t given to both of a pair, who would each read their own answer', async () => {
+  await addQuestion();
+  await play(mia, '/daily post at=09:00 timezone=UTC', '/daily now');
+  const ben = group.join('Ben');
+  for (const member of [ana, ben]) await member.press('Interview each other');
+  const choose = (member: Member) =>
+    play(member, 'More', 'A team question').then(() => member.choose('Choose a question', PROMPT));
+  await choose(ana);
+  await expect(choose(ben)).rejects.toThrow('Your partner has chosen that question');
 });

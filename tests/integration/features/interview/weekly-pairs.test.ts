@@ -107,6 +107,17 @@ describe('the pool', () => {
     expect(listPairings()).toHaveLength(3);
   });
 
+  it('counts leading the interview as a response', async () => {
+    const [ana, ben] = await joinPool('Ana', 'Ben');
+    await passWeek();
+    await passWeek(ana!);
+    await ana!.press('Start now');
+    await ben!.say('Tell me about the scale.');
+    await ana!.run('/mock end');
+    await passWeek();
+    expect(listPairings()).toHaveLength(3);
+  });
+
   it('pairs nobody who is hidden, has left, can’t write or has stopped', async () => {
     const [, , hidden, , , stopped] = await joinPool('Ana', 'Ben', 'Hidden', 'Left', 'Muted', 'Stopped');
     await hidden!.run('/settings public=off');
@@ -122,8 +133,8 @@ describe('the pool', () => {
     await joinPool('Ana', 'Ben');
     await group.advance({ days: 6, hours: 23 });
     const check = vi.spyOn(group.chat, 'findWriteRefusal').mockRejectedValue(new Error('Unavailable'));
-    await group.advance({ minutes: 1 });
-    expect(group.errors.splice(0)).toHaveLength(1);
+    await group.advance({ minutes: 40 });
+    expect(group.errors.splice(0).length).toBeGreaterThan(0);
     check.mockRestore();
     await group.advance({ minutes: 1 });
     expect(listPairs()).toEqual([['Ana', 'Ben']]);
@@ -202,6 +213,9 @@ describe('a pair', () => {
   });
 
   it('gives the link to its participants, and to the channel only a button', async () => {
+    await openGroup('discord');
+    await formPair();
+    await ana.choose('Select your local time', 'UTC');
     group.chat.usersBlockingDms.add('Ben');
     await ana.fill('Propose a time', { link: '<meet.example/abc-def>' });
     await ben.press('Accept');
@@ -237,13 +251,26 @@ describe('a pair', () => {
   });
 
   it('updates the calendars when only the link changes, and erases it with whoever gave it', async () => {
-    await ana.fill('Propose a time');
+    await ana.fill('Propose a time', { day: '2027-03-12', time: '12:00' });
     await ben.press('Accept');
     await ana.press('Propose a time', 'Booked for');
-    await ana.fill('Choose a time', { link: LINK });
+    expect(await ana.fill('Choose a time', { link: LINK })).toContain('It’s booked for 2027-03-12 12:00');
     expect(readFiles(listDirect(ben).at(-1)!.reply.blocks)).toMatch(inOrder('SEQUENCE:2', LINK));
     await eraseData(ana);
     expect(JSON.stringify(await group.store.lobbies.listUnfinished())).not.toContain(LINK);
+  });
+
+  it('keeps a link that the partner gave while the form was open', async () => {
+    await ana.fill('Propose a time');
+    await play(ben, 'Propose a time', 'Choose a time');
+    await ana.press('Propose a time', 'will interview');
+    await ana.fill('Choose a time', { link: LINK });
+    expect(await ben.submit({ time: '20:00' })).toContain(LINK);
+  });
+
+  it('opens no card with a partner who has since left', async () => {
+    group.chat.writeRefusals.set('Ben', 'departed');
+    await expect(ana.fill('Propose a time')).rejects.toThrow('no longer taking part');
   });
 
   it('takes a voice channel on Discord in place of the link', async () => {

@@ -79,13 +79,14 @@ describe('setting up a plan', () => {
     ['tomorrow', '2027-01-05'],
     ['10 days', '2027-01-14'],
     ['March 14th', '2027-03-14'],
-    ['2 Jan', '2028-01-02'],
+    ['2 Sep', '2027-09-02'],
   ])('reads the date %s in the learner’s time zone', async (interview, expected) => {
     expect((await (await submitGoal({ interview })).loadLearner()).interviewDate).toBe(expected);
   });
 
   it.each([
     [{ interview: '2026-12-01' }, 'December 1, 2026 is not in the future'],
+    [{ interview: '2 Jan' }, 'January 2, 2027 is not in the future'],
     [{ interview: 'today' }, 'is not in the future'],
     [{ interview: 'in 2 years' }, 'more than a year away'],
     [{ interview: '3/4' }, '`3/4` is not a valid date'],

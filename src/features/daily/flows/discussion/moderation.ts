@@ -68,9 +68,9 @@ export async function stopSharing(
 ): Promise<Reply> {
   const { store, now } = context;
   const member = await requireMember(interaction, context);
-  const { scheduleId, channelRef, learner } = member;
+  const { channelRef, learner } = member;
   const isNew = await store.transaction(async () => {
-    await store.discussions.withholdOpenAnswers(scheduleId, learner);
+    await store.discussions.withholdOpenAnswers(await store.schedules.listIdsInChannel(channelRef), learner);
     return store.sharingStops.add(learner, channelRef, now());
   });
   if (isNew) await tellMember(learner, channelRef, context, buildStoppedNotice(member));

@@ -126,7 +126,7 @@ export async function buildDiscussionBlocks(
       ),
       buttons({ ...buildOwnAnswerButton(post), label: 'Play it', style: 'primary' }),
     ];
-  if (!hasPlayed && question) await assertNotOpenAgain(post, context);
+  if (!hasPlayed) await assertNotOpenAgain(post, context);
   // The exam draws on the same questions.
   const isWithheld = await store.exams.isTakingExam(learner.id, context.now());
   const shared = disambiguateNames(

@@ -33,16 +33,26 @@ export const requireModeratedSchedule = (id: number, context: DailyViewContext):
   requireScheduleById(id, context, ['channel', 'team']);
 
 /** Lists whom a channel's moderators have stopped, and the other `authors` whose answers they have seen there. */
-async function listModeratedMembers({ id, channelRef }: DailySchedule, { store }: DailyViewContext) {
+async function listModeratedMembers({ channelRef }: DailySchedule, { store }: DailyViewContext) {
   const stopped = await store.sharingStops.list(channelRef);
-  const all = await store.discussions.listAuthors(id, getWorkspaceScope(channelRef));
+  const all = await store.discussions.listAuthors(
+    await store.schedules.listIdsInChannel(channelRef),
+    getWorkspaceScope(channelRef),
+  );
   const authors = differenceBy(all, stopped, ({ learner }) => learner);
   const everyone = [...stopped, ...authors];
   return { stopped: disambiguateNames(stopped, everyone), authors: disambiguateNames(authors, everyone) };
 }
 
-async function listDiscussionOptions(scheduleId: number, context: DailyViewContext): Promise<SelectOption[]> {
-  const latest = await context.store.discussions.listLatest(scheduleId, MENU_LIMITS.options);
+async function listDiscussionOptions(
+  { channelRef }: DailySchedule,
+  context: DailyViewContext,
+): Promise<SelectOption[]> {
+  const { schedules, discussions } = context.store;
+  const latest = await discussions.listLatest(
+    await schedules.listIdsInChannel(channelRef),
+    MENU_LIMITS.options,
+  );
   const options = [];
   for (const { postId, answerCount } of latest) {
     const discussion = await loadDiscussion(postId, context);
@@ -50,7 +60,7 @@ async function listDiscussionOptions(scheduleId: number, context: DailyViewConte
       options.push({
         value: `post:${postId}`,
         label: truncateAtWord(discussion.title, MENU_LIMITS.length),
-        description: formatCountWithNoun(answerCount, 'answer'),
+        description: `${formatCountWithNoun(answerCount, 'answer')}${discussion.question ? '' : `, posted on ${discussion.post.day}`}`,
       });
   }
   return options;
@@ -70,7 +80,7 @@ export async function buildModerationMenu(
   page = 0,
 ): Promise<MessageBlock[]> {
   const args = { scheduleId: schedule.id };
-  const discussions = await listDiscussionOptions(schedule.id, context);
+  const discussions = await listDiscussionOptions(schedule, context);
   const members = await listModeratedMembers(schedule, context);
   const authors = chunk(members.authors.map(toMemberOption), MENU_LIMITS.options);
   const stopped = chunk(members.stopped.map(toMemberOption), MENU_LIMITS.options);

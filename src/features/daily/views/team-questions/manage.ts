@@ -1,10 +1,12 @@
 /** What an organizer sees under `/setup questions`: the list, one question, and its form. */
 
 import { formatCountWithNoun } from '@quorum/util';
+import { compact } from 'es-toolkit';
 import { canManageChannel } from '../../../../bot/access.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../../bot/command.ts';
 import { buildPagedMenu } from '../../../../bot/paged-menu.ts';
 import { type Button, buttons, type Form, type MessageBlock, text } from '../../../../chat/index.ts';
+import { OPTION_LETTERS } from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { buildComparisonBlocks, escapeMemberLines, readMemberText } from '../../../practice/index.ts';
 import { dailyActions } from '../../actions.ts';
@@ -15,6 +17,7 @@ import { buildRightChoice, buildTeamQuestionText } from './post.ts';
 export const MAX_PROMPT_LENGTH = 1000;
 const MAX_STRONG_ANSWER_LENGTH = 1000;
 const MAX_CHOICES_LENGTH = 600;
+const MAX_INDENT = 16;
 
 const ADD_BUTTON: Button = { action: dailyActions['team-write'].id(), label: 'Add a question' };
 const LIST_BUTTON: Button = { action: dailyActions['team-list'].id(), label: 'All questions' };
@@ -100,7 +103,7 @@ export function buildTeamQuestionForm(
         kind: 'paragraph',
         name: 'choices',
         label: 'Choices',
-        hint: 'Optional. Write 2 to 5, one on each line.',
+        hint: 'Write 2 to 5, one on each line.',
         maxLength: MAX_CHOICES_LENGTH,
         value: choices.join('\n') || undefined,
       },
@@ -110,7 +113,11 @@ export function buildTeamQuestionForm(
         label: 'The right choice',
         hint: 'Its text, or its letter: A for the first line.',
         maxLength: MAX_CHOICES_LENGTH,
-        value: rightChoice ?? undefined,
+        // A single character could also be read as a letter or a number.
+        value:
+          rightChoice?.length === 1
+            ? `${OPTION_LETTERS[choices.indexOf(rightChoice)]})`
+            : (rightChoice ?? undefined),
       },
     ],
   };
@@ -118,16 +125,22 @@ export function buildTeamQuestionForm(
 
 /** @throws UserError or InvalidInputError if a field can't be used. */
 export function parseTeamQuestionForm(submission: ActionInteraction): TeamQuestionContent {
-  const readLines = (name: string) =>
-    getFormFieldValue(submission, name)
-      .split(/\r\n?|\n/)
-      .map((line) => readMemberText(line));
+  const readLines = (name: string) => getFormFieldValue(submission, name).split(/\r\n?|\n/);
+  const readLine = (line: string) => {
+    const words = readMemberText(line);
+    return words && ' '.repeat(Math.min(line.replaceAll('\t', '    ').search(/[^ ]/), MAX_INDENT)) + words;
+  };
   const readText = (name: string) =>
     readLines(name)
+      .map(readLine)
       .join('\n')
       .replace(/\n{3,}/g, '\n\n')
       .trim();
   const [prompt, strongAnswer] = [readText('prompt'), readText('strong')];
   if (!prompt || !strongAnswer) throw new UserError('Write both the question and a strong answer.');
-  return { prompt, strongAnswer, ...parseChoices(readLines('choices').filter(Boolean), readText('right')) };
+  return {
+    prompt,
+    strongAnswer,
+    ...parseChoices(compact(readLines('choices').map((line) => readMemberText(line))), readText('right')),
+  };
 }

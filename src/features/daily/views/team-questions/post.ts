@@ -15,10 +15,11 @@ import { createReadButton, createSayButton, dailyActions } from '../../actions.t
 import { type DailyPost, isPostOpen } from '../../rules/post.ts';
 import { getChoiceKey, type TeamQuestion } from '../../rules/team-question.ts';
 import type { DailyViewContext, DailyViewServices } from '../../services.ts';
+import { assertNotOpenAgain } from '../find-post.ts';
 
 export const TEAM_QUESTION_TITLE = 'Your team’s own question';
 
-const DELETED_BLOCKS = [footnote('An organizer deleted this question of your team’s own.')];
+const DELETED_BLOCKS = [footnote('An organizer deleted this question.')];
 
 export const findTeamQuestion = async (
   { teamQuestion }: DailyPost,
@@ -80,6 +81,7 @@ export async function buildTeamResult(
   if (!question) return DELETED_BLOCKS;
   const answer = await store.dailyPosts.findAnswer(post.id, learner.id);
   if (!answer && isPostOpen(post, now())) return undefined;
+  if (!answer) await assertNotOpenAgain(post, context);
   const chosen = question.choices.find((one) => getChoiceKey(one) === answer?.response);
   const isRight = chosen === question.rightChoice;
   const hasWritten = await store.discussions.findAnswer(post.id, learner.id);
