@@ -133,13 +133,24 @@ it.each(['Discord', 'Slack'])('pairs seven members for four weeks on %s, once ea
     );
     expect(JSON.stringify(listPublic(channel))).not.toContain('meet.example');
 
-    const list = await act(channel, 'Mia', (user) => user.command('/setup questions'), /own questions/);
-    const fields = { prompt: MARKUP, strong: MARKUP, choices: `${MARKUP}\nNo`, right: 'B' };
+    // Discord's picker leaves out the subcommand, which in Slack supplies the question.
+    const [line, label, typed] =
+      name === 'Slack'
+        ? ['/daily add Why twice?', 'Write the question', {}]
+        : ['/setup questions', 'Add a question', { prompt: 'Why twice?' }];
+    const offer = await act(channel, 'Mia', (user) => user.command(line), /strong answer|own questions/);
+    const first = await act(
+      channel,
+      'Mia',
+      fill((user) => user.press(offer, label), { ...typed, strong: 'A retry.' }),
+      /saved it.*Why twice/s,
+    );
+    const fields = { prompt: `${MARKUP}\n  indented`, strong: MARKUP, choices: `${MARKUP}\nNo`, right: 'B' };
     const saved = await act(
       channel,
       'Mia',
-      fill((user) => user.press(list, 'Add a question'), fields),
-      /saved it/,
+      fill((user) => user.press(first, 'Edit'), fields),
+      /saved your changes.*\u00a0{2}indented/s,
     );
     const post = await press(channel, 'Mia', saved, 'Post', /Answer privately/);
     const result = await press(channel, 'Ben', post, 'A', /Incorrect/);

@@ -9,7 +9,7 @@ import type { MessageBlock } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { lobbyActions } from '../actions.ts';
-import { acceptTime, buildTimeForm, handleTimePrompt, proposeTime } from '../lobby/book-time.ts';
+import { acceptTime, handleTimePrompt, proposeTime } from '../lobby/book-time.ts';
 import {
   changeLobby,
   changeLobbySetup,
@@ -21,6 +21,7 @@ import {
 import { buildPlaceBlocks } from '../lobby/direct-notices.ts';
 import { showOwnCard, takeOwnTurn } from '../lobby/open.ts';
 import { startFromLobby } from '../lobby/start.ts';
+import { buildTimeForm } from '../lobby/time-form.ts';
 import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
 import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../rules/lobby-rules.ts';
 import { interviewPreferences } from '../rules/preferences.ts';

@@ -17,14 +17,9 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { listUnitsAhead, type Season } from '../../season/index.ts';
 import { type MockPress, pairActions } from '../actions.ts';
 import { offerRunningInterview } from '../flows/start-design.ts';
-import {
-  buildTimeForm,
-  cacheSuggestion,
-  parseProposedPlace,
-  parseProposedTime,
-  proposeTime,
-} from '../lobby/book-time.ts';
+import { proposeTime } from '../lobby/book-time.ts';
 import { startFromLobby } from '../lobby/start.ts';
+import { buildTimeForm, cacheSuggestion, parseProposedPlace, parseProposedTime } from '../lobby/time-form.ts';
 import { openPairLobby } from '../pairing/pair-card.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Pairing } from '../store/pairs.ts';

@@ -3,7 +3,7 @@
 import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import { chunk, partition, range } from 'es-toolkit';
 import { listUserIds } from '../../../bot/access.ts';
-import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
+import { deliverDueMessages } from '../../../bot/outbox.ts';
 import { findPublishRefusal } from '../../../bot/publishing.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
@@ -17,74 +17,37 @@ import {
   type PoolMember,
 } from '../rules/pairing.ts';
 import type { InterviewServices } from '../services.ts';
-import { PAIRING_MESSAGES } from '../store/pairs.ts';
-import { buildMentionBlocks, loadLearnerNames } from '../views/names.ts';
-import { buildPairingNotice, buildPairsMessage, type PairingNotice, type PairRange } from '../views/pairs.ts';
+import type { PairingNotice, PairRange } from '../views/pairs.ts';
+import { pairingNotice, pairsMessage } from './messages.ts';
 
 /** After a longer outage, too little of the week is left. */
 const MAX_DELAY_MS = 4 * DAY_MS;
-/** For this long, a pairing waits for a platform that can't say whether a member may write. It then goes on without them. */
+/** For this long, a pairing waits for a platform that can't say whether a few members may write. It then goes on without them. */
 const MAX_CHECK_DELAY_MS = 30 * MINUTE_MS;
 const MAX_CONCURRENT_CHECKS = 25;
 
-const pairsMessage: MessageKind<InterviewServices, PairRange> = {
-  name: PAIRING_MESSAGES.pairs,
-  async render({ subject, details }, services) {
-    const pairing = await services.store.pairs.get(Number(subject));
-    return pairing && { blocks: await buildPairsMessage(pairing, details, services) };
-  },
-};
+interface CheckedMembers {
+  readonly available: readonly PoolMember[];
+  readonly departed: readonly PoolMember[];
+  /** The platform's error for each member about whom it gave no answer. */
+  readonly failures: readonly unknown[];
+}
 
-/** It is a direct message, unless it was enqueued for the channel, because its member takes none. */
-const pairingNotice: MessageKind<InterviewServices, PairingNotice> = {
-  name: PAIRING_MESSAGES.notice,
-  async render({ subject, learner, details, channelRef: place }, services) {
-    const pairing = await services.store.pairs.get(Number(subject));
-    if (!pairing || learner === null) return undefined;
-    const { channelRef } = pairing;
-    const blocks = buildPairingNotice(details, pairing);
-    if (place) {
-      const people = await loadLearnerNames([learner], channelRef, services);
-      return {
-        blocks: [...(await buildMentionBlocks(people, channelRef, services)), ...blocks],
-        isFinal: true,
-      };
-    }
-    const [id] = await listUserIds(learner, channelRef, services.store);
-    const { platform, workspaceId } = channelRef;
-    return id === undefined
-      ? undefined
-      : { to: { platform, workspaceId, id, name: '' }, blocks, isFinal: true };
-  },
-  async onUndeliverable({ kind, subject, learner, details, channelRef }, { store }) {
-    const pairing = channelRef ? undefined : await store.pairs.get(Number(subject));
-    if (pairing) await store.outbox.enqueue({ kind, subject, learner, details, place: pairing.channelRef });
-  },
-};
-
-type CheckedMembers = Readonly<Record<'available' | 'departed', readonly PoolMember[]>>;
-
-/**
- * Sorts members by whether they can be paired in a channel. Each step asks about all of them at once, so that they share
- * its lookups of the channel.
- *
- * @param canWait Whether to reject if the platform gives no answer about someone. Otherwise, they are left out, unless
- *   that is half of the members or more.
- */
+/** Sorts members by whether they can be paired. Each step asks about all of them at once, so that they share its lookups of the channel. */
 async function checkMembers(
   members: readonly PoolMember[],
   channelRef: ChannelRef,
-  canWait: boolean,
   services: InterviewServices,
 ): Promise<CheckedMembers> {
   const { store, messenger } = services;
   const { platform, workspaceId } = channelRef;
-  async function askEach<Answer>(asked: readonly PoolMember[], ask: (learner: number) => Promise<Answer>) {
-    const results = await Promise.allSettled(asked.map(({ learner }) => ask(learner)));
-    const failures = results.filter((result) => result.status === 'rejected');
-    if (failures[0] && (canWait || failures.length * 2 >= asked.length)) throw failures[0].reason;
-    return results.map((result) => (result.status === 'fulfilled' ? result.value : 'unchecked'));
-  }
+  const failures: unknown[] = [];
+  const noteFailure = (error: unknown) => {
+    failures.push(error);
+    return 'unchecked' as const;
+  };
+  const askEach = <Answer>(asked: readonly PoolMember[], ask: (learner: number) => Promise<Answer>) =>
+    Promise.all(asked.map(({ learner }) => ask(learner).catch(noteFailure)));
   // An interview is held in a thread.
   const refusals = await askEach(members, (learner) =>
     findPublishRefusal(learner, { thread: 'any', ...channelRef }, services),
@@ -101,6 +64,7 @@ async function checkMembers(
   return {
     available: writers.filter((_, index) => reachable[index] === true),
     departed: members.filter((_, index) => refusals[index] === 'departed'),
+    failures,
   };
 }
 
@@ -130,8 +94,12 @@ async function pairGroup(scope: string, services: InterviewServices): Promise<vo
   const { channelRef, unitId, unitOpenedAt } = season;
   const { platform, workspaceId } = channelRef;
   const checked: CheckedMembers[] = [];
-  for (const batch of chunk(await store.pairs.listMembers(scope), MAX_CONCURRENT_CHECKS))
-    checked.push(await checkMembers(batch, channelRef, now() < unitOpenedAt + MAX_CHECK_DELAY_MS, services));
+  const pool = await store.pairs.listMembers(scope);
+  for (const batch of chunk(pool, MAX_CONCURRENT_CHECKS))
+    checked.push(await checkMembers(batch, channelRef, services));
+  const failures = checked.flatMap((one) => one.failures);
+  const isWorthWaiting = now() < unitOpenedAt + MAX_CHECK_DELAY_MS || failures.length * 2 >= pool.length;
+  if (failures.length > 0 && isWorthWaiting) throw failures[0];
   const history = await loadHistory(scope, services);
   const [removed, members] = partition(
     checked.flatMap(({ available }) => available),

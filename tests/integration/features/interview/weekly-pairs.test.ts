@@ -140,6 +140,16 @@ describe('the pool', () => {
     expect(listPairs()).toEqual([['Ana', 'Ben']]);
   });
 
+  it('goes on without the one member whom the platform can’t check', async () => {
+    await joinPool('Ana', 'Ben', 'Cy');
+    vi.spyOn(group.chat, 'findWriteRefusal').mockImplementation(async (id) =>
+      id === 'Cy' ? Promise.reject(new Error('Unavailable')) : undefined,
+    );
+    await passWeek();
+    group.errors.splice(0);
+    expect(listPairs()).toEqual([['Ana', 'Ben']]);
+  });
+
   it('removes a pair from the message when one of them erases their data, and tells the other', async () => {
     const members = await joinPool('Ana', 'Ben', 'Cy', 'Di');
     await passWeek();
