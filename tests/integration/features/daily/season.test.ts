@@ -344,6 +344,7 @@ describe('the ending', { tags: 'slow' }, () => {
     ]);
     expect(readOpenings()[1]!.match(/(?<=\[).*?(?=])/g)).toEqual([
       'Interview each other',
+      'Pair me every week',
       'My season',
       'Take the exam',
       'Season leaderboard',
