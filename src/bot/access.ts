@@ -51,6 +51,16 @@ export async function listUserIds(
     .map(({ userId }) => userId);
 }
 
+/** Returns a learner's first account in a workspace, for addressing them. Its name is empty. */
+export async function findChatUser(
+  learner: number,
+  { platform, workspaceId }: WorkspaceIdentity,
+  store: ChannelAccessServices['store'],
+): Promise<ChatUser | undefined> {
+  const [id] = await listUserIds(learner, { platform, workspaceId }, store);
+  return id === undefined ? undefined : { platform, workspaceId, id, name: '' };
+}
+
 /**
  * Whether the learner can read a channel or thread right now. If the request comes from somewhere else, such as a direct
  * message or a linked account, this asks the platform, because buttons outlast membership.

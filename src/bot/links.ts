@@ -226,6 +226,11 @@ const replyArgs = z.object({ replyId: z.string() });
 /** The Details and Share buttons, which the pipeline adds to a reply and handles. */
 export const savedReplyActions = defineActions(SAVED_REPLY_COMMAND, { details: replyArgs, share: replyArgs });
 
+export const createInterviewEachOtherButton = (problemId?: string): Button => ({
+  action: crossFeatureActions.mock.lobby.id({ problemId }),
+  label: 'Interview each other',
+});
+
 export const PAIR_ME_BUTTON: Button = {
   action: crossFeatureActions.mock.pool.id({ state: 'on' }),
   label: 'Pair me every week',

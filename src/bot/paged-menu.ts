@@ -4,8 +4,8 @@ import { truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit';
 import { buttons, type MessageBlock, type SelectOption } from '../chat/index.ts';
 
-/** These are Discord's limit on a menu's options, and Slack's on the length of one. */
-export const MENU_LIMITS = { options: 25, length: 75 };
+/** These are Discord's limit on a menu's options, and Slack's on the length of a label. */
+export const SELECT_MENU_LIMITS = { options: 25, label: 75 };
 
 interface PagedMenu {
   readonly action: string;
@@ -20,11 +20,11 @@ interface PagedMenu {
  * @param page Counts from 0. The first page follows the last.
  */
 export function buildPagedMenu({ options, getPageAction, ...menu }: PagedMenu, page: number): MessageBlock[] {
-  const pages = chunk(options, MENU_LIMITS.options);
+  const pages = chunk(options, SELECT_MENU_LIMITS.options);
   const index = pages[page] ? page : 0;
   const shown = pages[index]?.map((one) => ({
     ...one,
-    label: truncateAtWord(one.label.replace(/\s+/g, ' '), MENU_LIMITS.length),
+    label: truncateAtWord(one.label.replace(/\s+/g, ' '), SELECT_MENU_LIMITS.label),
   }));
   const label = `${pages[index + 1] ? 'Next' : 'First'} page (${index + 1} of ${pages.length})`;
   return compact<MessageBlock | false | undefined>([

@@ -23,6 +23,9 @@ export interface PublishingServices extends ChannelAccessServices {
 type PublishingContext = PublishingServices &
   Pick<RequestContext, 'user' | 'channelRef' | 'learner' | 'chatEvent'>;
 
+/** Returns the place to check for text that is bound for a thread, which may not exist yet. */
+export const toThreadPlace = (channelRef: ChannelRef): ChannelRef => ({ thread: 'any', ...channelRef });
+
 const isGroupPlace = ({ isDirect, isBotAbsent }: ChannelRef): boolean => !isDirect && !isBotAbsent;
 
 async function askPlatform(

@@ -14,6 +14,7 @@ import {
 import { formatTimeOfDay, SHORT_WEEKDAY_NAMES } from '../lib/time/parse-and-format.ts';
 import { getLocalDate } from './learner-days.ts';
 import { crossFeatureActions } from './links.ts';
+import { SELECT_MENU_LIMITS } from './paged-menu.ts';
 
 /**
  * Ordered by how many interview candidates live in each zone. Among zones with the same local time, the first
@@ -55,9 +56,6 @@ const COMMON_TIME_ZONES = [
   'Asia/Seoul',
 ] as const;
 
-/** The largest select that every platform can show. */
-const MAX_SELECT_OPTIONS = 25;
-
 /**
  * Asks the user for their local time. The select triggers `action` with the matching time zone as its value.
  * Their group's time is offered first.
@@ -71,7 +69,7 @@ export function buildTimezonePrompt(
   const offeredZones = new Set<string>([...(groupZone ? [groupZone] : []), ...COMMON_TIME_ZONES]);
   const zonesByLocalTime = Map.groupBy(offeredZones, (zone) => toLocalTimeMs(zone, now));
   const options = [...zonesByLocalTime]
-    .slice(0, MAX_SELECT_OPTIONS)
+    .slice(0, SELECT_MENU_LIMITS.options)
     .sort(([a], [b]) => a - b)
     .map(([localTime, zones]) => ({
       value: getElementOrThrow(zones, 0),

@@ -2,7 +2,6 @@ import * as z from 'zod';
 import { type ActionArgs, defineAction, defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Button } from '../../chat/index.ts';
-import type { Unit } from '../../content/syllabus.ts';
 import { SAY_IT_LABEL } from '../practice/index.ts';
 import { POINTS_CHOICES } from './rules/schedule.ts';
 
@@ -180,11 +179,6 @@ export const createModerateButton = (scheduleId: number): Button => ({
 });
 
 export type ScheduleActionArgs = ActionArgs<typeof dailyActions.setup>;
-
-export const createInterviewButton = ({ secondProblem }: Unit): Button => ({
-  action: crossFeatureActions.mock.lobby.id({ problemId: secondProblem }),
-  label: 'Interview each other',
-});
 
 export type SayArgs = ActionArgs<typeof dailyActions.say>;
 

@@ -33,6 +33,7 @@ import type { SketchRepository } from './store/sketches.ts';
 /** One of a workspace's own questions, which the daily feature stores. It is plain text. */
 export interface TeamQuestion {
   readonly id: number;
+  readonly scope: string;
   readonly prompt: string;
   readonly strongAnswer: string;
   readonly choices: readonly string[];
@@ -60,7 +61,10 @@ interface InterviewStore
   readonly leaderboards: LeaderboardRepository;
   readonly schedules: { findByChannel(channelRef: ChannelRef): Promise<object | undefined> };
   readonly pairs: PairRepository;
-  readonly teamQuestions: { list(scope: string): Promise<readonly TeamQuestion[]> };
+  readonly teamQuestions: {
+    get(id: number): Promise<TeamQuestion | undefined>;
+    list(scope: string): Promise<readonly TeamQuestion[]>;
+  };
   readonly threads: ThreadBindingRepository;
   readonly webChat: Pick<WebChatStore, 'exportUserMessages' | 'delete'>;
   readonly ratings: RatingRepository;

@@ -25,7 +25,7 @@ export {
 export type { RunStore } from './services.ts';
 export type { RunConfigRepository } from './store/runs.ts';
 export { buildFullComparisonReply } from './views/comparison.ts';
-export { buildFaultPicker, getSelectedFault, SELECT_MENU_LIMITS } from './views/fault-picker.ts';
+export { buildFaultPicker, getSelectedFault } from './views/fault-picker.ts';
 export { ALL_SIMULATIONS_BUTTON, offerSimulations } from './views/offers.ts';
 export { buildRunChecksReply } from './views/results.ts';
 export {

@@ -63,13 +63,13 @@ export async function buildSettingsReply(
   notes: readonly string[] = [],
 ): Promise<Reply> {
   const { store, learner, now } = context;
-  const [reminder, personal, allIdentities, setAside] = await Promise.all([
+  const [reminder, personal, allIdentities, setAside, { isPaired, canBePaired }] = await Promise.all([
     store.schedules.findByOwner(learner.id, 'reminder'),
     store.schedules.findByOwner(learner.id, 'personal'),
     store.learners.listIdentities(learner.id),
     store.questionReports.listSetAside(learner.id),
+    loadPairingState(context),
   ]);
-  const { isPaired, canBePaired } = await loadPairingState(context);
   const { dayEndMinute, group } = datePreferences.of(learner);
   const { declinesPartnerRequests } = interviewPreferences.of(learner);
   const identities = allIdentities.filter(({ userId }) => !isGuestId(userId) && !isAssistantId(userId));

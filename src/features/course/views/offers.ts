@@ -5,6 +5,7 @@ import { createCommandButton, createSubcommandButton } from '../../../bot/comman
 import {
   canOpenInBrowser,
   createBookInterviewButton,
+  createInterviewEachOtherButton,
   createStartInterviewButton,
   crossFeatureActions,
   ROUTINE_BUTTON,
@@ -164,7 +165,7 @@ function offerPartner(helpButton: Button, channelRef: ChannelRef, isImplied = fa
       soloButton,
       helpButton,
     );
-  const cardButton = { action: mock.lobby.id(), label: 'Interview each other' };
+  const cardButton = createInterviewEachOtherButton();
   if (isImplied) return admitDoubt(cardButton, helpButton);
   return offer(
     'For a mock interview, post a card that another member can join, and agree on a time in its thread. I can also interview you myself.',

@@ -60,8 +60,11 @@ const getCacheName = (questionId?: number): string => `team-question/${questionI
 const loadChosenQuestion = ({ args, selectedValues: [value] }: QuestionPress, context: DailyContext) =>
   requireManagedQuestion(args.questionId ?? integerArg.catch(0).parse(value), context);
 
-function offerQuestion(question: TeamQuestion, context: DailyContext): MessageBlock[] {
+const cacheQuestion = (question: TeamQuestion, context: DailyContext): void =>
   cacheFormText(getCacheName(question.id), JSON.stringify(question), context);
+
+function offerQuestion(question: TeamQuestion, context: DailyContext): MessageBlock[] {
+  cacheQuestion(question, context);
   return buildTeamQuestionBlocks(question);
 }
 
@@ -72,7 +75,7 @@ async function saveQuestion(
   const { store, learner, chatEvent } = context;
   const before = press.args.questionId === undefined ? undefined : await loadChosenQuestion(press, context);
   if (chatEvent.kind !== 'submit') {
-    if (before) offerQuestion(before, context);
+    if (before) cacheQuestion(before, context);
     return createOpenFormButtonReply(buildTeamQuestionForm({}, before?.id));
   }
   const content = parseTeamQuestionForm(press);

@@ -20,6 +20,7 @@ export interface TeamQuestionContent {
 
 export interface TeamQuestion extends TeamQuestionContent {
   readonly id: number;
+  readonly scope: string;
   /** The channel in which it was written, whose organizers manage it. */
   readonly channelRef: ChannelRef;
 }

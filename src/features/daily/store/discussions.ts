@@ -12,7 +12,7 @@ import { dailyPostTables, discussionTables } from './tables.ts';
 
 const MAX_THREAD_ANSWERS = 5;
 const MIN_THREAD_ANSWER_WORDS = 10;
-const PRIVATE = { isShared: false, mayBePosted: false, isInThread: false };
+export const PRIVATE_ANSWER = { isShared: false, mayBePosted: false, isInThread: false };
 
 /** Every query for other people's answers joins their authors on this condition. */
 const IS_SHARED_BY = sql`learners.id = written_answers.learner and written_answers."isShared" = 1 and learners.hidden = 0
@@ -105,7 +105,7 @@ export function createDiscussionRepository(database: Database) {
         hasRows(
           tx
             .update(answers)
-            .set({ ...PRIVATE, refusal })
+            .set({ ...PRIVATE_ANSWER, refusal })
             .where(and(isOwn(postId, learner), isOffered))
             .returning(),
         ),
@@ -129,7 +129,7 @@ export function createDiscussionRepository(database: Database) {
           .where(and(inArray(dailyPosts.schedule, schedules), isNull(dailyPosts.revealedAt)));
         await tx
           .update(answers)
-          .set({ ...PRIVATE, refusal: 'stopped' })
+          .set({ ...PRIVATE_ANSWER, refusal: 'stopped' })
           .where(and(eq(answers.learner, learner), inArray(answers.postId, openIds), isOffered));
         await markDiscussionsStale(tx, openIds.getSQL());
       }),
@@ -139,7 +139,7 @@ export function createDiscussionRepository(database: Database) {
       changeAnswers(postId, async (tx) => {
         await tx
           .update(answers)
-          .set({ ...PRIVATE, refusal: null })
+          .set({ ...PRIVATE_ANSWER, refusal: null })
           .where(isOwn(postId, learner));
         await tx.insert(removals).values({ postId, learner }).onConflictDoNothing();
       }),

@@ -33,14 +33,15 @@ export async function markPostsStale(tx: Transaction, condition: SQL) {
 }
 
 /**
- * Marks the posts that count written answers, and the answers in their threads, to be rendered again.
+ * Marks the posts that count written answers, and the answers in their threads, to be rendered again. Returns the posts' edits.
  *
  * @param postIds A query that selects one column, named `id`.
  */
-export async function markDiscussionsStale(tx: Transaction, postIds: SQL): Promise<void> {
+export async function markDiscussionsStale(tx: Transaction, postIds: SQL) {
   // The post goes first. Its row in the outbox makes this wait for a transaction that is enqueuing its thread's answers.
-  await markPostsStale(tx, sql`daily_posts.id in (${postIds})`);
+  const edits = await markPostsStale(tx, sql`daily_posts.id in (${postIds})`);
   await markMessagesStale(tx, matchSubjects([THREAD_ANSWER], postIds));
+  return edits;
 }
 
 /** Marks every post, announcement and answer that may name or count the learner to be rendered again. */

@@ -24,6 +24,7 @@ import {
   type TeamQuestion,
   type TeamQuestionContent,
 } from '../rules/team-question.ts';
+import { PRIVATE_ANSWER } from './discussions.ts';
 import { DAILY_POST, markDiscussionsStale, markPostsStale } from './stale-messages.ts';
 import { dailyPostTables, discussionTables } from './tables.ts';
 
@@ -138,11 +139,10 @@ export function createTeamQuestionRepository(database: Database) {
           .where(and(isItsPost, isOpen(now)));
         await tx
           .update(writtenAnswers)
-          .set({ isShared: false, mayBePosted: false, isInThread: false, refusal: null })
+          .set({ ...PRIVATE_ANSWER, refusal: null })
           .where(inArray(writtenAnswers.postId, postIds));
-        await markDiscussionsStale(tx, postIds.getSQL());
         purgeMemberData(tx);
-        return markPostsStale(tx, isItsPost);
+        return markDiscussionsStale(tx, postIds.getSQL());
       }),
     /** Enqueues a question's post in a channel, unless it has an open one there. Returns the ID of either. */
     post: (id: number, channelRef: ChannelRef, now: number) =>

@@ -6,6 +6,7 @@
 import { MINUTE_MS } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import {
+  createInterviewEachOtherButton,
   createUnitButton,
   PAIR_ME_BUTTON,
   SET_UP_PLAN_BUTTON,
@@ -16,7 +17,6 @@ import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { findUnit, type Unit } from '../../../content/syllabus.ts';
 import { formatUnitNumber, type SeasonPost } from '../../season/index.ts';
-import { createInterviewButton } from '../actions.ts';
 import { type DailyPost, isOpening } from '../rules/post.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
 import type { DailyViewServices } from '../services.ts';
@@ -48,7 +48,7 @@ async function buildOpening(
   const isAlone = !isNewChannel && !(ending?.isGroup ?? (await hasGroup(announcement, services)));
   const board = isAlone ? undefined : await loadLastBoard(announcement, schedule, services);
   const controls = compact([
-    unit && { ...createInterviewButton(unit), style: 'primary' as const },
+    unit && { ...createInterviewEachOtherButton(unit.secondProblem), style: 'primary' as const },
     unit && !season.isLast && PAIR_ME_BUTTON,
     missing && { ...createUnitButton(missing.id), label: 'Study what it builds on' },
     season?.isLast && WEAK_SPOTS_BUTTON,

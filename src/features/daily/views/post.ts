@@ -1,11 +1,11 @@
 /** Loads what a channel's post shows, whether it has a question or a puzzle. */
 
 import { compact } from 'es-toolkit';
-import { createUnitButton, crossFeatureActions } from '../../../bot/links.ts';
+import { createInterviewEachOtherButton, createUnitButton, crossFeatureActions } from '../../../bot/links.ts';
 import { type Button, buttons, formatTimeTag, type MessageBlock, text } from '../../../chat/index.ts';
 import { findUnit, PREDICTION_SLOT } from '../../../content/syllabus.ts';
 import { DESIGN_REVIEW_SLOT } from '../../season/index.ts';
-import { createInterviewButton, createReadButton, dailyActions } from '../actions.ts';
+import { createReadButton, dailyActions } from '../actions.ts';
 import { type DailyPost, getPostedPuzzle } from '../rules/post.ts';
 import type { DailySchedule } from '../rules/schedule.ts';
 import type { DailyViewServices } from '../services.ts';
@@ -121,7 +121,7 @@ export const buildChannelPost = async (
 function buildUnitButton({ season }: DailyPost): Button | undefined {
   const unit = season && findUnit(season.unitId);
   if (!unit) return undefined;
-  if (season.slot === PREDICTION_SLOT) return createInterviewButton(unit);
+  if (season.slot === PREDICTION_SLOT) return createInterviewEachOtherButton(unit.secondProblem);
   return season.slot === DESIGN_REVIEW_SLOT
     ? { action: crossFeatureActions.mock.sketch.id({ problemId: unit.problem }), label: 'Sketch it' }
     : createUnitButton(unit.id);

@@ -11,6 +11,7 @@ import {
   truncateAtWord,
 } from '@quorum/util';
 import { createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
 import { disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
 import type { SelectOption } from '../../../chat/index.ts';
@@ -24,7 +25,7 @@ import {
 } from '../../../grader/break-tasks.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../leaderboard/index.ts';
-import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../../run-view/index.ts';
+import { buildFaultPicker, runTimelineImageJob } from '../../run-view/index.ts';
 import { exerciseActions } from '../actions.ts';
 import {
   type BreakItGame,

@@ -3,6 +3,7 @@
 import { compact } from 'es-toolkit';
 import { createCommandButton } from '../../../bot/command-buttons.ts';
 import {
+  createInterviewEachOtherButton,
   createStartInterviewButton,
   crossFeatureActions,
   PAIR_ME_BUTTON,
@@ -68,11 +69,7 @@ async function describeSeason(season: Season, { store, channelRef, now }: Contex
     ].join('\n'),
     offers: compact([
       // A card in a direct message would reach nobody.
-      !channelRef.isDirect &&
-        !channelRef.isBotAbsent && {
-          action: crossFeatureActions.mock.lobby.id({ problemId }),
-          label: 'Interview each other',
-        },
+      !channelRef.isDirect && !channelRef.isBotAbsent && createInterviewEachOtherButton(problemId),
       PAIR_ME_BUTTON,
       LEADERBOARD_BUTTON,
     ]),

@@ -2,6 +2,7 @@
 
 import { truncateAtWord } from '@quorum/util';
 import { createStartInterviewButton } from '../../../bot/links.ts';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
@@ -28,7 +29,6 @@ import { addFeedbackLine } from '../views/focus.ts';
 import { getInterviewTitle, getProblemTitle } from '../views/names.ts';
 import { describeOutcome } from '../views/outcome.ts';
 
-const MAX_SELECT_OPTIONS = 25;
 const MAX_HISTORY_LINES = 10;
 
 async function buildConductedBlocks(
@@ -56,7 +56,7 @@ export async function offerInterviewHistory(context: InterviewContext): Promise<
     ...(await buildBehavioralHistoryBlocks(attendance, context)),
     ...(await buildConductedBlocks(attendance, context)),
   ];
-  const records = await store.interviews.listByLearner(learner.id, MAX_SELECT_OPTIONS);
+  const records = await store.interviews.listByLearner(learner.id, SELECT_MENU_LIMITS.options);
   if (records.length === 0 && owed.length + otherBlocks.length > 0)
     return privateReply(...owed, ...otherBlocks);
   if (records.length === 0)

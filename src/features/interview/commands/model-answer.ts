@@ -3,6 +3,7 @@
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { chunk, compact, sortBy } from 'es-toolkit';
 import { createStartInterviewButton } from '../../../bot/links.ts';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import {
   type Button,
   buttons,
@@ -36,8 +37,6 @@ import { assertCanReadAnswer, revealModelAnswer } from '../whiteboard/sketch.ts'
 const PROBLEM_SECTIONS: readonly ModelAnswerSection[] = ['Requirements', 'Estimates'];
 /** A longer label does not fit on a phone. */
 const MAX_BUTTON_LENGTH = 36;
-/** Discord's limit. */
-const MAX_SELECT_OPTIONS = 25;
 
 export async function showProblemList({ store, learner }: InterviewContext): Promise<Reply> {
   const sketches = await store.sketches.listByLearner(learner.id);
@@ -56,7 +55,7 @@ export async function showProblemList({ store, learner }: InterviewContext): Pro
         ].join('\n'),
       ),
     ),
-    ...chunk(problems, MAX_SELECT_OPTIONS).map((group, i) => ({
+    ...chunk(problems, SELECT_MENU_LIMITS.options).map((group, i) => ({
       kind: 'select' as const,
       action: mockInterviewActions.sketch.id({ tag: String(i) }),
       placeholder: `Sketch, then read (${group[0]?.title[0]} to ${group.at(-1)?.title[0]})`,

@@ -5,8 +5,13 @@ import { assertCanReadChannel, isRequestFromChannel } from '../../../bot/access.
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { type AuthorizationPolicy, allowAll, UserError } from '../../../bot/command.ts';
-import { type crossFeatureActions, PAIR_ME_BUTTON, STOP_PAIRING_BUTTON } from '../../../bot/links.ts';
-import { findOwnPublishRefusal, REFUSAL_REASONS } from '../../../bot/publishing.ts';
+import {
+  createInterviewEachOtherButton,
+  type crossFeatureActions,
+  PAIR_ME_BUTTON,
+  STOP_PAIRING_BUTTON,
+} from '../../../bot/links.ts';
+import { findOwnPublishRefusal, REFUSAL_REASONS, toThreadPlace } from '../../../bot/publishing.ts';
 import {
   buildTimezonePrompt,
   parseTimezoneOrThrow,
@@ -23,7 +28,7 @@ import { buildTimeForm, cacheSuggestion, parseProposedPlace, parseProposedTime }
 import { openPairLobby } from '../pairing/pair-card.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Pairing } from '../store/pairs.ts';
-import { buildOwnPairs, createInterviewNowButton } from '../views/pairs.ts';
+import { buildOwnPairs } from '../views/pairs.ts';
 
 type PairingPress = { readonly args: { readonly pairingId: number } };
 
@@ -72,7 +77,7 @@ async function joinPool(season: Season | undefined, context: InterviewContext): 
     throw new UserError(
       'The channel sees who is paired, and you’re hidden. Show yourself in `/settings`, and then press this again.',
     );
-  const refusal = await findOwnPublishRefusal({ thread: 'any', ...channelRef }, context);
+  const refusal = await findOwnPublishRefusal(toThreadPlace(channelRef), context);
   if (refusal && refusal !== 'unchecked')
     throw new UserError(`I can’t pair you, because ${REFUSAL_REASONS[refusal]}.`);
   await store.pairs.join(scope, learner.id, now());
@@ -81,13 +86,14 @@ async function joinPool(season: Season | undefined, context: InterviewContext): 
     season.plan.lastInterviewOn !== undefined &&
     ahead.every(({ unit }) => unit.id === season.unitId) &&
     season.startedAt !== undefined;
-  const isInChannel = isRequestFromChannel(channelRef, context);
+  const interviewButton =
+    isRequestFromChannel(channelRef, context) && createInterviewEachOtherButton(ahead[0]?.unit.secondProblem);
   return privateReply(
     text(
       `You’re in. Whenever a unit opens, I’ll give you a partner in ${formatChannelTag(channelRef.channel)}, and show them your local time.${isLastUnit ? ' This season has no more units, so that starts with the next one.' : ''}`,
     ),
     ...(learner.timezone === undefined ? buildTimezonePrompt(learner, now()) : []),
-    buttons(...compact([isInChannel && createInterviewNowButton(ahead[0]?.unit.id), STOP_PAIRING_BUTTON])),
+    buttons(...compact([interviewButton, STOP_PAIRING_BUTTON])),
   );
 }
 

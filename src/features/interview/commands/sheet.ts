@@ -25,9 +25,8 @@ async function findTeamAnswer(
   { setup, channelRef }: Lobby,
   { store }: InterviewContext,
 ): Promise<string | undefined> {
-  const questions = setup.teamQuestion ? await store.teamQuestions.list(getWorkspaceScope(channelRef)) : [];
-  const question = questions.find(({ id }) => id === setup.teamQuestion);
-  return question && formatTeamAnswer(question);
+  const question = setup.teamQuestion ? await store.teamQuestions.get(setup.teamQuestion) : undefined;
+  return question?.scope === getWorkspaceScope(channelRef) ? formatTeamAnswer(question) : undefined;
 }
 
 /** @throws UserError if the reader is being interviewed on the same problem. */

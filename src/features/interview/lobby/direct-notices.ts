@@ -2,7 +2,7 @@
 
 import { joinWithAnd } from '@quorum/util';
 import { compact } from 'es-toolkit/array';
-import { listUserIds } from '../../../bot/access.ts';
+import { findChatUser } from '../../../bot/access.ts';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import {
@@ -37,10 +37,9 @@ export async function findAccount(
   lobby: Lobby,
   services: InterviewServices,
 ): Promise<ChatUser | undefined> {
-  const { platform, workspaceId } = lobby.channelRef;
-  const [id] = await listUserIds(learner, lobby.channelRef, services.store);
+  const user = await findChatUser(learner, lobby.channelRef, services.store);
   const [person] = await loadPeople(lobby, services, [learner]);
-  return id === undefined ? undefined : person && { platform, workspaceId, id, name: person.name };
+  return user && person && { ...user, name: person.name };
 }
 
 type NoticeMessageKind = MessageKind<InterviewServices, LobbyNotice['kind']>;

@@ -2,9 +2,9 @@
 
 import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import { chunk, partition, range } from 'es-toolkit';
-import { listUserIds } from '../../../bot/access.ts';
+import { findChatUser } from '../../../bot/access.ts';
 import { deliverDueMessages } from '../../../bot/outbox.ts';
-import { findPublishRefusal } from '../../../bot/publishing.ts';
+import { findPublishRefusal, toThreadPlace } from '../../../bot/publishing.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { settleAll } from '../../../lib/settle.ts';
@@ -40,7 +40,6 @@ async function checkMembers(
   services: InterviewServices,
 ): Promise<CheckedMembers> {
   const { store, messenger } = services;
-  const { platform, workspaceId } = channelRef;
   const failures: unknown[] = [];
   const noteFailure = (error: unknown) => {
     failures.push(error);
@@ -50,16 +49,13 @@ async function checkMembers(
     Promise.all(asked.map(({ learner }) => ask(learner).catch(noteFailure)));
   // An interview is held in a thread.
   const refusals = await askEach(members, (learner) =>
-    findPublishRefusal(learner, { thread: 'any', ...channelRef }, services),
+    findPublishRefusal(learner, toThreadPlace(channelRef), services),
   );
   const writers = members.filter((_, index) => !refusals[index]);
   const reachable = await askEach(writers, async (learner) => {
-    const [id] = await listUserIds(learner, channelRef, store);
-    if (id === undefined || (await store.learners.get(learner))?.hidden !== false) return false;
-    return (
-      (await messenger(platform)?.isChannelMember?.({ platform, workspaceId, id, name: '' }, channelRef)) ??
-      true
-    );
+    const user = await findChatUser(learner, channelRef, store);
+    if (!user || (await store.learners.get(learner))?.hidden !== false) return false;
+    return (await messenger(channelRef.platform)?.isChannelMember?.(user, channelRef)) ?? true;
   });
   return {
     available: writers.filter((_, index) => reachable[index] === true),

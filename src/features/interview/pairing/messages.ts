@@ -1,6 +1,6 @@
 /** The messages of a pairing: its pairs in the channel, and its notices to single members. */
 
-import { listUserIds } from '../../../bot/access.ts';
+import { findChatUser } from '../../../bot/access.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import type { InterviewServices } from '../services.ts';
 import { PAIRING_MESSAGES } from '../store/pairs.ts';
@@ -30,11 +30,8 @@ export const pairingNotice: MessageKind<InterviewServices, PairingNotice> = {
         isFinal: true,
       };
     }
-    const [id] = await listUserIds(learner, channelRef, services.store);
-    const { platform, workspaceId } = channelRef;
-    return id === undefined
-      ? undefined
-      : { to: { platform, workspaceId, id, name: '' }, blocks, isFinal: true };
+    const to = await findChatUser(learner, channelRef, services.store);
+    return to && { to, blocks, isFinal: true };
   },
   async onUndeliverable({ kind, subject, learner, details, channelRef }, { store }) {
     const pairing = channelRef ? undefined : await store.pairs.get(Number(subject));

@@ -1,7 +1,7 @@
 /** A weekly pair has no card until one of them proposes a time or starts. */
 
 import { UserError } from '../../../bot/command.ts';
-import { assertCanPublish, findPublishRefusal } from '../../../bot/publishing.ts';
+import { assertCanPublish, findPublishRefusal, toThreadPlace } from '../../../bot/publishing.ts';
 import { findUnit, getUnitRound } from '../../../content/syllabus.ts';
 import { completeSetup } from '../lobby/open.ts';
 import { createCannotPostError } from '../lobby/post-card.ts';
@@ -27,8 +27,7 @@ export async function openPairLobby(
   const partner = await findPairPartner(id, pair, context);
   const [isGone, obstacle] = await Promise.all([
     // If the platform doesn't answer, the interview goes ahead.
-    partner &&
-      findPublishRefusal(partner.id, { thread: 'any', ...channelRef }, context).catch(() => undefined),
+    partner && findPublishRefusal(partner.id, toThreadPlace(channelRef), context).catch(() => undefined),
     messenger(channelRef.platform)?.checkCanPost(channelRef),
     assertCanPublish(channelRef, context),
   ]);

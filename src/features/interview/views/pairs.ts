@@ -1,17 +1,15 @@
 /** Words the weekly pairs: the channel's message, a member's own pair, and what is said about the pool. */
 
 import { compact, uniq } from 'es-toolkit';
-import { crossFeatureActions, PAIR_ME_BUTTON, STOP_PAIRING_BUTTON } from '../../../bot/links.ts';
+import {
+  createInterviewEachOtherButton,
+  crossFeatureActions,
+  PAIR_ME_BUTTON,
+  STOP_PAIRING_BUTTON,
+} from '../../../bot/links.ts';
 import { buildTimezonePrompt, formatTimezoneCity } from '../../../bot/timezone-prompt.ts';
 import { escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
-import {
-  type Button,
-  buttons,
-  footnote,
-  formatChannelTag,
-  type MessageBlock,
-  text,
-} from '../../../chat/index.ts';
+import { buttons, footnote, formatChannelTag, type MessageBlock, text } from '../../../chat/index.ts';
 import { findUnit } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { formatIsoDate, getLocalMinuteOfDay, toLocalTimeMs } from '../../../lib/time/index.ts';
@@ -23,11 +21,6 @@ import type { InterviewViewContext, InterviewViewServices } from '../services.ts
 import type { Pairing } from '../store/pairs.ts';
 import { createLobbyButton } from './lobby-card.ts';
 import { buildMentionBlocks, formatBoldName, loadLearnerNames } from './names.ts';
-
-export const createInterviewNowButton = (unitId: string | undefined): Button => ({
-  action: crossFeatureActions.mock.lobby.id({ problemId: findUnit(unitId ?? '')?.secondProblem }),
-  label: 'Interview each other',
-});
 
 /** Returns nothing if the workspace has no season to be paired in, or the member is already in its pool. */
 export async function offerPairing({
@@ -165,10 +158,11 @@ export async function buildOwnPairs(
   const { store, learner, now } = context;
   const isInPool = (await store.pairs.listPools(learner.id)).includes(pairing.scope);
   const poolButton = isInPool ? STOP_PAIRING_BUTTON : PAIR_ME_BUTTON;
+  const interviewButton = createInterviewEachOtherButton(findUnit(pairing.unitId)?.secondProblem);
   if (pairs.length === 0)
     return [
       text(`You have no pair this week.${isInPool ? ' I’ll pair you when the next unit opens.' : ''}`),
-      buttons(createInterviewNowButton(pairing.unitId), poolButton),
+      buttons(interviewButton, poolButton),
     ];
   const blocks = await Promise.all(pairs.map((pair) => buildPairBlocks(pairing, pair, context)));
   const hasNothingToDo = !blocks.flat().some(({ kind }) => kind === 'buttons');
@@ -179,6 +173,6 @@ export async function buildOwnPairs(
     ...(learner.timezone === undefined && !hasNothingToDo
       ? buildTimezonePrompt(learner, now(), zoneAction)
       : []),
-    buttons(...compact([hasNothingToDo && createInterviewNowButton(pairing.unitId), poolButton])),
+    buttons(...compact([hasNothingToDo && interviewButton, poolButton])),
   ]);
 }

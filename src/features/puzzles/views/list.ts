@@ -4,12 +4,12 @@ import { PUZZLE_LEVELS, type Puzzle, type PuzzleLevel } from '@quorum/judge/puzz
 import { capitalize } from '@quorum/util';
 import { chunk, sortBy } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import type { SelectOption } from '../../../chat/index.ts';
 import { type Button, buttons, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { findPuzzle, listPuzzles } from '../../../content/puzzles.ts';
 import { listProtocolPuzzles } from '../../exercises/index.ts';
 import { findDuePuzzle } from '../../practice/index.ts';
-import { SELECT_MENU_LIMITS } from '../../run-view/index.ts';
 import { puzzleActions } from '../actions.ts';
 import type { PuzzleSummary } from '../api.ts';
 import type { PuzzleViewContext } from '../services.ts';

@@ -4,10 +4,8 @@ import { formatVirtualTime } from '@quorum/sim';
 import type { FaultOption } from '@quorum/sim/exploration';
 import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
-
-/** Discord limits the number of options, and Slack limits the length of a label. */
-export const SELECT_MENU_LIMITS = { options: 25, label: 75 };
 
 /**
  * Builds a select menu of faults, or several for a large cluster, each labeled with the kinds of fault that

@@ -20,6 +20,7 @@ import {
 } from '@quorum/sim';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import {
   type Button,
   buttons,
@@ -51,7 +52,6 @@ import {
   runTimelineImageJob,
 } from '../jobs.ts';
 import type { RunViewContext } from '../services.ts';
-import { SELECT_MENU_LIMITS } from './fault-picker.ts';
 import {
   formatBrokenGuarantee,
   formatCheckResults,

@@ -10,8 +10,9 @@ import {
   validateAndResolveRunConfig,
 } from '@quorum/sim';
 import { capitalize, formatPercent, InvalidInputError, truncateAtWord } from '@quorum/util';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import { buttons, type Form, type MessageBlock, type SelectOption, text } from '../../../chat/index.ts';
-import { SELECT_MENU_LIMITS, simulateActions } from '../../run-view/index.ts';
+import { simulateActions } from '../../run-view/index.ts';
 
 export function buildComparisonPicker(
   runId: string,

@@ -3,17 +3,13 @@
 import { createRunConfig } from '@quorum/sim';
 import { truncateAtWord } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
+import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import { buttons, footnote, heading, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
 import { loadRecordingLibrary } from '../../../content/recordings/index.ts';
 import { recordingImageJob } from '../../../history-files/jobs.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../infra/render/palette.ts';
-import {
-  buildRunImageBlock,
-  runTimelineImageJob,
-  SELECT_MENU_LIMITS,
-  simulateActions,
-} from '../../run-view/index.ts';
+import { buildRunImageBlock, runTimelineImageJob, simulateActions } from '../../run-view/index.ts';
 import type { SimulateApi } from '../api.ts';
 import type { SimulateViewContext } from '../services.ts';
 

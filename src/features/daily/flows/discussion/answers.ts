@@ -2,7 +2,7 @@
 
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { cacheFormText } from '../../../../bot/form-drafts.ts';
-import { createRefusalError, findOwnPublishRefusal } from '../../../../bot/publishing.ts';
+import { createRefusalError, findOwnPublishRefusal, toThreadPlace } from '../../../../bot/publishing.ts';
 import {
   buildTextIfNotEmpty,
   type MessageBlock,
@@ -32,7 +32,7 @@ import {
 import { findTeamQuestion } from '../../views/team-questions/post.ts';
 import { gradePlay, recordPlay } from '../grading.ts';
 import { changeAnswer } from './thread.ts';
-import { enqueueWithheldAnswer, getAnswerPlace } from './withheld-answers.ts';
+import { enqueueWithheldAnswer } from './withheld-answers.ts';
 
 /** Grades the member's play if a crash left it ungraded, and caches their written answer for its form. */
 export async function gradeAndShowDiscussion(
@@ -85,7 +85,7 @@ export async function saveWrittenAnswer(
 
   // What a hidden member writes stays private even if they show themselves later.
   const isOffered = audience === 'channel' && !learner.hidden && !isRemoved;
-  const place = getAnswerPlace(discussion.channelRef);
+  const place = toThreadPlace(discussion.channelRef);
   const refusal = isOffered ? await findOwnPublishRefusal(place, context) : undefined;
   // Saving this edit as private would cost the answer its place in the thread, for good. The error gives the text back.
   if (refusal === 'unchecked' && ownAnswer?.isInThread) throw createRefusalError(refusal);

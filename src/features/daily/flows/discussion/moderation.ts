@@ -1,6 +1,6 @@
 /** Removes an answer, and stops a member from sharing or allows it again. The member is told each time. */
 
-import { listUserIds } from '../../../../bot/access.ts';
+import { findChatUser } from '../../../../bot/access.ts';
 import { integerArg } from '../../../../bot/action-id.ts';
 import type { ActionInteraction } from '../../../../bot/command.ts';
 import { addPlatformDeadline } from '../../../../bot/platform-deadline.ts';
@@ -32,12 +32,11 @@ async function tellMember(
   context: DailyContext,
   ...blocks: readonly MessageBlock[]
 ): Promise<void> {
-  const { platform, workspaceId } = channelRef;
-  const [id] = await listUserIds(learner, channelRef, context.store);
-  if (id)
+  const user = await findChatUser(learner, channelRef, context.store);
+  if (user)
     await addPlatformDeadline(context)
-      .messenger(platform)
-      ?.sendDirect({ platform, workspaceId, id, name: '' }, reply(...blocks))
+      .messenger(user.platform)
+      ?.sendDirect(user, reply(...blocks))
       .catch(() => undefined);
 }
 

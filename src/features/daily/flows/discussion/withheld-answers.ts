@@ -1,17 +1,14 @@
 /** Keeps an answer private if its author couldn't write in the channel's threads, and tells them why. */
 
-import { listUserIds } from '../../../../bot/access.ts';
+import { findChatUser } from '../../../../bot/access.ts';
 import type { MessageKind, OutboxServices } from '../../../../bot/outbox.ts';
-import { findPublishRefusal, type PublishingServices } from '../../../../bot/publishing.ts';
+import { findPublishRefusal, type PublishingServices, toThreadPlace } from '../../../../bot/publishing.ts';
 import type { ChannelRef } from '../../../../chat/index.ts';
 import type { DiscussionRepository } from '../../store/discussions.ts';
 import { buildWithheldNotice } from '../../views/discussion/answers.ts';
 
 export type AnswerServices = OutboxServices &
   PublishingServices & { readonly store: { readonly discussions: DiscussionRepository } };
-
-/** A shared answer is bound for its post's thread, which doesn't exist before the post closes. */
-export const getAnswerPlace = (channelRef: ChannelRef): ChannelRef => ({ thread: 'any', ...channelRef });
 
 /** Has `withheldAnswer` follow up on a learner's answer. Call it in the transaction that stores the refusal. */
 export const enqueueWithheldAnswer = (
@@ -42,7 +39,7 @@ export async function withholdIfRefused(
   services: AnswerServices,
 ): Promise<boolean> {
   const { store } = services;
-  const refusal = await findPublishRefusal(learner, getAnswerPlace(channelRef), services);
+  const refusal = await findPublishRefusal(learner, toThreadPlace(channelRef), services);
   if (refusal)
     await store.transaction(async () => {
       if (await store.discussions.withholdAnswer(postId, learner, refusal))
@@ -66,10 +63,8 @@ export const withheldAnswer: MessageKind<AnswerServices, ChannelRef> = {
         await discussions.shareUncheckedAnswer(postId, learner);
       return undefined;
     }
-    const { platform, workspaceId, channel } = channelRef;
-    const [id] = await listUserIds(learner, channelRef, services.store);
-    if (!id) return undefined;
-    const blocks = [buildWithheldNotice(answer.text, answer.refusal, channel)];
-    return { to: { platform, workspaceId, id, name: '' }, blocks, isFinal: true };
+    const to = await findChatUser(learner, channelRef, services.store);
+    const blocks = [buildWithheldNotice(answer.text, answer.refusal, channelRef.channel)];
+    return to && { to, blocks, isFinal: true };
   },
 };

@@ -5,7 +5,7 @@ import { chunk, compact } from 'es-toolkit';
 import type { ActionInteraction } from '../../../../bot/command.ts';
 import { getFormDraft } from '../../../../bot/form-drafts.ts';
 import { createContinueButton } from '../../../../bot/links.ts';
-import { MENU_LIMITS } from '../../../../bot/paged-menu.ts';
+import { SELECT_MENU_LIMITS } from '../../../../bot/paged-menu.ts';
 import { type PublishRefusal, REFUSAL_REASONS } from '../../../../bot/publishing.ts';
 import { disambiguateNames } from '../../../../chat/display-names.ts';
 import {
@@ -47,7 +47,7 @@ export const toMemberOption = (member: {
   readonly name: string;
 }): SelectOption => ({
   value: String(member.learner),
-  label: truncateAtWord(member.name, MENU_LIMITS.length),
+  label: truncateAtWord(member.name, SELECT_MENU_LIMITS.label),
 });
 
 export const createFeedbackButton = (postId: number): Button => ({

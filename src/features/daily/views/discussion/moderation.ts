@@ -6,7 +6,7 @@
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, differenceBy } from 'es-toolkit';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
-import { MENU_LIMITS } from '../../../../bot/paged-menu.ts';
+import { SELECT_MENU_LIMITS } from '../../../../bot/paged-menu.ts';
 import { disambiguateNames } from '../../../../chat/display-names.ts';
 import {
   buttons,
@@ -51,7 +51,7 @@ async function listDiscussionOptions(
   const { schedules, discussions } = context.store;
   const latest = await discussions.listLatest(
     await schedules.listIdsInChannel(channelRef),
-    MENU_LIMITS.options,
+    SELECT_MENU_LIMITS.options,
   );
   const options = [];
   for (const { postId, answerCount } of latest) {
@@ -59,7 +59,7 @@ async function listDiscussionOptions(
     if (discussion)
       options.push({
         value: `post:${postId}`,
-        label: truncateAtWord(discussion.title, MENU_LIMITS.length),
+        label: truncateAtWord(discussion.title, SELECT_MENU_LIMITS.label),
         description: `${formatCountWithNoun(answerCount, 'answer')}${discussion.question ? '' : `, posted on ${discussion.post.day}`}`,
       });
   }
@@ -82,8 +82,8 @@ export async function buildModerationMenu(
   const args = { scheduleId: schedule.id };
   const discussions = await listDiscussionOptions(schedule, context);
   const members = await listModeratedMembers(schedule, context);
-  const authors = chunk(members.authors.map(toMemberOption), MENU_LIMITS.options);
-  const stopped = chunk(members.stopped.map(toMemberOption), MENU_LIMITS.options);
+  const authors = chunk(members.authors.map(toMemberOption), SELECT_MENU_LIMITS.options);
+  const stopped = chunk(members.stopped.map(toMemberOption), SELECT_MENU_LIMITS.options);
   return [
     text(
       discussions.length > 0

@@ -26,14 +26,14 @@ import { createRestartButton, dailyActions } from '../../actions.ts';
 import type { DailySchedule } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';
 import { getPointsChoice } from './forms.ts';
-import { buildSeasonStatus, formatUnitTitles } from './season.ts';
+import { buildSeasonStatus, formatUnitTitles, listUnitsLeft } from './season.ts';
 
 /** A post takes a minute to answer, and two more to explain. */
 const MINUTES = { posts: 15, explaining: 10 };
 
 /** Sorts the units by what an organizer can do with them. One that has had its turn is in no list. */
 export function listEditableUnits(season: Season, now: number) {
-  const ahead = listUnitsAhead(season, now).map(({ unit }) => unit);
+  const ahead = listUnitsLeft(season, now);
   const hasPosted = (unit: Unit) => season.finishedUnitIds.includes(unit.id) || isUnderWay(unit, season);
   const isCutShort = ({ id }: Unit) => id === season.unitId && season.plan.leftOutUnitIds.includes(id);
   return {

@@ -88,7 +88,7 @@ export async function requireSeason(context: DailyViewContext, scheduleId?: numb
 export const formatUnitTitles = (units: readonly Unit[]): string =>
   joinWithAnd(units.map(({ title }) => `*${title}*`));
 
-const listUnitsLeft = (season: Season, now: number): Unit[] =>
+export const listUnitsLeft = (season: Season, now: number): Unit[] =>
   listUnitsAhead(season, now).map(({ unit }) => unit);
 
 /** Names the units that a change to the posting days has crowded out of a season with a date. */
