@@ -185,6 +185,16 @@ describe('a season with a date', () => {
     );
   });
 
+  it.each([
+    ['in 20 weeks', 0, 'It keeps its date, which leaves time for every unit.\n[Restart from unit 1]'],
+    ['in 1 week', 5, 'It keeps its date, which leaves no time for a unit.'],
+  ])('says what a restart leaves time for, with a date %s, after %i days', async (date, days, outcome) => {
+    await start(date);
+    await group.advance({ days });
+    await openUnits();
+    expect(await mia.press('Restart the season')).toContain(outcome);
+  });
+
   it('tells the channel when its date changes', async () => {
     await start('in 2 weeks');
     await changeDate('in 4 weeks');

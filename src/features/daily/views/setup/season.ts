@@ -16,6 +16,7 @@ import {
   createNextSeason,
   formatUnitNumber,
   getSeasonStatus,
+  hasUnitsLeft,
   isRestartPending,
   listUnitsAhead,
   type Season,
@@ -109,11 +110,20 @@ export function buildLostUnitsWarning(
   ];
 }
 
+function describeTimeLeft(season: Season, now: number): string {
+  if (!hasUnitsLeft(season, now)) return 'no time for a unit';
+  const units = listUnitsLeft(season, now);
+  return units.length < listUnits().length
+    ? `time for only ${formatUnitTitles(units)}`
+    : 'time for every unit';
+}
+
 /** Returns the question that confirms a restart, and the label of the button that answers it. */
 export function describeRestart(season: Season, { channel }: ChannelRef, now: number) {
-  const units = listUnitsLeft(createNextSeason(season, now), now);
+  const restarted = createNextSeason(season, now);
+  const units = listUnitsLeft(restarted, now);
   const fit = season.plan.lastInterviewOn
-    ? ` It keeps its date, which leaves time for only ${formatUnitTitles(units)}.`
+    ? ` It keeps its date, which leaves ${describeTimeLeft(restarted, now)}.`
     : '';
   return {
     question: `The season ${describePosition(season, now)}. Restart it for everyone with the next post in ${formatChannelTag(channel)}? It asks the other question of each pair, and its leaderboard starts from zero. Members keep their progress and their all-time points.${fit}`,
