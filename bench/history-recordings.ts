@@ -7,13 +7,14 @@
  * reading the file.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { HistoryOperation } from '@quorum/sim/checkers';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
 import * as z from 'zod';
 import { checkHistory, parseHistoryFile } from '../src/history-files/index.ts';
+import { readTextFile } from '../src/lib/text-file.ts';
 import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 
 const MAX_VERDICT_MS = 1000;
@@ -59,7 +60,7 @@ const formatLine = ({ op: _, ...op }: HistoryOperation) =>
   JSON.stringify({ ...op, return: op.return === null ? null : op.return + 0.5 });
 
 function benchmarkFile(name: string, path: string, command: string | undefined): BenchmarkResult[] {
-  const file = parseHistoryFile(readFileSync(path, 'utf8'));
+  const file = parseHistoryFile(readTextFile(path));
   // The targets use CPU time because the machine may be shared. The comparison uses both checkers' wall time.
   const startUsage = process.cpuUsage();
   const getElapsedMs = () => {

@@ -7,6 +7,7 @@ import {
   HISTORY_MODELS,
   INITIAL_VALUE_HELP,
   parseHistoryFile,
+  SHORTER_HISTORY_ADVICE,
   startTimeBudget,
 } from '../history-files/index.ts';
 import { readTextFile } from '../lib/text-file.ts';
@@ -102,5 +103,7 @@ function readHistory(file: string): string {
   } catch (error) {
     throw new UsageError(`Cannot read ${file}: ${describeReadError(error)}.`);
   }
-  throw new UsageError(`${file} is too large. A history can be at most ${MAX_FILE_MEGABYTES} MB.`);
+  throw new UsageError(
+    `${file} is too large. A history can be at most ${MAX_FILE_MEGABYTES} MB. ${SHORTER_HISTORY_ADVICE}`,
+  );
 }

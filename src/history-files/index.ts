@@ -8,7 +8,8 @@
 export { checkHistory, HISTORY_MODELS, type HistoryCheckOptions } from './check.ts';
 export { buildRecordingTimeline } from './diagram.ts';
 export { parseHistoryFile } from './formats/index.ts';
-export { formatRecording, parseRecording } from './formats/json-lines.ts';
+export { formatRecording } from './formats/json-lines.ts';
+export { SHORTER_HISTORY_ADVICE } from './formats/operation-limit.ts';
 export { HISTORY_FILE_FORMAT_HELP, INITIAL_VALUE_HELP } from './help.ts';
 export {
   describeRecordingSource,

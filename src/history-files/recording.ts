@@ -55,3 +55,10 @@ export function describeRecordingSource({ product, version, date }: RecordingMet
     .filter(Boolean)
     .join(', ');
 }
+
+/** A recording as it was read from a file. */
+export interface NumberedRecording {
+  readonly recording: Recording;
+  /** What an operation's number counts. It is `entry` if several entries share a line. */
+  readonly numberedBy: 'line' | 'entry';
+}

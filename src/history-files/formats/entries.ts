@@ -17,8 +17,14 @@ export interface HistoryEntry {
 
 const CLOSING_BRACKETS: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' };
 
-/** Yields the maps of a file that holds either a series of them, or one vector or list of them. */
+/** Yields the parsed maps of a file in Jepsen's EDN or JSON. */
 export function* iterateEntries(text: string, syntax: 'EDN' | 'JSON'): Generator<HistoryEntry> {
+  for (const line of iterateMapTexts(text, syntax))
+    yield { line, fields: syntax === 'EDN' ? parseEdnMap(line) : parseJsonObject(line) };
+}
+
+/** Yields the text of each map in a file that holds either a series of them, or one vector or list of them. */
+export function* iterateMapTexts(text: string, syntax: 'EDN' | 'JSON'): Generator<SourceLine> {
   // This matches white space, commas, comments and the tags of records, such as `#jepsen.history.Op`.
   const filler = /[\s,]+|;.*|#[a-z][\w./-]*/iy;
   let number = 1;
@@ -41,8 +47,7 @@ export function* iterateEntries(text: string, syntax: 'EDN' | 'JSON'): Generator
     if (char === '{' && state !== 'closed') {
       const end = findCollectionEnd(text, at);
       if (typeof end === 'string') return rejectLine(getLine(at), end);
-      const line = getLine(at, end);
-      yield { line, fields: syntax === 'EDN' ? parseEdnMap(line) : parseJsonObject(line) };
+      yield getLine(at, end);
       if (state === 'start') state = 'series';
       at = end;
       continue;

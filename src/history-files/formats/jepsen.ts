@@ -2,14 +2,11 @@
 
 import type { OperationOutcome, OperationValue } from '@quorum/sim';
 import { formatJsonValue, type HistoryOperation, READ_OPERATION_NAMES } from '@quorum/sim/checkers';
-import type { RecordedFault, Recording } from '../recording.ts';
+import type { NumberedRecording, RecordedFault } from '../recording.ts';
 import type { HistoryEntry } from './entries.ts';
-import { assertRoomForOperation, rejectLine } from './lines.ts';
+import { rejectLine } from './lines.ts';
 
-export interface JepsenHistory {
-  readonly recording: Recording;
-  /** What an operation's number counts. It is `entry` if several entries share a line. */
-  readonly numberedBy: 'line' | 'entry';
+export interface JepsenHistory extends NumberedRecording {
   /** Assumptions that the reader of a verdict should know about. */
   readonly notes: readonly string[];
 }
@@ -49,8 +46,7 @@ export function buildJepsenHistory(entries: Iterable<HistoryEntry>): JepsenHisto
     const position = times.push(typeof time === 'number' ? time : Number.NaN) - 1;
     sharesLines ||= line.number === lastLine;
     lastLine = line.number;
-    const reject = (reason: string) =>
-      rejectLine(line, sharesLines ? `in entry ${position}, ${reason}` : reason);
+    const reject = (reason: string) => rejectLine(sharesLines ? { ...line, entry: position } : line, reason);
     const outcome = OUTCOMES.get(type);
     if (type !== 'invoke' && !outcome) return reject('type must be invoke, ok, fail or info');
     // Elle's histories often omit the function, because every operation is a transaction.
@@ -94,7 +90,6 @@ export function buildJepsenHistory(entries: Iterable<HistoryEntry>): JepsenHisto
           ? `${hasProcesses ? `process ${processId} has` : 'there is'} no call in progress to complete`
           : 'the earlier transactions have no invocations, so this one can’t either',
       );
-    assertRoomForOperation(calls.length);
     const operation: Operation = {
       op: line.number,
       process,

@@ -9,8 +9,15 @@ import {
 } from '@quorum/sim/checkers';
 import { findClosestMatch, getElementOrThrow, getOrThrow, InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
-import type { RecordedFault, RecordedRole, Recording, RecordingMetadata } from '../recording.ts';
-import { assertRoomForOperation, iterateLines, MAX_DEPTH, rejectLine, type SourceLine } from './lines.ts';
+import type {
+  NumberedRecording,
+  RecordedFault,
+  RecordedRole,
+  Recording,
+  RecordingMetadata,
+} from '../recording.ts';
+import { iterateMapTexts } from './entries.ts';
+import { iterateLines, MAX_DEPTH, rejectLine, type SourceLine } from './lines.ts';
 import { canonicalize, compareDecimalStrings, ExactNumber, parseJsonKeepingLongNumbers } from './numbers.ts';
 
 const FIELD_NAMES = ['process', 'f', 'key', 'value', 'outcome', 'invoke', 'return'];
@@ -23,7 +30,7 @@ type ParsedOperation = Omit<HistoryOperation, 'invoke' | 'return'> & {
 
 interface ParsedRecording {
   metadata: RecordingMetadata;
-  readonly operations: ParsedOperation[];
+  operations: ParsedOperation[];
   readonly faults: (Omit<RecordedFault, 'from' | 'to'> & { from: Time; to: Time | null })[];
   readonly roles: (Omit<RecordedRole, 'at'> & { at: Time })[];
 }
@@ -70,8 +77,13 @@ export function formatRecording({ metadata, operations, faults, roles }: Recordi
     .join('');
 }
 
+/** Yields the text of each record. Records may also be in one array, or take several lines each, as `jq` prints them. */
+export const iterateRecordTexts = (text: string): Iterable<SourceLine> =>
+  /^\s*(?:\[|\{[ \t\r]*\n)/.test(text) ? iterateMapTexts(text, 'JSON') : iterateLines(text);
+
 /**
- * Parses a recording whose lines come in any order and look like these. An operation's number is its line number.
+ * Parses a recording whose records come in any order and look like these. An operation's number is its line number, or
+ * its position if records share a line.
  *
  *     {"metadata":{"product":"etcd","version":"3.4.16","date":"2026-01-31","timeUnit":"ms"}}
  *     {"fault":"partition","from":1500,"to":5500,"groups":[["n1","n2"],["n3"]]}
@@ -80,25 +92,35 @@ export function formatRecording({ metadata, operations, faults, roles }: Recordi
  *
  * @throws InvalidInputError naming the invalid line and the expected format.
  */
-export function parseRecording(text: string): Recording {
+export function parseRecording(text: string): NumberedRecording {
   const parsed: ParsedRecording = { metadata: {}, operations: [], faults: [], roles: [] };
-  for (const line of iterateLines(text)) {
+  const positions: number[] = [];
+  let position = 0;
+  let lastLine = 0;
+  let numberedBy: NumberedRecording['numberedBy'] = 'line';
+  for (const source of iterateRecordTexts(text)) {
+    position++;
+    if (source.number === lastLine) numberedBy = 'entry';
+    lastLine = source.number;
+    const line = numberedBy === 'entry' ? { ...source, entry: position } : source;
     const record = parseObject(line);
     if ('metadata' in record) Object.assign(parsed.metadata, validate(metadataSchema, record, line).metadata);
     else if ('fault' in record) parsed.faults.push(validate(faultSchema, record, line));
     else if ('role' in record) parsed.roles.push(validate(roleSchema, record, line));
     else {
-      assertRoomForOperation(parsed.operations.length);
+      positions.push(position);
       parsed.operations.push(parseOperation(record, line));
     }
   }
+  if (numberedBy === 'entry')
+    parsed.operations = parsed.operations.map((op, i) => ({ ...op, op: getElementOrThrow(positions, i) }));
   const hasLongTimes =
     parsed.operations.some((op) => op.invoke instanceof ExactNumber || op.return instanceof ExactNumber) ||
     parsed.faults.some(({ from, to }) => from instanceof ExactNumber || to instanceof ExactNumber) ||
     parsed.roles.some(({ at }) => at instanceof ExactNumber);
   const recording = hasLongTimes ? rankTimes(parsed) : (parsed as Recording);
-  assertSequentialProcesses(recording.operations);
-  return recording;
+  assertSequentialProcesses(recording.operations, numberedBy);
+  return { recording, numberedBy };
 }
 
 function parseObject(line: SourceLine): Record<string, unknown> {
@@ -220,7 +242,10 @@ function rankTimes({ metadata, operations, faults, roles }: ParsedRecording): Re
  * Checks that each process waits for a response before its next call. A process with an unknown outcome and
  * no return time gave up at some unrecorded point and may have continued.
  */
-function assertSequentialProcesses(ops: readonly HistoryOperation[]): void {
+function assertSequentialProcesses(
+  ops: readonly HistoryOperation[],
+  numberedBy: NumberedRecording['numberedBy'],
+): void {
   const ordered = ops.every((op, i) => i === 0 || compareByInvocation(getElementOrThrow(ops, i - 1), op) <= 0)
     ? ops
     : [...ops].sort(compareByInvocation);
@@ -229,7 +254,7 @@ function assertSequentialProcesses(ops: readonly HistoryOperation[]): void {
     const previous = last.get(op.process);
     if (previous && (previous.return ?? op.invoke) > op.invoke)
       throw new InvalidInputError(
-        `line ${op.op}: ${op.process} starts a call (${formatHistoryOperation(op)}) while its call on line ${previous.op} is still in progress (${formatHistoryOperation(previous)}). A process makes one call at a time, so use a different process for each overlapping call.`,
+        `${numberedBy} ${op.op}: ${op.process} starts a call (${formatHistoryOperation(op)}) while its call ${numberedBy === 'line' ? 'on' : 'in'} ${numberedBy} ${previous.op} is still in progress (${formatHistoryOperation(previous)}). A process makes one call at a time, so use a different process for each overlapping call.`,
       );
     last.set(op.process, op);
   }

@@ -1,14 +1,17 @@
 /** Line numbers, errors and limits that all file formats share. */
 import { InvalidInputError } from '@quorum/util';
 
-const MAX_OPERATIONS = 2_000_000;
 /** Values are converted and compared recursively, so their depth needs a limit. */
 export const MAX_DEPTH = 64;
+
+export type HistoryFormat = 'JSON Lines' | 'Jepsen EDN' | 'Jepsen JSON' | 'Jepsen log';
 
 export interface SourceLine {
   /** Lines are numbered from 1. */
   readonly number: number;
   readonly text: string;
+  /** The position of the entry in the file, from 1, if entries share lines. */
+  readonly entry?: number;
 }
 
 /** Yields the lines that aren't blank, without holding them all in memory. */
@@ -22,13 +25,10 @@ export function* iterateLines(text: string): Generator<SourceLine> {
   }
 }
 
-export function rejectLine({ number, text }: SourceLine, reason: string): never {
+export function rejectLine({ number, text, entry }: SourceLine, reason: string): never {
   // Control characters in a binary file would otherwise reach the terminal.
   const excerpt = text.slice(0, 100).replace(/\p{Cc}+/gu, ' ');
-  throw new InvalidInputError(`line ${number}: ${reason}; got \`${excerpt}\`.`);
-}
-
-export function assertRoomForOperation(count: number): void {
-  if (count >= MAX_OPERATIONS)
-    throw new InvalidInputError(`A history can have at most ${MAX_OPERATIONS} operations.`);
+  throw new InvalidInputError(
+    `line ${number}: ${entry ? `in entry ${entry}, ` : ''}${reason}; got \`${excerpt}\`.`,
+  );
 }

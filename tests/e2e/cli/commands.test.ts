@@ -440,6 +440,7 @@ describe('check-history', () => {
     ['not json', ['--model', 'register'], /line 1/i],
     ['{"process":"a"}', ['--model', 'register'], /line 1/i],
     ['', ['--model', 'regster'], /register/],
+    ['', ['--format', 'text'], /^This file has no operations/],
     ['', ['another'], /Expected 1 argument but got 2/],
   ])('rejects the history %j with the arguments %j', async (lines, args, message) => {
     const { status, err } = await runCheckHistory(lines, ...args);

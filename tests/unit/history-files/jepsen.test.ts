@@ -104,7 +104,10 @@ describe('Jepsen formats', () => {
 
   it('turns nemesis entries into faults', () => {
     const actions = ['start-partition', 'kill', 'bump', 'start', 'stop-partition', 'pause'];
-    const text = toEdn(...actions.flatMap((f) => Array(2).fill(`:nemesis info ${f} nil`))).join('\n');
+    const text = toEdn(
+      ...actions.flatMap((f) => Array(2).fill(`:nemesis info ${f} nil`)),
+      '0 invoke read nil',
+    ).join('\n');
     expect(parseHistoryFile(text).recording.faults).toEqual([
       { fault: 'partition', from: 1, to: 9 },
       { fault: 'kill', from: 3, to: 7 },

@@ -4,7 +4,6 @@ import {
   formatRecording,
   type HistoryCheckOptions,
   parseHistoryFile,
-  parseRecording,
 } from '../../../src/history-files/index.ts';
 
 const formatOperation = (overrides: object) =>
@@ -62,8 +61,34 @@ describe('a history in JSON Lines', () => {
     expect(JSON.stringify(checkHistoryText(lines.join('\n')).answer)).toContain('write of x=2 came after');
   });
 
-  it('warns that an empty history proves nothing', () => {
-    expect(checkHistory(parseHistoryFile('')).notes.at(-1)).toMatch(/^No operation succeeded/);
+  it('warns that a history in which nothing succeeded proves nothing', () => {
+    const file = parseHistoryFile(formatOperation({ outcome: 'fail' }));
+    expect(checkHistory(file).notes.at(-1)).toMatch(/^No operation succeeded/);
+  });
+
+  const records = [
+    '{"metadata":{"timeUnit":"ms"}}',
+    formatOperation({}),
+    formatOperation({ process: 'c2', f: 'read', value: 0, invoke: 20, return: 30 }),
+  ];
+  const indent = (json: string) => JSON.stringify(JSON.parse(json), null, 2);
+
+  it.each([
+    ['in an array', `[\n${records.join(',\n')}\n]`, 'line', [3, 4]],
+    ['in an array on one line', `[${records}]`, 'entry', [2, 3]],
+    ['in an indented array', indent(`[${records}]`), 'line', [7, 16]],
+    ['indented', records.map(indent).join('\n'), 'line', [6, 15]],
+  ])('finds a stale read in records that are %s', (_name, text, numberedBy, ops) => {
+    expect(parseHistoryFile(text)).toMatchObject({ format: 'JSON Lines', numberedBy });
+    expect(checkHistoryText(text).answer).toMatchObject({ linearizable: false, counterexample: { ops } });
+  });
+
+  it.each([
+    [`[${records},${formatOperation({ outcome: 'maybe' })}]`, /^line 1: in entry 4, outcome must be/],
+    [`[${records},${formatOperation({ invoke: 5 })}]`, /^entry 4: .* in entry 2 is still in progress/],
+    [`[${records}`, /may be truncated/],
+  ])('says where an array is wrong: %#', (text, message) => {
+    expect(() => parseHistoryFile(text)).toThrow(message);
   });
 
   it.each([
@@ -169,12 +194,14 @@ describe('timestamps and values in a history', () => {
   });
 
   it('lists the accepted values in its error messages', () => {
-    expect(() => checkHistoryText('', { model: 'registre' })).toThrow(
+    expect(() => checkHistoryText(formatOperation({}), { model: 'registre' })).toThrow(
       /register, cas-register, multi-register, queue, map.*mean register/,
     );
     expect(() => checkHistoryText(formatOperation({ f: 'cas' }))).toThrow(/\[expected, new\]/);
-    expect(() => checkHistoryText('', { model: 'queue', initial: '3' })).toThrow(/JSON array/);
-    expect(() => checkHistoryText('', { isolation: 'serializable' })).toThrow(
+    expect(() =>
+      checkHistoryText(formatOperation({ f: 'enqueue' }), { model: 'queue', initial: '3' }),
+    ).toThrow(/JSON array/);
+    expect(() => checkHistoryText(formatOperation({}), { isolation: 'serializable' })).toThrow(
       /only to list-append and rw-register/,
     );
   });
@@ -187,7 +214,7 @@ describe('a recording', () => {
 {"node":"n1","role":"leader","at":0,"detail":"term 2"}
 {"process":"c1","f":"write","key":"x","value":9007199254740993,"outcome":"ok","invoke":0,"return":10}
 `;
-    expect(formatRecording(parseRecording(text))).toBe(text);
+    expect(formatRecording(parseHistoryFile(text).recording)).toBe(text);
   });
 
   it.each([
@@ -195,6 +222,6 @@ describe('a recording', () => {
     ['{"fault":"crash","from":5,"to":4}', /line 1: to is before from/],
     ['{"node":"n1","role":"leader"}', /line 1: at: expected a numeric timestamp/],
   ])('rejects %s', (text, message) => {
-    expect(() => parseRecording(text)).toThrow(message);
+    expect(() => parseHistoryFile(text)).toThrow(message);
   });
 });
