@@ -7,6 +7,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import module from 'node:module';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { expandHomePath } from './home-path.mjs';
 import { getMemoryFlags, MALLOC_SETTINGS } from './memory-settings.mjs';
 import { execNode, exitWithError, findNode, IS_INSTALLED_PACKAGE, PROJECT_ROOT } from './runtime.mjs';
 import { getUserDataFolder } from './user-data-folder.mjs';
@@ -35,7 +36,8 @@ if (IS_INSTALLED_PACKAGE) {
 // package's own folder at every upgrade, so nothing may be kept there.
 const homeFolder = resolve(
   callerDirectory,
-  process.env.QUORUM_HOME || (IS_INSTALLED_PACKAGE ? getUserDataFolder() : PROJECT_ROOT),
+  expandHomePath(process.env.QUORUM_HOME ?? '') ||
+    (IS_INSTALLED_PACKAGE ? getUserDataFolder() : PROJECT_ROOT),
 );
 const cacheFolder = IS_INSTALLED_PACKAGE
   ? join(homeFolder, 'cache')

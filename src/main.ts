@@ -10,5 +10,5 @@ process.on('uncaughtExceptionMonitor', (error) => {
 });
 
 const args = process.argv.slice(2);
-const program = createCliProgram(args).hook('preAction', loadSettingsFile);
+const program = createCliProgram(args).hook('preAction', () => loadSettingsFile());
 await runCliProgram(program, args.length > 0 ? args : ['--help']);

@@ -23,6 +23,7 @@ const OTHER_INPUTS = [
   'docs/reference/problem-format.md',
   'bin/build/index.mjs',
   'bin/build/simulator-plugin.mjs',
+  'bin/home-path.mjs',
   'tsconfig.json',
   'package.json',
   'package-lock.json',

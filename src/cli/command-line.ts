@@ -4,6 +4,7 @@ import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { capitalize, InvalidInputError, parseChoice } from '@quorum/util';
+import { expandHomePath } from '../../bin/home-path.mjs';
 import { ConfigError } from '../lib/config-error.ts';
 import { UnreadableTextError } from '../lib/decode-text.ts';
 
@@ -112,7 +113,7 @@ export const createFormatOption = <const T extends string>(formats: readonly [T,
 
 /** Resolves a path against the directory in which the command was typed. bin/quorum.mjs has since left that directory. */
 export function resolvePathFromCallerDirectory(path: string): string {
-  return resolve(process.env.QUORUM_CALLER_DIR ?? '.', path);
+  return resolve(process.env.QUORUM_CALLER_DIR ?? '.', expandHomePath(path));
 }
 
 /** Returns to the caller's directory. Commands that use the data folder must not, because its default is relative. */

@@ -17,7 +17,7 @@ import { type AppConfig, parseShardRange, readConfig } from '../lib/config.ts';
 import { EXIT_FAILURE, UsageError, writeOutput } from './command-line.ts';
 import { type PlatformDiagnostics, runDiagnostics } from './doctor/index.ts';
 import { checkSampleMessages, parseSampleTarget, type SampleTarget } from './doctor/samples.ts';
-import { describeOverriddenSettings, SETTINGS_FILE } from './settings-file.ts';
+import { describeIgnoredSettings, describeOverriddenSettings, SETTINGS_FILE } from './settings-file.ts';
 
 interface ConfiguredPlatform extends PlatformDiagnostics {
   openSampleChannel?(target: SampleTarget, store: Store | undefined): Promise<SampleChannel>;
@@ -40,13 +40,16 @@ export function configureCliCommand(command: Command): void {
     )
     .addHelpText('after', DETAILS)
     .action(async ({ post }) => {
-      const config = readConfig(process.env);
       const counts = { ok: 0, warning: 0, problem: 0 };
       const report = (area: string, finding: HealthCheckResult) => {
         counts[finding.level]++;
         const label = finding.level === 'ok' ? finding.level : finding.level.toUpperCase();
         writeOutput(`${label.padEnd(9)}${area.padEnd(10)}${finding.message}`);
       };
+      // One of these lines may be why a setting is missing, so they come before that error.
+      for (const warning of await describeIgnoredSettings())
+        report('settings', createHealthWarningResult(warning));
+      const config = readConfig(process.env);
       const platforms = [...listConfiguredPlatforms(config)];
       const platformNames = platforms.map(({ name }) => name).join(', ');
       if (post) platforms.push(createSampleDiagnostics(post, platforms));

@@ -1,9 +1,11 @@
 /** Reads and writes `.env` in Quorum's home folder. docs/reference/configuration.md states the rules. */
-import { parseEnv } from 'node:util';
 import { writeFileAtomically } from '../lib/atomic-file.ts';
 import { ConfigError } from '../lib/config-error.ts';
+import { UnreadableTextError } from '../lib/decode-text.ts';
 import { readTextFile } from '../lib/text-file.ts';
 import { describeReadError } from './command-line.ts';
+import { findDecidingStatements, parseStatements, type Statement } from './settings/statements.ts';
+import { describeValueMistake } from './settings/value-mistakes.ts';
 
 /**
  * The absolute path of the file, which need not exist. Only bin/quorum.mjs provides one, so a test or a tool that
@@ -23,31 +25,42 @@ function readSettingsText(file: string): string {
     return readTextFile(file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return '';
-    throw new ConfigError(
-      `Cannot read the settings in ${file}: ${describeReadError(error)}. It must be a file that this user can read.`,
-    );
+    const advice = error instanceof UnreadableTextError ? '' : ' It must be a file that this user can read.';
+    throw new ConfigError(`Cannot read the settings in ${file}: ${describeReadError(error)}.${advice}`);
   }
 }
 
-/** If only spaces follow an equals sign, Node takes the whole next line as the value. */
-const parseSettings = (text: string) => parseEnv(text.replace(/=[ \t]+$/gm, '='));
+const readStatements = (file: string): Statement[] => parseStatements(readSettingsText(file));
+const readDecidingStatements = (file: string): Statement[] => [
+  ...findDecidingStatements(readStatements(file)).values(),
+];
 
 /**
  * Adds the file's settings to `process.env`. A variable that is already there wins, even if it is empty.
  *
- * @throws ConfigError if the file exists but can't be read. Going on without it could select the wrong database.
+ * @throws ConfigError if the file exists but can't be read, or a setting's value would be misread. Going on could select
+ *   the wrong database.
  */
-export function loadSettingsFile(): void {
-  if (!SETTINGS_FILE) return;
-  for (const [name, value] of Object.entries(parseSettings(readSettingsText(SETTINGS_FILE)))) {
-    if (!value || name in process.env) continue;
-    if (STARTUP_VARIABLE.test(name)) {
-      process.stderr.write(`${name} has no effect in ${SETTINGS_FILE}. Set it in the environment instead.\n`);
-      continue;
-    }
+export async function loadSettingsFile(file = SETTINGS_FILE): Promise<void> {
+  if (!file) return;
+  for (const statement of readDecidingStatements(file)) {
+    const { line, name, value } = statement;
+    if (name in process.env || STARTUP_VARIABLE.test(name)) continue;
+    const mistake = describeValueMistake(statement);
+    // Every subcommand runs this, and the quick ones shouldn't wait for the schema to load.
+    if (mistake && (await import('../lib/config.ts')).SETTING_NAMES.includes(name))
+      throw new ConfigError(`Line ${line} of ${file}: ${name} ${mistake}`);
+    if (!value) continue;
     process.env[name] = value;
     loadedNames.add(name);
   }
+}
+
+/** Returns a warning for each line of the file that sets nothing. */
+export async function describeIgnoredSettings(file = SETTINGS_FILE): Promise<string[]> {
+  if (!file) return [];
+  const { describeIgnoredLines } = await import('./settings/ignored-lines.ts');
+  return describeIgnoredLines(readStatements(file), file);
 }
 
 /** Removes settings from `process.env` if they came from the file. The default is all of them. */
@@ -61,12 +74,12 @@ export function unloadSettings(names: readonly string[] = [...loadedNames]): voi
  * @param savedNames Settings that were just saved. These count even if they are empty, because they were cleared on purpose.
  */
 export function describeOverriddenSettings(file: string, savedNames: readonly string[] = []): string[] {
-  return Object.entries(parseSettings(readSettingsText(file)))
-    .filter(([name, value]) => value || savedNames.includes(name))
-    .filter(([name, value]) => !loadedNames.has(name) && (process.env[name] ?? value) !== value)
+  return readDecidingStatements(file)
+    .filter(({ name, value }) => value || savedNames.includes(name))
+    .filter(({ name, value }) => !loadedNames.has(name) && (process.env[name] ?? value) !== value)
     .map(
-      ([name]) =>
-        `${name} is also set in the environment, which wins. Unset it there to use the file's value.`,
+      ({ line, name }) =>
+        `${name} is also set in the environment, which wins. Unset it there to use the value on line ${line} of the file.`,
     );
 }
 

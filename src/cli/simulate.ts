@@ -19,6 +19,7 @@ import {
   describeReadError,
   EXIT_FAILURE,
   enterCallerDirectory,
+  resolvePathFromCallerDirectory,
   showProgressLine,
   UsageError,
   writeOutput,
@@ -140,7 +141,7 @@ export function configureCliCommand(command: Command): void {
 /** Reads the file behind a parameter such as `arrivals=trace:FILE`. */
 function readTraceFile(path: string): string {
   try {
-    return readTextFile(path);
+    return readTextFile(resolvePathFromCallerDirectory(path));
   } catch (error) {
     throw new UsageError(
       `Cannot read ${path}: ${describeReadError(error)}. trace:FILE needs a file of arrival times in seconds.`,

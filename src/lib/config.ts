@@ -1,6 +1,7 @@
 import { dirname, resolve } from 'node:path';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import * as z from 'zod';
+import { expandHomePath } from '../../bin/home-path.mjs';
 import { ConfigError } from './config-error.ts';
 
 /**
@@ -42,7 +43,7 @@ const tokenCapSchema = z
   .regex(/^[1-9]\d{0,11}$/, 'must be a positive whole number of tokens, such as 500000')
   .transform(Number);
 
-const environmentSchema = z.object({
+const settingsSchema = z.object({
   DISCORD_TOKEN: z.string().optional(),
   DISCORD_API_URL: createUrlSchema('an http(s) URL', '/api').optional(),
   DISCORD_GUILD_ID: z
@@ -73,6 +74,7 @@ const environmentSchema = z.object({
   DATABASE_URL: z
     .string()
     .regex(/^(file:.+|postgres(ql)?:\/\/.+)$/, 'must be file:PATH or postgres://…')
+    .transform((url) => url.replace(/(?<=^file:).+/, expandHomePath))
     .default('file:./data/quorum.db'),
   SECRET_KEY: secretKeySchema.optional(),
   SECRET_KEY_FALLBACK: z
@@ -112,12 +114,17 @@ const environmentSchema = z.object({
   MODEL_TOKENS_PER_MEMBER: tokenCapSchema.optional(),
   // docs/setup/language-model.md derives this, and a member's fifth of it, from the size of an interview.
   MODEL_TOKENS_PER_DAY: tokenCapSchema.default(10_000_000),
-  EMBEDDING_MODEL_DIR: z.string().optional(),
+  EMBEDDING_MODEL_DIR: z.string().transform(expandHomePath).optional(),
   HF_ENDPOINT: z
     .url({ protocol: /^https?$/, error: 'must be the http(s) URL of Hugging Face or of a mirror' })
     .default('https://huggingface.co'),
   LOG_LEVEL: z.enum(LOG_LEVELS, `must be one of ${LOG_LEVELS.join(', ')}`).default('info'),
-  // These two are not settings. They come from bin/quorum.mjs and from systemd.
+});
+
+export const SETTING_NAMES: readonly string[] = Object.keys(settingsSchema.shape);
+
+/** These two are not settings. They come from bin/quorum.mjs and from systemd. */
+const environmentSchema = settingsSchema.extend({
   QUORUM_SETTINGS_FILE: z.string().optional(),
   JOURNAL_STREAM: z.string().optional(),
 });

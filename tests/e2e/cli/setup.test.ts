@@ -51,12 +51,28 @@ describe('the settings file', () => {
       file,
       '\ufeffDISCORD_TOKEN=secret\r\nHOST= \r\nDISCORD_API_URL=http://127.0.0.1:9/api\r\nPORT=bad\r\nLOG_LEVEL=bad\r\nNODE_OPTIONS=--bad\r\nQUORUM_HOME=/other\r\n',
     );
-    const { stdout, stderr } = runQuorum(['doctor'], { PORT: '3001', LOG_LEVEL: '' });
+    const { stdout } = runQuorum(['doctor'], { PORT: '3001', LOG_LEVEL: '' });
     expect(stdout).toContain(`Read ${file}.`);
     expect(stdout).toContain('Enabled platforms: web app, Discord.');
     expect(stdout.match(/\w+(?= is also set)/g)?.sort()).toEqual(['LOG_LEVEL', 'PORT', 'QUORUM_HOME']);
     expect(stdout).not.toMatch(/PROBLEM +modules/);
-    expect(stderr).toContain('NODE_OPTIONS has no effect');
+    expect(stdout).toContain(`Line 6 of ${file} sets nothing: NODE_OPTIONS has no effect`);
+  });
+
+  it.each(['start', 'mcp', 'doctor'])(
+    'has its ignored lines named by %s, before the error they cause',
+    (name) => {
+      fs.writeFileSync(file, 'HOST=0.0.0.0\n$env:WEB_TOKEN="marmalade-queue"\n');
+      const { status, stdout, stderr } = runQuorum([name]);
+      expect(status).toBe(2);
+      expect(stdout + stderr).toMatch(/Line 2 .* sets nothing: .*WEB_TOKEN=value\.\nWEB_TOKEN is missing/);
+      expect(stdout + stderr).not.toContain('marmalade');
+    },
+  );
+
+  it('is found through a ~ in QUORUM_HOME', () => {
+    const { stderr } = runQuorum(['setup'], { HOME: folder, USERPROFILE: folder, QUORUM_HOME: '~/home' });
+    expect(stderr).toContain(`in ${file} `);
   });
 
   it('stops a command with one line if it is unreadable', () => {
