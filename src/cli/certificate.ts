@@ -16,6 +16,7 @@ import {
 import { redactDatabaseUrl } from '../infra/db/index.ts';
 import { toSqlitePath } from '../infra/db/open.ts';
 import { getSecretKeys, readConfig } from '../lib/config.ts';
+import { decodeText } from '../lib/decode-text.ts';
 import {
   describeReadError,
   EXIT_FAILURE,
@@ -109,7 +110,9 @@ const loadOwnIssuerDocument = (): Promise<IssuerKeysAndRevocations> =>
   withOwnIssuer((issuer, store) => buildIssuerKeysAndRevocations(issuer, store.certificates, Date.now()));
 
 function readIssuerDocument(path: string): IssuerKeysAndRevocations {
-  const { data } = issuerKeysAndRevocationsSchema.safeParse(tryParseJson(readSmallFile(path).toString()));
+  const { data } = issuerKeysAndRevocationsSchema.safeParse(
+    tryParseJson(decodeText(readSmallFile(path), path)),
+  );
   if (!data)
     throw new UsageError(
       `${path} is not a valid issuer.json. Download it from the bot's /certificates/issuer.json.`,

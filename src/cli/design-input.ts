@@ -19,6 +19,8 @@ import {
   writeOutput,
 } from './command-line.ts';
 
+export class EmptyFileError extends UsageError {}
+
 export interface OutputOptions {
   readonly format: 'text' | 'json' | 'svg' | 'png';
   readonly out?: string;
@@ -188,17 +190,21 @@ export async function requireTarget(
 /**
  * @param name A path, or `-` for standard input.
  * @param advice What to specify instead of a file that can't be opened.
- * @throws UsageError if the file cannot be read.
+ * @throws UsageError if the file cannot be read, or is empty.
  */
 function readInputFile(name: string, advice = 'Specify a file, or - for standard input.'): string {
+  let text: string;
   try {
-    return readTextFile(name === '-' ? 0 : name);
+    text = readTextFile(name === '-' ? 0 : name);
   } catch (error) {
     const problem = `Cannot read ${name}: ${describeReadError(error)}.`;
     throw new UsageError(error instanceof UnreadableTextError ? problem : `${problem} ${advice}`, {
       cause: error,
     });
   }
+  if (text.trim() === '')
+    throw new EmptyFileError(`${name === '-' ? 'Standard input' : name} is empty. ${advice}`);
+  return text;
 }
 
 /** Works like `readInputFile`, but tells someone who gives a picture how to save the drawing itself. */

@@ -13,6 +13,7 @@ import { describeSizingOnly, formatBrief } from './design-brief.ts';
 import { isFolder, type ResultCache, reportFolder, watchOperands } from './design-folder.ts';
 import {
   assertNoImage,
+  EmptyFileError,
   finishReport,
   formatDiagnostics,
   loadProblem,
@@ -45,9 +46,13 @@ export async function runJudgeCommand(
   if (!options.watch) return report();
   if (file === undefined) return watchOperands([name], report);
   if (file === '-') throw new UsageError('--watch cannot watch standard input. Specify a file or a folder.');
-  // No edit would repair a mistyped operand, so that ends the command.
-  await loadProblem(name, options.followUp);
-  if (!isFolder(file)) readDesignFile(file);
+  try {
+    // No edit would repair a mistyped operand, so that ends the command.
+    await loadProblem(name, options.followUp);
+    if (!isFolder(file)) readDesignFile(file);
+  } catch (error) {
+    if (!(error instanceof EmptyFileError)) throw error;
+  }
   return watchOperands([name, file], report);
 }
 

@@ -72,6 +72,8 @@ function collectFiles(
     if (queue.size > MAX_SOURCE_FILES)
       throw new UsageError(`A solution can have at most ${MAX_SOURCE_FILES} files.`);
     const text = (files.length === 0 ? firstText : undefined) ?? readSourceFile(file);
+    if (entries.length === 1 && files.length === 0 && text.trim() === '')
+      throw new UsageError(`${file} is empty. Save your solution, and try again.`);
     files.push({ path: relative(root, file).replaceAll(sep, '/'), text });
     for (const dependency of findDependencies(file, text)) queue.add(dependency);
   }

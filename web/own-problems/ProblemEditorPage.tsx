@@ -113,7 +113,9 @@ function ProblemEditor({ saved }: { readonly saved: OwnProblem | undefined }) {
       throw new Error(
         `That file is too large. A problem has at most ${formatThousands(MAX_PROBLEM_CHARS)} characters.`,
       );
-    await startFrom(decodeText(new Uint8Array(await file.arrayBuffer()), file.name));
+    const content = decodeText(new Uint8Array(await file.arrayBuffer()), file.name);
+    if (content.trim() === '') throw new Error(`${file.name} is empty. Choose a file that has a problem.`);
+    await startFrom(content);
   }
   async function remove() {
     if (saved) await designApi.call('design/delete-problem', { id: saved.id });

@@ -7,6 +7,7 @@ import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import * as z from 'zod';
 import { deriveKeyFromSecret } from '../../chat/keys.ts';
+import { decodeText } from '../../lib/decode-text.ts';
 import { isPostgresUrl } from '../db/index.ts';
 import { toSqlitePath } from '../db/open.ts';
 import { classifySchema, describeUpgradeSteps } from '../db/sql/migrations.ts';
@@ -128,8 +129,8 @@ export async function restoreBackup(
 
 /** @throws BackupError if the folder has no valid manifest. */
 export function readManifest(folder: string): Promise<Manifest> {
-  return readFile(join(folder, MANIFEST_FILE), 'utf8')
-    .then((text) => manifestSchema.parse(JSON.parse(text)))
+  return readFile(join(folder, MANIFEST_FILE))
+    .then((bytes) => manifestSchema.parse(JSON.parse(decodeText(bytes, MANIFEST_FILE))))
     .catch((error) => {
       if (error.code === 'EACCES') throw error;
       throw new BackupError(

@@ -156,7 +156,7 @@ it('reports the revocation date of a revoked certificate, even after its holder 
 });
 
 it('explains what is wrong with an invalid name or verification input', async () => {
-  const { submitName, stranger, verifyFile, png } = await awardCertificate();
+  const { submitName, stranger, verifyFile, png, json } = await awardCertificate();
   await expect(submitName('a'.repeat(500))).rejects.toThrow(inOrder(60, 500));
   for (const name of ['<b>Ana</b>', '**Ana**', '@everyone', ' '])
     await expect(submitName(name)).rejects.toThrow('Markup, links and emoji aren’t allowed');
@@ -164,8 +164,11 @@ it('explains what is wrong with an invalid name or verification input', async ()
   await expect(stranger.run('/assess verify 0000-0000-0000-0000')).rejects.toThrow(
     'hasn’t issued a certificate',
   );
-  for (const garbage of ['', 'null', '{"a":1}', png.subarray(0, 200)])
+  for (const garbage of ['null', '{"a":1}', png.subarray(0, 200)])
     expect(await verifyFile(garbage)).toContain('isn’t a Quorum certificate');
+  expect(await verifyFile('')).toContain('is empty');
+  expect(await verifyFile(Buffer.from(json, 'latin1'))).toMatch(/damaged/);
+  expect(await verifyFile(Buffer.from(`\ufeff${json}\r\n`, 'utf16le'))).toContain('awarded to “Zoë O’Neil”');
   expect(await verifyFile(PIXEL_PNG, 'c.png')).toContain('doesn’t contain a signature');
 });
 
@@ -183,7 +186,8 @@ it("verifies a certificate on the command line using only the issuer's published
     });
   const issuerEnv = { DATABASE_URL: group.databaseUrl };
   writeFileSync(join(folder, 'c.png'), png);
-  writeFileSync(join(folder, 'issuer.json'), runCli('issuer', issuerEnv).stdout);
+  // This is what `>` writes in Windows PowerShell.
+  writeFileSync(join(folder, 'issuer.json'), `\ufeff${runCli('issuer', issuerEnv).stdout}`, 'utf16le');
   expect(runCli('verify c.png --issuer issuer.json')).toMatchObject({
     status: 0,
     stdout: expect.stringContaining('Zoë'),

@@ -3,8 +3,8 @@
  * signature with their own key.
  */
 
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { tryParseJson } from '@quorum/util';
+import { decodeWithReplacement } from '../../../../lib/decode-text.ts';
 import { extractCredentialFromPng, isPng } from './baking.ts';
 import { credentialSchema, getCredentialDetails, UNPROCTORED_NOTICE } from './credential.ts';
 import { isDocumentSignedBy } from './proof.ts';
@@ -29,7 +29,7 @@ export async function verifyCertificateFile(
   { keys, revoked }: IssuerKeysAndRevocations,
 ): Promise<CertificateCheckResult> {
   // `decodeText` would refuse a name that contains U+FFFD. Here, the signature exposes any misreading.
-  const text = isPng(file) ? extractCredentialFromPng(file) : legacyHookDecode(file);
+  const text = isPng(file) ? extractCredentialFromPng(file) : decodeWithReplacement(file);
   if (text === undefined)
     return {
       status: 'unreadable',
@@ -37,6 +37,8 @@ export async function verifyCertificateFile(
         'This image doesn’t contain a signature. Previews and screenshots remove it. Use the .json file or the code at the bottom of the certificate.',
     };
   const { data: credential } = credentialSchema.safeParse(tryParseJson(text));
+  if (text.trim() === '')
+    return { status: 'unreadable', message: 'This file is empty. Use the original .json or .png file.' };
   if (!credential)
     return {
       status: 'unreadable',
@@ -48,7 +50,10 @@ export async function verifyCertificateFile(
       message: 'Not valid here: this certificate’s signing key doesn’t belong to this issuer.',
     };
   if (!(await isDocumentSignedBy(credential, credential.issuer.id)))
-    return { status: 'refused', message: 'Not valid: this certificate was modified after it was signed.' };
+    return {
+      status: 'refused',
+      message: `Not valid: this certificate was modified after it was signed.${text.includes('\uFFFD') ? ' It has a character that is damaged or not in UTF-8, so try the original file.' : ''}`,
+    };
   const { code, name, title, date } = getCredentialDetails(credential);
   if (revoked[code]) return createRevokedResult(code, revoked[code]);
   const imageNote = isPng(file)
