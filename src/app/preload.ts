@@ -3,7 +3,7 @@ import { listPuzzles } from '../content/puzzles.ts';
 import { listUnits } from '../content/syllabus.ts';
 import { getGlossary } from '../features/course/index.ts';
 import { listBreakItTasks } from '../grader/break-tasks.ts';
-import { findCityTimeZones } from '../lib/time/index.ts';
+import { loadCities } from '../lib/time/places.ts';
 import type { AppServices } from './services.ts';
 
 /**
@@ -15,7 +15,7 @@ export function preloadContent(services: AppServices): void {
   listBreakItTasks(services.scenarios);
   listPuzzles();
   listUnits();
-  findCityTimeZones('Lisbon');
+  loadCities();
   // The first rubric takes twice as long as the others, because it also compiles their parser.
   void getProblemCatalog().problems[0]?.rubric;
 }

@@ -1,8 +1,11 @@
 import { findClosestMatch, formatThousands, getElementOrThrow } from '@quorum/util';
+import { takeWhile } from 'es-toolkit/array';
 import { omit } from 'es-toolkit/object';
 import * as z from 'zod';
 import type { CommandOptionSpec, CommandSpec } from '../chat/adapter.ts';
 import { describeAcceptedFiles, type FileConstraints } from '../chat/attachments.ts';
+import { isIsoDate } from '../lib/time/index.ts';
+import { readTimeOfDay } from '../lib/time/read/time-of-day.ts';
 import { type Command, type CommandInputSchema, UserError } from './command.ts';
 import { unwrapLeadingName, unwrapLeadingSpan } from './pasted-formatting.ts';
 
@@ -15,6 +18,7 @@ import { unwrapLeadingName, unwrapLeadingSpan } from './pasted-formatting.ts';
  * - `takesRemainingTokens: true` to collect all remaining tokens, such as `nodes=5 loss=0.1`.
  * - `takesFollowingWords: true` to also take the bare words after a named option, as in `days=mon wed fri`.
  * - `takesPhrase: true` to take several words by position, as in `/mock start food delivery`.
+ * - `takesDate: true` to take a date of several words by position, as in `/daily pause March 5`.
  * - `takesWholeInput: true` to take the entire input verbatim, including line breaks.
  */
 interface OptionJsonSchema extends Partial<ParsingRules> {
@@ -33,6 +37,7 @@ interface ParsingRules {
   readonly takesRemainingTokens: boolean;
   readonly takesFollowingWords: boolean;
   readonly takesPhrase: boolean;
+  readonly takesDate: boolean;
   readonly takesWholeInput: boolean;
 }
 
@@ -71,6 +76,7 @@ export function getCommandOptionSpecs(input: CommandInputSchema): readonly Parsa
         takesRemainingTokens: property.takesRemainingTokens ?? false,
         takesFollowingWords: property.takesFollowingWords ?? false,
         takesPhrase: property.takesPhrase ?? false,
+        takesDate: property.takesDate ?? false,
         takesWholeInput: property.takesWholeInput ?? false,
       };
     });
@@ -91,6 +97,7 @@ export function toCommandSpec(command: Command<never>): CommandSpec {
         'takesRemainingTokens',
         'takesFollowingWords',
         'takesPhrase',
+        'takesDate',
         'takesWholeInput',
       ]),
     );
@@ -123,7 +130,6 @@ export function formatCommandUsage(name: string, input: CommandInputSchema | und
 
 /** Matches a time such as `9 am`, which is treated as one token. */
 const TIME_OF_DAY = /(\b\d{1,2}(?:[:.]\d{2})?) +([ap]m)\b/gi;
-const TIME_TOKEN = /^(\d{1,2}([:.h]\d{2})?([ap]m)?|noon)$/i;
 
 /** Matches text in quotes, including the curly ones that phones and Slack substitute. */
 const QUOTED = `(?:"[^"]*"|“[^“”]*”|["“”][^"“”]*["“”]|'[^']*'|‘[^‘’]*’)`;
@@ -212,6 +218,7 @@ export function parseArgumentLine(
     else {
       const flag = options.find((o) => o.type === 'boolean' && o.name === token.toLowerCase());
       if (flag) values[flag.name] = 'on';
+      else if (isChannelMention(token, options)) positional.push(token);
       else if (openPhrase !== undefined) values[openPhrase] = `${values[openPhrase]} ${token}`;
       else positional.push(token);
     }
@@ -224,13 +231,17 @@ export function parseArgumentLine(
       option.type === 'boolean' ||
       option.type === 'file' ||
       // The channel may be left out, as in `/daily post 09:00`.
-      (option.type === 'channel' && TIME_TOKEN.test(token)) ||
+      (option.type === 'channel' && readTimeOfDay(token).kind !== 'not-understood') ||
       values[option.name] !== undefined
     )
       continue;
     // A non-numeric token, such as `2pc`, in the position of an integer goes to the rest option.
     if (restOption && option.type === 'integer' && !/^[-+]?[\d.]+$/.test(token)) break;
-    const count = option.takesPhrase ? countPhraseWords(positional) : 1;
+    const count = option.takesDate
+      ? countDateWords(positional, options)
+      : option.takesPhrase
+        ? countPhraseWords(positional)
+        : 1;
     if (count > 0) values[option.name] = positional.splice(0, count).join(' ');
   }
   if (restOption) {
@@ -243,6 +254,16 @@ export function parseArgumentLine(
       `Unexpected argument \`${positional.join(' ').slice(0, 60)}\`. Usage: \`${formatCommandUsage(name, input)}\``,
     );
   return values;
+}
+
+/** A channel is no part of the phrase before it, as in `at=9 am #general`. */
+const isChannelMention = (token: string, options: readonly ParsableOption[]): boolean =>
+  /^<?#/.test(token) && options.some(({ type }) => type === 'channel');
+
+/** A date runs up to a channel's mention. One such as `2027-01-07` is complete, so a bare name may follow it. */
+function countDateWords(tokens: readonly string[], options: readonly ParsableOption[]): number {
+  if (isIsoDate(tokens[0] ?? '')) return 1;
+  return takeWhile(tokens, (token) => !isChannelMention(token, options)).length;
 }
 
 /** A digit that no word follows is left for a later option, as in `chat 4`, but not in `top 5 songs`. */

@@ -1,17 +1,12 @@
 /** On platforms that do not report a time zone, users set theirs by picking their current local time. */
 
-import { getElementOrThrow, InvalidInputError, MINUTE_MS } from '@quorum/util';
+import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
 import { partition } from 'es-toolkit/array';
 import { footnote, type MessageBlock, text } from '../chat/index.ts';
 import type { Learner, LearnerRepository, TransactionalStore } from '../infra/db/index.ts';
-import {
-  findCityTimeZones,
-  getIsoWeekday,
-  resolveTimeZone,
-  suggestTimeZone,
-  toLocalTimeMs,
-} from '../lib/time/index.ts';
-import { formatTimeOfDay, SHORT_WEEKDAY_NAMES } from '../lib/time/parse-and-format.ts';
+import { formatTimeOfDay, SHORT_WEEKDAY_NAMES } from '../lib/time/format.ts';
+import { getIsoWeekday, toLocalTimeMs } from '../lib/time/index.ts';
+import { formatTimezoneCity } from '../lib/time/zones.ts';
 import { getLocalDate } from './learner-days.ts';
 import { crossFeatureActions } from './links.ts';
 import { SELECT_MENU_LIMITS } from './paged-menu.ts';
@@ -96,10 +91,6 @@ export function buildTimezonePrompt(
   ];
 }
 
-/** Turns `America/Los_Angeles` into `Los Angeles`. */
-export const formatTimezoneCity = (zone: string): string =>
-  zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ');
-
 /** What changing a learner's time zone writes to. */
 export interface TimezoneStore extends TransactionalStore {
   readonly learners: LearnerRepository;
@@ -120,23 +111,4 @@ export async function setLearnerTimezone(
     if (learner.timezone === undefined)
       await store.answers.recomputeDates(learner.id, (at) => getLocalDate(timezone, at));
   });
-}
-
-/**
- * Resolves a city or zone name to an IANA time zone.
- * @throws InvalidInputError with suggestions if the name is unknown or ambiguous.
- */
-export function parseTimezoneOrThrow(input: string): string {
-  const zone = resolveTimeZone(input);
-  if (zone !== undefined) return zone;
-  const name = `\`${input.trim().slice(0, 40)}\``;
-  const cities = findCityTimeZones(input).slice(0, 5);
-  if (cities.length > 1)
-    throw new InvalidInputError(
-      `More than one city is named ${name}. Use ${cities.map((city) => `\`${city.timezone}\` for ${city.cityName}`).join(', or ')}.`,
-    );
-  const suggestion = suggestTimeZone(input);
-  throw new InvalidInputError(
-    `Unknown time zone ${name}.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Enter a large city near you or an IANA time zone, such as \`Europe/Lisbon\`, \`Asia/Kolkata\` or \`UTC\`.`,
-  );
 }

@@ -37,7 +37,7 @@ import {
   type SelectOption,
 } from '../chat/index.ts';
 import type { Learner } from '../infra/db/index.ts';
-import { resolveTimeZone } from '../lib/time/index.ts';
+import { resolveTimeZone } from '../lib/time/zones.ts';
 import { withExactlyOnceReply } from './delivery.ts';
 import { createEndpointCaller } from './endpoints.ts';
 import { createErasureTracker } from './erasure.ts';

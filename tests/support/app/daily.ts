@@ -1,7 +1,7 @@
 import { createWebChannelRef } from '../../../adapters/web/message-writer.ts';
 import type { AppLogger } from '../../../src/chat/adapter.ts';
 import type { ScheduleSettings } from '../../../src/features/daily/rules/schedule.ts';
-import { ALL_DAYS_OF_WEEK } from '../../../src/lib/time/parse-and-format.ts';
+import { ALL_DAYS_OF_WEEK } from '../../../src/lib/time/format.ts';
 
 /** Creates a log that records warnings and errors for a test to assert on. */
 export function createRecordingLog(): AppLogger & { readonly errors: string[]; readonly warnings: string[] } {

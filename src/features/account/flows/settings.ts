@@ -2,9 +2,10 @@
 
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { parseInterviewDate } from '../../../bot/interview-date.ts';
-import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
+import { setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import type { Reply } from '../../../chat/index.ts';
-import { findCityTimeZones, resolveTimeZone } from '../../../lib/time/index.ts';
+import { requireUnderstood } from '../../../lib/time/read/reading.ts';
+import { readTimeZone } from '../../../lib/time/read/time-zone.ts';
 import {
   beginSavingPersonalSchedule,
   movePersonalScheduleToZone,
@@ -22,7 +23,7 @@ import {
   type ScheduleTimeSetting,
 } from '../rules/settings.ts';
 import type { AccountContext } from '../services.ts';
-import { buildCityPicker, buildSettingsReply } from '../views/settings.ts';
+import { buildSettingsReply, buildTimeZonePicker } from '../views/settings.ts';
 
 /**
  * Validates every change before applying any, so that a request is never applied in part.
@@ -34,10 +35,9 @@ export async function applySettingsChanges(
 ): Promise<Reply> {
   const { store, learner, now } = context;
   if (changes.public !== undefined) assertSenderCan('change-privacy', context);
-  const cities = changes.timezone === undefined ? [] : findCityTimeZones(changes.timezone);
-  if (changes.timezone !== undefined && cities.length > 1 && resolveTimeZone(changes.timezone) === undefined)
-    return buildCityPicker(changes.timezone, cities);
-  const zone = changes.timezone === undefined ? undefined : parseTimezoneOrThrow(changes.timezone);
+  const zoneReading = changes.timezone === undefined ? undefined : readTimeZone(changes.timezone);
+  if (zoneReading?.kind === 'ambiguous') return buildTimeZonePicker(zoneReading);
+  const zone = zoneReading && requireUnderstood(zoneReading);
   const remind = changes.remind === undefined ? undefined : parseScheduleTime(changes.remind);
   const daily = changes.daily === undefined ? undefined : parseScheduleTime(changes.daily);
   const easyDays = changes.easy === undefined ? undefined : parseWeekdaySubset(changes.easy, 'an easy day');

@@ -1,17 +1,16 @@
 /** Parses the settings that a user types. */
 
 import { compact } from 'es-toolkit';
-import { UserError, unwrapOrThrow } from '../../../bot/command.ts';
+import { UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { datePreferences, type PreferenceChange } from '../../../infra/db/preferences.ts';
-import {
-  ALL_DAYS_OF_WEEK,
-  formatTimeOfDay,
-  parseDatesAndRanges,
-  parseTimeOfDay,
-  parseWeekdays,
-} from '../../../lib/time/parse-and-format.ts';
+import { ALL_DAYS_OF_WEEK, formatTimeOfDay } from '../../../lib/time/format.ts';
+import { readDateList } from '../../../lib/time/read/date-list.ts';
+import { requireUnderstood } from '../../../lib/time/read/reading.ts';
+import { readTimeOfDay } from '../../../lib/time/read/time-of-day.ts';
+import { readWeekdays } from '../../../lib/time/read/weekdays.ts';
+import { readWeeklyTime, type WeeklyTime } from '../../../lib/time/read/weekly-time.ts';
 import { streakPreferences } from '../../leaderboard/index.ts';
 import { DAILY_REVIEW_LIMITS, practicePreferences } from '../../practice/index.ts';
 
@@ -30,33 +29,24 @@ export interface LearnerSettingsInput {
   readonly limit?: string;
 }
 
-export type ScheduleTimeSetting =
-  | 'off'
-  | { readonly minuteOfDay: number; readonly weekdays?: readonly number[] };
+export type ScheduleTimeSetting = 'off' | WeeklyTime;
 
 /**
  * Parses a value such as `08:30`, `mon-fri 08:30` or `off`.
- * @throws UserError if the value is invalid.
+ * @throws InvalidInputError if the value is invalid.
  */
 export function parseScheduleTime(input: string): ScheduleTimeSetting {
-  const trimmed = input.trim();
-  if (OFF_KEYWORD_PATTERN.test(trimmed)) return 'off';
-  const [, days = '', time = trimmed] =
-    /^(.*?)\s*(\d{1,2}(?:[:.h]\d{2})?\s*(?:am|pm|a\.m\.|p\.m\.)?|noon)$/i.exec(trimmed) ?? [];
-  const minuteOfDay = parseTimeOfDay(time);
-  if (typeof minuteOfDay === 'string') throw new UserError(`${minuteOfDay} Use \`off\` to turn it off.`);
-  if (days.trim() === '') return { minuteOfDay };
-  return { minuteOfDay, weekdays: unwrapOrThrow(parseWeekdays(days)) };
+  return OFF_KEYWORD_PATTERN.test(input.trim()) ? 'off' : requireUnderstood(readWeeklyTime(input));
 }
 
 export function parseWeekdaySubset(input: string, dayDescription: string): readonly number[] {
   if (OFF_KEYWORD_PATTERN.test(input.trim()) || input.trim() === '') return [];
-  const days = unwrapOrThrow(parseWeekdays(input));
+  const days = requireUnderstood(readWeekdays(input));
   if (days.length === ALL_DAYS_OF_WEEK.length)
     throw new UserError(
       `You can’t make every day ${dayDescription}. Choose up to six days, such as \`sat sun\`.`,
     );
-  return [...days].sort((a, b) => a - b);
+  return days;
 }
 
 /** The number of changes to rest days and holidays that are kept. At most one is stored per day. */
@@ -92,8 +82,13 @@ export function parseStudyRoutineChange(
 
 function parseDayEndMinute(input: string, { timezone }: Learner): number | null {
   if (OFF_KEYWORD_PATTERN.test(input.trim())) return null;
-  const minute = parseTimeOfDay(input);
-  if (typeof minute === 'string' || minute > 12 * 60)
+  const reading = readTimeOfDay(input);
+  // Of the two readings of `3`, only the earlier can end a day.
+  const minute =
+    reading.kind === 'ambiguous'
+      ? Math.min(...reading.choices.map(({ value }) => value))
+      : requireUnderstood(reading);
+  if (minute > 12 * 60)
     throw new UserError(
       'Your study day must end between midnight and noon. Enter a time from `00:00` to `12:00`, such as `03:00`.',
     );
@@ -117,7 +112,7 @@ export const filterUpcomingDays = (days: readonly string[], today: string) =>
   days.filter((day) => day.length < today.length || day >= today);
 
 function parseUpcomingHolidays(input: string, today: string): readonly string[] {
-  const days = unwrapOrThrow(parseDatesAndRanges(input));
+  const days = requireUnderstood(readDateList(input, today));
   if (days.length > 0 && filterUpcomingDays(days, today).length === 0)
     throw new UserError(
       'Those dates are in the past. Holidays protect your streak from today on, but they can’t restore a broken streak.',

@@ -5,7 +5,7 @@ import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.
 import { getLearnerTimezone } from '../../../bot/learner-days.ts';
 import type { Form } from '../../../chat/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
-import { formatTimeOfDay, WEEKDAY_NAMES } from '../../../lib/time/parse-and-format.ts';
+import { formatTimeOfDay, nameWeekdayDigits, WEEKDAY_NAMES } from '../../../lib/time/format.ts';
 import type { DailySchedule } from '../../daily/index.ts';
 import { DAILY_REVIEW_LIMITS } from '../../practice/index.ts';
 import { type SettingsFormArgs, settingsActions } from '../actions.ts';
@@ -69,7 +69,7 @@ export function buildSettingsForm(current: SettingsFormArgs): Form {
         label: 'Interview date',
         hint: 'Enter a date such as 2027-03-14, or “off”',
         value: interview,
-        maxLength: 20,
+        maxLength: 40,
       },
       {
         kind: 'several',
@@ -96,7 +96,8 @@ export function parseSettingsForm(interaction: ActionInteraction<SettingsFormArg
     easy: easy.join(' ') || 'off',
   };
   const before = getInitialFormValues(interaction.args);
-  return pickBy(submitted, (value, name) => value !== '' && value !== before[name]);
+  const edited = pickBy(submitted, (value, name) => value !== '' && value !== before[name]);
+  return { ...edited, easy: edited.easy && nameWeekdayDigits(edited.easy) };
 }
 
 function getInitialFormValues(current: SettingsFormArgs) {

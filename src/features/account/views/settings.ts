@@ -11,7 +11,6 @@ import {
 } from '../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import { isAssistantId } from '../../../chat/assistant-tokens.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { isGuestId } from '../../../chat/guest-sessions.ts';
 import {
   type Button,
@@ -27,7 +26,6 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { datePreferences } from '../../../infra/db/preferences.ts';
-import { type CityTimeZone, getLocalMinuteOfDay } from '../../../lib/time/index.ts';
 import {
   ALL_DAYS_OF_WEEK,
   formatDateRanges,
@@ -35,7 +33,9 @@ import {
   formatTimeOfDay,
   formatWeekdays,
   WEEKDAY_NAMES,
-} from '../../../lib/time/parse-and-format.ts';
+} from '../../../lib/time/format.ts';
+import { getLocalMinuteOfDay } from '../../../lib/time/index.ts';
+import type { Reading } from '../../../lib/time/read/reading.ts';
 import { type DailySchedule, describeReminder } from '../../daily/index.ts';
 import { interviewPreferences } from '../../interview/index.ts';
 import { streakPreferences } from '../../leaderboard/index.ts';
@@ -144,19 +144,18 @@ const formatScheduleTime = (existing: DailySchedule | undefined): string =>
 const formatWeekdayPrefix = (weekdays: readonly number[]): string =>
   weekdays.length === ALL_DAYS_OF_WEEK.length ? '' : `${formatWeekdays(weekdays)} at `;
 
-/** Asks the user to choose among several cities with the same name. */
-export const buildCityPicker = (input: string, cities: readonly CityTimeZone[]): Reply =>
+/** Asks which time zone a place or a name means. */
+export const buildTimeZonePicker = ({
+  message,
+  choices,
+}: Extract<Reading<string>, { kind: 'ambiguous' }>): Reply =>
   privateReply(
-    text(
-      `More than one city is named ${escapeDisplayName(input.trim().slice(0, 40))}. Which one do you mean?`,
-    ),
+    text(message),
     {
       kind: 'select',
       action: settingsActions.hour.id(),
-      placeholder: 'Select your city',
-      options: cities
-        .slice(0, 25)
-        .map(({ timezone, cityName }) => ({ value: timezone, label: cityName.slice(0, 75) })),
+      placeholder: 'Select your time zone',
+      options: choices.map(({ value, label }) => ({ value, label: label.slice(0, 75) })),
     },
     footnote('Your settings haven’t changed yet.'),
   );

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import { allowAll, type Command, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { reply } from '../../../chat/index.ts';
-import { listTimeZoneCompletions } from '../../../lib/time/index.ts';
+import { listTimeZoneCompletions } from '../../../lib/time/zone-suggestions.ts';
 import { DAILY_CONTENTS } from '../../season/index.ts';
 import { dailyActions } from '../actions.ts';
 import { resumeWorkspaceSchedules, syncSchedulesWithWorkspaces } from '../flows/pauses.ts';
@@ -61,7 +61,12 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
       },
       input: z.object({
         channel: channelOption,
-        at: z.string().max(40).optional().describe('Time of day, such as 09:00'),
+        at: z
+          .string()
+          .max(40)
+          .optional()
+          .describe('Time of day, such as 09:00')
+          .meta({ takesFollowingWords: true }),
         timezone: z
           .string()
           .max(60)
@@ -139,7 +144,11 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
       private: true,
       policy: channelManagerPolicy,
       input: z.object({
-        until: z.string().max(20).describe('The date to resume, such as 2027-01-07'),
+        until: z
+          .string()
+          .max(40)
+          .describe('The date to resume, such as 2027-01-07')
+          .meta({ takesDate: true, takesFollowingWords: true }),
         channel: channelOption,
       }),
       run: ({ until, channel }, context) => warnOfLostUnits(context, () => setPause(until, channel, context)),

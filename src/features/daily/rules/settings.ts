@@ -2,19 +2,18 @@
 
 import { UserError, unwrapOrThrow } from '../../../bot/command.ts';
 import { getLearnerTimezone, getLocalDate } from '../../../bot/learner-days.ts';
-import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { QuestionBank, QuestionGeneratorRegistry } from '../../../content/questions/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
+import { ALL_DAYS_OF_WEEK } from '../../../lib/time/format.ts';
 import { addDays } from '../../../lib/time/index.ts';
-import {
-  ALL_DAYS_OF_WEEK,
-  parseDatesAndRanges,
-  parseIsoDate,
-  parseTimeOfDay,
-  parseWeekdays,
-} from '../../../lib/time/parse-and-format.ts';
+import { readDate } from '../../../lib/time/read/date.ts';
+import { readDateList } from '../../../lib/time/read/date-list.ts';
+import { requireUnderstood } from '../../../lib/time/read/reading.ts';
+import { readTimeOfDay } from '../../../lib/time/read/time-of-day.ts';
+import { readTimeZone } from '../../../lib/time/read/time-zone.ts';
+import { readWeekdays } from '../../../lib/time/read/weekdays.ts';
 import { type DailyContent, DEFAULT_SEASON_WEEKDAYS } from '../../season/index.ts';
 import { type DailySchedule, isStopped, type PointsChoice, type ScheduleSettings } from './schedule.ts';
 import { parseAnswerWindow, parseLevelRange } from './timing.ts';
@@ -73,13 +72,13 @@ export function parseScheduleSettings(
   now: number,
 ): ScheduleSettings {
   const minuteOfDay =
-    input.at === undefined ? existing?.minuteOfDay : unwrapOrThrow(parseTimeOfDay(input.at));
+    input.at === undefined ? existing?.minuteOfDay : requireUnderstood(readTimeOfDay(input.at));
   if (minuteOfDay === undefined)
     throw new UserError('Specify a time, such as `/daily post at=09:00 timezone=Europe/Lisbon`.');
   const timezone =
     input.timezone === undefined
       ? (existing?.timezone ?? getLearnerTimezone(learner))
-      : parseTimezoneOrThrow(input.timezone);
+      : requireUnderstood(readTimeZone(input.timezone));
   const topic = ANY_KEYWORD_PATTERN.test(input.topic?.trim() ?? '')
     ? undefined
     : input.topic === undefined
@@ -92,7 +91,9 @@ export function parseScheduleSettings(
         ? [1, 5]
         : unwrapOrThrow(parseLevelRange(input.level));
   const holidays =
-    input.off === undefined ? (existing?.holidays ?? []) : unwrapOrThrow(parseDatesAndRanges(input.off));
+    input.off === undefined
+      ? (existing?.holidays ?? [])
+      : requireUnderstood(readDateList(input.off, getLocalDate(timezone, now)));
   const closeAfterMinutes =
     input.close === undefined
       ? existing?.closeAfterMinutes
@@ -116,7 +117,7 @@ export function parseScheduleSettings(
   const weekdays =
     input.days === undefined
       ? (existing?.weekdays ?? (content === 'season' ? DEFAULT_SEASON_WEEKDAYS : ALL_DAYS_OF_WEEK))
-      : unwrapOrThrow(parseWeekdays(input.days));
+      : requireUnderstood(readWeekdays(input.days));
   if (content === 'season' && channelRef.isDirect)
     throw new UserError('The season is for channels. Use `/plan` to follow the same units on your own.');
   if (content === 'season' && isNarrowed)
@@ -165,7 +166,7 @@ export function parseScheduleSettings(
  * @throws UserError unless it is within the next year.
  */
 export function parsePauseEndDate(input: string, today: string): string {
-  const { day } = unwrapOrThrow<{ readonly day: string }>(parseIsoDate(input));
+  const day = requireUnderstood(readDate(input, today));
   if (day <= today)
     throw new UserError(`The resume date must be in the future. You entered ${day}, and today is ${today}.`);
   if (day > addDays(today, 366))

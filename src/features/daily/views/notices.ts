@@ -3,7 +3,7 @@
 import { formatCountWithNoun } from '@quorum/util';
 import type { MessageKind } from '../../../bot/outbox.ts';
 import { buttons, footnote, formatChannelTag, text } from '../../../chat/index.ts';
-import { formatDay } from '../../../lib/time/parse-and-format.ts';
+import { formatDay } from '../../../lib/time/format.ts';
 import { findFinaleDay, listUnitsAhead } from '../../season/index.ts';
 import { MAX_LOST_POSTS, MAX_UNPLAYED_POSTS } from '../rules/schedule.ts';
 import type { DailyViewServices } from '../services.ts';

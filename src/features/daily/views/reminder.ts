@@ -18,7 +18,7 @@ import {
 } from '../../../chat/index.ts';
 import { findUnit } from '../../../content/syllabus.ts';
 import type { Learner } from '../../../infra/db/index.ts';
-import { formatTimeOfDay } from '../../../lib/time/parse-and-format.ts';
+import { formatTimeOfDay } from '../../../lib/time/format.ts';
 import { estimateReviewMinutes, renderQuizItem } from '../../practice/index.ts';
 import { dailyActions, QUIZ_BUTTON } from '../actions.ts';
 import type { DailyPost } from '../rules/post.ts';

@@ -4,10 +4,12 @@ import { buildThreadWarning } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
-import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
+import { setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { requireUnderstood } from '../../../lib/time/read/reading.ts';
+import { readTimeZone } from '../../../lib/time/read/time-zone.ts';
 import { lobbyActions } from '../actions.ts';
 import { acceptTime, handleTimePrompt, proposeTime } from '../lobby/book-time.ts';
 import {
@@ -174,7 +176,7 @@ export const lobbyHandlers = {
     policy: lobbyMemberPolicy,
     ackMode: 'private',
     async run({ args, selectedValues: [choice = ''] }, context) {
-      const timezone = parseTimezoneOrThrow(choice);
+      const timezone = requireUnderstood(readTimeZone(choice));
       await setLearnerTimezone(context.learner, timezone, context.store);
       return handleTimePrompt(args.lobbyId, timezone, context);
     },

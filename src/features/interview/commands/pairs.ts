@@ -12,13 +12,11 @@ import {
   STOP_PAIRING_BUTTON,
 } from '../../../bot/links.ts';
 import { findOwnPublishRefusal, REFUSAL_REASONS, toThreadPlace } from '../../../bot/publishing.ts';
-import {
-  buildTimezonePrompt,
-  parseTimezoneOrThrow,
-  setLearnerTimezone,
-} from '../../../bot/timezone-prompt.ts';
+import { buildTimezonePrompt, setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import { buttons, formatChannelTag, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { requireUnderstood } from '../../../lib/time/read/reading.ts';
+import { readTimeZone } from '../../../lib/time/read/time-zone.ts';
 import { listUnitsAhead, type Season } from '../../season/index.ts';
 import { type MockPress, pairActions } from '../actions.ts';
 import { offerRunningInterview } from '../flows/start-design.ts';
@@ -109,7 +107,7 @@ async function leavePool(season: Season | undefined, { store, learner }: Intervi
 /** An older message's button shows the latest pairing too. */
 async function offerOwnPairs(press: MockPress<'pair-mine'>, request: InterviewContext): Promise<Reply> {
   const { store } = request;
-  const timezone = press.selectedValues.map(parseTimezoneOrThrow)[0];
+  const timezone = press.selectedValues.map(readTimeZone).map(requireUnderstood)[0];
   if (timezone) await setLearnerTimezone(request.learner, timezone, store);
   const learner = { ...request.learner, ...(timezone && { timezone }) };
   const context = { ...request, learner };

@@ -2,9 +2,10 @@
 
 import { isEqual } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
-import { buildTimezonePrompt, formatTimezoneCity } from '../../../bot/timezone-prompt.ts';
+import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { formatTimezoneCity } from '../../../lib/time/zones.ts';
 import { lobbyActions } from '../actions.ts';
 import type { Lobby, LobbyChange } from '../rules/lobby.ts';
 import { canBookIn } from '../rules/lobby.ts';

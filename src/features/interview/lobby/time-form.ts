@@ -1,19 +1,22 @@
 /** The form that proposes a time and a place to meet, from a card or from My pair. */
 
-import { type ActionInteraction, getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
+import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft } from '../../../bot/form-drafts.ts';
-import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import type { ChatEvent, Form } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { formatTimeOfDay } from '../../../lib/time/format.ts';
 import {
   addDays,
   formatIsoDate,
   getLocalMinuteOfDay,
+  isIsoDate,
   localTimeToEpochMs,
-  resolveTimeZone,
   toLocalTimeMs,
 } from '../../../lib/time/index.ts';
-import { formatTimeOfDay, parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
+import { requireUnderstood } from '../../../lib/time/read/reading.ts';
+import { readTimeOfDay } from '../../../lib/time/read/time-of-day.ts';
+import { readTimeZone } from '../../../lib/time/read/time-zone.ts';
+import { resolveTimeZone } from '../../../lib/time/zones.ts';
 import type { MockPress } from '../actions.ts';
 import type { Lobby } from '../rules/lobby.ts';
 import { getPlaceKey, type MeetingPlace } from '../rules/meeting-place.ts';
@@ -86,7 +89,7 @@ export function buildTimeForm<Args extends Proposal['args']>(
         options,
         value: [current?.value ?? addDays(today, 1)],
       },
-      { kind: 'line', name: 'time', label: 'Your local time', required: true, maxLength: 20, value: time },
+      { kind: 'line', name: 'time', label: 'Your local time', required: true, maxLength: 40, value: time },
       ...buildPlaceFields(place, channelRef),
     ],
   };
@@ -94,12 +97,12 @@ export function buildTimeForm<Args extends Proposal['args']>(
 
 /** @throws UserError if it is no future time. */
 export function parseProposedTime(proposal: Proposal, now: number): number {
-  const timezone = parseTimezoneOrThrow(proposal.args.timezone);
-  const date = parseIsoDate(getFormFieldValue(proposal, 'day'));
-  if (typeof date === 'string' || date.day > addDays(formatIsoDate(now), SELECTABLE_DAYS))
+  const timezone = requireUnderstood(readTimeZone(proposal.args.timezone));
+  const day = getFormFieldValue(proposal, 'day');
+  if (!isIsoDate(day) || day > addDays(formatIsoDate(now), SELECTABLE_DAYS))
     throw new UserError('Choose a day from the list.');
-  const minute = unwrapOrThrow(parseTimeOfDay(getFormFieldValue(proposal, 'time')));
-  const at = localTimeToEpochMs(timezone, date.day, minute);
+  const minute = requireUnderstood(readTimeOfDay(getFormFieldValue(proposal, 'time')));
+  const at = localTimeToEpochMs(timezone, day, minute);
   if (at === undefined || getLocalMinuteOfDay(timezone, at) !== minute)
     throw new UserError('Your clocks skip that time when daylight saving time begins. Choose another.');
   if (at <= now) throw new UserError('That time is in the past. Choose a future time.');

@@ -7,13 +7,14 @@ import {
   PAIR_ME_BUTTON,
   STOP_PAIRING_BUTTON,
 } from '../../../bot/links.ts';
-import { buildTimezonePrompt, formatTimezoneCity } from '../../../bot/timezone-prompt.ts';
+import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
 import { escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, formatChannelTag, type MessageBlock, text } from '../../../chat/index.ts';
 import { findUnit } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
+import { formatDay, formatTimeOfDay } from '../../../lib/time/format.ts';
 import { formatIsoDate, getLocalMinuteOfDay, toLocalTimeMs } from '../../../lib/time/index.ts';
-import { formatDay, formatTimeOfDay } from '../../../lib/time/parse-and-format.ts';
+import { formatTimezoneCity } from '../../../lib/time/zones.ts';
 import { pairActions } from '../actions.ts';
 import { isLobbyOpen, listPeople } from '../rules/lobby-rules.ts';
 import { getPairKey } from '../rules/pairing.ts';

@@ -1,13 +1,15 @@
 /** Saves a learner's goal, with the reminder and the time zone that `/plan` asks for. */
 
 import { requireDefined } from '@quorum/util';
-import { type ActionInteraction, getFormFieldValue, unwrapOrThrow } from '../../../bot/command.ts';
+import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { parseInterviewDate } from '../../../bot/interview-date.ts';
 import { getLearnerStudyDate, getLearnerTimezone, getStudyDayStart } from '../../../bot/learner-days.ts';
-import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
+import { setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import type { Learner, LearnerRepository, TransactionalStore } from '../../../infra/db/index.ts';
-import { parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
+import { requireUnderstood } from '../../../lib/time/read/reading.ts';
+import { readTimeOfDay } from '../../../lib/time/read/time-of-day.ts';
+import { readTimeZone } from '../../../lib/time/read/time-zone.ts';
 import { beginSavingPersonalSchedule, movePersonalScheduleToZone } from '../../daily/index.ts';
 import { getTargetLevel, interviewPreferences } from '../../interview/index.ts';
 import { streakPreferences } from '../../leaderboard/index.ts';
@@ -81,7 +83,7 @@ export async function saveGoalForm(
   const level = parseTargetLevel(readField('level'));
   const hoursPerWeek = parseHoursPerWeek(readField('hours'));
   const minuteOfDay =
-    readField('remind') === '' ? undefined : unwrapOrThrow(parseTimeOfDay(readField('remind')));
+    readField('remind') === '' ? undefined : requireUnderstood(readTimeOfDay(readField('remind')));
 
   const saveReminder =
     minuteOfDay === undefined
@@ -99,7 +101,7 @@ export async function saveGoalForm(
 
 /** Sets the learner's time zone, moves their reminder into it, and returns the context with the updated learner. */
 export async function changeTimezone(choice: string, context: PlanContext): Promise<PlanContext> {
-  const timezone = parseTimezoneOrThrow(choice);
+  const timezone = requireUnderstood(readTimeZone(choice));
   const updated = { ...context, learner: { ...context.learner, timezone } };
   await context.store.transaction(async () => {
     await setLearnerTimezone(context.learner, timezone, context.store);

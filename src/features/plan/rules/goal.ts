@@ -1,9 +1,9 @@
 /** A learner's goal: the interview date, the target level and the hours per week. */
 
 import { UserError } from '../../../bot/command.ts';
-import { quoteInput } from '../../../bot/interview-date.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
+import { quoteInput } from '../../../lib/quote-input.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import { DEFAULT_LEVEL, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil, practicePreferences, type StudyGoal } from '../../practice/index.ts';

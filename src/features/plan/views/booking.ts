@@ -9,7 +9,7 @@ import {
 import { buttons, footnote, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getUnitRound, listUnits } from '../../../content/syllabus.ts';
-import { formatDay } from '../../../lib/time/parse-and-format.ts';
+import { formatDay } from '../../../lib/time/format.ts';
 import { AMAZON_ROUND, getTargetLevel, MY_STORIES_BUTTON } from '../../interview/index.ts';
 import type { StudyPlan } from '../rules/plan.ts';
 import type { StudyTask } from '../rules/task.ts';

@@ -7,7 +7,7 @@ import { createBrowserButtons, createContinueButton, createUnitButton } from '..
 import { type Button, buttons, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
 import { findUnit, type Unit } from '../../../content/syllabus.ts';
-import { formatDay } from '../../../lib/time/parse-and-format.ts';
+import { formatDay } from '../../../lib/time/format.ts';
 import { buildResumeButton } from '../../daily/index.ts';
 import { getSeasonStatus } from '../../season/index.ts';
 import { planActions } from '../actions.ts';

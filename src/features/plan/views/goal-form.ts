@@ -31,7 +31,7 @@ export const buildGoalForm = ({
       label: 'Interview date',
       hint: 'Such as “March 14” or “in 4 weeks.” If you have no date yet, enter how long you want to study.',
       required: true,
-      maxLength: 30,
+      maxLength: 40,
       ...(interviewDate && { value: interviewDate }),
     },
     {
@@ -57,7 +57,7 @@ export const buildGoalForm = ({
       label: 'Daily reminder',
       hint: 'A time such as 08:30 to be sent the day’s tasks. Leave it blank for no change.',
       required: false,
-      maxLength: 20,
+      maxLength: 40,
     },
   ],
 });

@@ -20,7 +20,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
-import { formatDay, formatLongDate } from '../../../lib/time/parse-and-format.ts';
+import { formatDay, formatLongDate } from '../../../lib/time/format.ts';
 import { interviewPreferences, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil, practicePreferences } from '../../practice/index.ts';
 import { planActions } from '../actions.ts';

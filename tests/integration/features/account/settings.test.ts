@@ -52,6 +52,43 @@ describe('/settings', () => {
     expect(await ana.choose(select, 'Asia/Karachi')).toContain('Time zone: **Asia/Karachi**');
   });
 
+  it.each([
+    ['timezone=Arlington, VA', 'Time zone: **America/New_York**'],
+    ['timezone=Santa Clara, CA', 'Time zone: **America/Los_Angeles**'],
+    ['timezone=London, Ontario', 'Time zone: **America/Toronto**'],
+    ['timezone=India Standard Time', 'Time zone: **Asia/Kolkata**'],
+    ['remind=Mon/Wed/Fri 8:30', 'Daily reminder: **Mon, Wed, Fri at 08:30'],
+    ['daily=9 o’clock at night on weekdays', 'daily question: **Mon–Fri at 21:00'],
+    ['rest=Sat/Sun', 'Sat, Sun'],
+    ['holidays=Dec 24 - Jan 2', '2026-12-24..2027-01-02'],
+    ['timezone=Eastern ends=3', 'Your day ends at **03:00**'],
+    ['interview=Friday, March 12', 'Interview date: **March 12, 2027**'],
+    ['interview=next Friday', 'Interview date: **November 27, 2026**'],
+    ['interview=in two weeks', 'Interview date: **December 6, 2026**'],
+    ['interview=14/03/2027', 'Interview date: **March 14, 2027**'],
+  ])('shows what it understood by %s', async (line, shown) => {
+    expect(await ana.run(`/settings ${line}`)).toContain(shown);
+  });
+
+  it('offers the state and the capital for Washington', async () => {
+    await ana.run('/settings timezone=Washington');
+    expect(
+      ana.controls
+        .find(({ options }) => options)
+        ?.options?.map(({ label }) => label)
+        .sort(),
+    ).toEqual([
+      'Washington, D.C., District of Columbia, United States of America',
+      'Washington, United States of America',
+    ]);
+  });
+
+  it('keeps time by a fixed offset, and carries it through the form', async () => {
+    expect(await ana.run('/settings timezone=UTC+5:30')).toContain('**+0530** (currently 17:30)');
+    expect(await ana.fill('Edit', { remind: '7am', easy: ['5'] })).toContain('**07:00 (+0530)**');
+    expect(ana.replyText).toContain('Easy days: **Friday**');
+  });
+
   it('opens a prefilled form and saves only the fields that changed', async () => {
     await ana.run('/settings timezone=America/Argentina/ComodRivadavia interview=2027-03-14');
     await play(ana, '/settings easy=sun', 'Edit');
@@ -71,11 +108,12 @@ describe('/settings', () => {
 
   it.each([
     ['timezone=Europe/Lissabon', '`Europe/Lissabon`. Did you mean `Europe/Lisbon`?'],
-    ['timezone=EST', 'Did you mean `America/New_York`?'],
     ['timezone=Mars', 'Unknown time zone `Mars`'],
     ['remind=25:00', "`25:00` isn't a valid time"],
-    ['daily="someday 9:00"', "isn't a day of the week"],
-    ['interview=14.3.2027', '`14.3.2027` is not a valid date. Use YYYY-MM-DD'],
+    ['daily="someday 9:00"', 'I didn’t understand `someday`'],
+    ['rest=Sat/Sunny', "isn't a day of the week"],
+    ['remind=7', '`07:00` or `19:00`'],
+    ['interview=3/4', '`Thursday, March 4, 2027` or `Saturday, April 3, 2027`'],
     ['interview=2027-02-30', 'is not a valid date'],
     ['interview=2026-11-22', 'November 22, 2026 is not in the future'],
     ['interview=2031-01-01', 'more than a year away'],

@@ -310,6 +310,21 @@ describe('/daily', () => {
     expect(await store.schedules.listByWorkspace('discord', 's1')).toEqual([]);
   });
 
+  it.each([
+    ['at=9am days=Mon/Wed/Fri', 'Mon, Wed, Fri at 09:00'],
+    ['at=9am days=Mon—Fri', 'Mon–Fri at 09:00'],
+    ['at=half past 9 in the evening days=Tues & Thurs', 'Tue, Thu at 21:30'],
+    ['18h30 timezone=Portland, Maine', '18:30** America/New_York'],
+  ])('shows what it understood by %s', async (line, shown) => {
+    expect(await createManager().run(`/daily post ${line} content=questions`)).toContain(shown);
+  });
+
+  it.each(['December 5', 'until=Sat 5 Dec', 'in 13 days'])('pauses until %s', async (date) => {
+    const bo = createManager();
+    await bo.run('/daily post at=13:00 content=questions');
+    expect(await bo.run(`/daily pause ${date}`)).toContain('2026-12-05');
+  });
+
   it('rejects invalid input with an explanation', async () => {
     const bo = createManager();
     await expect(bo.run('/daily post at=13:00 timezone=Europe/Lisbn')).rejects.toThrow(
@@ -318,10 +333,10 @@ describe('/daily', () => {
     await expect(bo.run('/daily post at=25:70')).rejects.toThrow(inOrder('`25:70`', '09:00'));
     expect(await bo.run('/daily post')).toContain('[Set up]');
     await expect(bo.run('/daily post level=2')).rejects.toThrow(inOrder('time'));
-    await expect(bo.run('/daily post at=9 topic=consensu')).rejects.toThrow(
+    await expect(bo.run('/daily post at=9am topic=consensu')).rejects.toThrow(
       inOrder('`consensu`', '`consensus`'),
     );
-    await expect(bo.run('/daily post at=9 topic=clocks level=1')).rejects.toThrow(
+    await expect(bo.run('/daily post at=9am topic=clocks level=1')).rejects.toThrow(
       inOrder('clocks', 'level 1'),
     );
     await expect(bo.run('/daily pause 2020-01-01')).rejects.toThrow(inOrder('scheduled'));

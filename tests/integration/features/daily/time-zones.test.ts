@@ -3,17 +3,10 @@ import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import type { ScheduleSettings } from '../../../../src/features/daily/rules/schedule.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/rules/timing.ts';
-import {
-  addDays,
-  findCityTimeZones,
-  listTimeZoneCompletions,
-  listTimeZones,
-  localTimeToEpochMs,
-  resolveTimeZone,
-  suggestTimeZone,
-  toLocalTimeMs,
-} from '../../../../src/lib/time/index.ts';
+import { addDays, localTimeToEpochMs, toLocalTimeMs } from '../../../../src/lib/time/index.ts';
 import { findOutdatedTimeZones } from '../../../../src/lib/time/outdated-zones.ts';
+import { listTimeZoneCompletions } from '../../../../src/lib/time/zone-suggestions.ts';
+import { listTimeZones, resolveTimeZone } from '../../../../src/lib/time/zones.ts';
 import { createDailySchedule } from '../../../support/app/daily.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
@@ -112,48 +105,15 @@ describe('local time', () => {
     expect(found === undefined ? undefined : `${new Date(found).toISOString().slice(0, 16)}Z`).toBe(at);
   });
 
-  it('recognizes zone names and suggests the nearest match', () => {
+  it('resolves the ids that platforms report to their current names', () => {
     expect(resolveTimeZone('europe/lisbon')).toBe('Europe/Lisbon');
-    expect(resolveTimeZone('America/New York')).toBe('America/New_York');
-    expect(resolveTimeZone('Asia/Kolkata')).toBe('Asia/Kolkata');
+    expect(resolveTimeZone('Asia/Calcutta')).toBe('Asia/Kolkata');
+    expect(resolveTimeZone('US/Pacific')).toBe('America/Los_Angeles');
     expect(resolveTimeZone('utc')).toBe('UTC');
     expect(resolveTimeZone('EST')).toBeUndefined();
-    expect(resolveTimeZone('GMT+2')).toBeUndefined();
-    expect(suggestTimeZone('Europe/Lisbn')).toBe('Europe/Lisbon');
-    expect(suggestTimeZone('UTC+2')).toBeUndefined();
-    expect(suggestTimeZone('lisbon')).toBe('Europe/Lisbon');
-    expect(suggestTimeZone('America/London')).toBe('Europe/London');
-    expect(suggestTimeZone('PST')).toBe('America/Los_Angeles');
-    expect(suggestTimeZone('new york')).toBe('America/New_York');
-    expect(suggestTimeZone('Seatle')).toBe('America/Los_Angeles');
-    expect(suggestTimeZone('Asia/Beijing')).toBe('Asia/Shanghai');
   });
 
-  it.each([
-    ['Mumbai', 'Asia/Kolkata'],
-    ['delhi', 'Asia/Kolkata'],
-    ['Bangalore', 'Asia/Kolkata'],
-    ['Beijing', 'Asia/Shanghai'],
-    ['Seattle', 'America/Los_Angeles'],
-    ['San Francisco', 'America/Los_Angeles'],
-    ['São Paulo', 'America/Sao_Paulo'],
-    ['Zurich', 'Europe/Zurich'],
-    ['London', 'Europe/London'],
-    ['Asia/Calcutta', 'Asia/Kolkata'],
-    ['Europe/Kiev', 'Europe/Kyiv'],
-    ['US/Pacific', 'America/Los_Angeles'],
-    ['Vancouver', 'America/Vancouver'],
-    ['India', 'Asia/Kolkata'],
-    ['Hyderabad', undefined],
-    ['Hyderabad, Pakistan', 'Asia/Karachi'],
-    ['Bengaluru, India', 'Asia/Kolkata'],
-    ['Seattle, WA', 'America/Los_Angeles'],
-  ])('resolves %s to %s', (typed, zone) => {
-    expect(resolveTimeZone(typed)).toBe(zone);
-  });
-
-  it('lists cities with the same name by size and autocompletes a prefix', () => {
-    expect(findCityTimeZones('Hyderabad').map((s) => s.timezone)).toEqual(['Asia/Kolkata', 'Asia/Karachi']);
+  it('autocompletes a prefix', () => {
     expect(listTimeZoneCompletions('seat')[0]).toEqual({
       value: 'America/Los_Angeles',
       label: 'Seattle, Washington, United States of America (America/Los_Angeles)',

@@ -89,7 +89,7 @@ describe('setting up a plan', () => {
     [{ interview: '2 Jan' }, 'January 2, 2027 is not in the future'],
     [{ interview: 'today' }, 'is not in the future'],
     [{ interview: 'in 2 years' }, 'more than a year away'],
-    [{ interview: '3/4' }, '`3/4` is not a valid date'],
+    [{ interview: '3/4' }, 'Does `3/4` mean'],
     [{ interview: 'February 30' }, 'is not a valid date'],
     [{ hours: '0' }, 'Enter a number from 2 to 40'],
     [{ hours: '200' }, 'Enter a number from 2 to 40'],

@@ -14,12 +14,7 @@ import {
   parseAnswerWindow,
   parseLevelRange,
 } from '../../../../src/features/daily/rules/timing.ts';
-import {
-  formatWeekdays,
-  parseDatesAndRanges,
-  parseTimeOfDay,
-  parseWeekdays,
-} from '../../../../src/lib/time/parse-and-format.ts';
+import { formatWeekdays } from '../../../../src/lib/time/format.ts';
 import { createDailySchedule } from '../../../support/app/daily.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 
@@ -34,21 +29,6 @@ const bank = createQuestionBank(
 
 describe('schedule input and formatting', () => {
   it.each([
-    [parseTimeOfDay, '9', 540],
-    [parseTimeOfDay, '09:05', 545],
-    [parseTimeOfDay, '21.30', 1290],
-    [parseTimeOfDay, '12am', 0],
-    [parseTimeOfDay, '9 pm', 1260],
-    [parseTimeOfDay, 'noon', 720],
-    [parseWeekdays, 'mon-fri', [1, 2, 3, 4, 5]],
-    [parseWeekdays, 'Fri – Mon', [1, 5, 6, 7]],
-    [parseWeekdays, 'weekends and wed', [3, 6, 7]],
-    [parseWeekdays, 'every day', [1, 2, 3, 4, 5, 6, 7]],
-    [
-      parseDatesAndRanges,
-      '12-25, 2026-12-30..2027-01-01',
-      ['12-25', '2026-12-30', '2026-12-31', '2027-01-01'],
-    ],
     [parseLevelRange, '2-4', [2, 4]],
     [parseLevelRange, '3', [3, 3]],
     [parseAnswerWindow, '8h', { minutes: 480 }],
@@ -58,13 +38,6 @@ describe('schedule input and formatting', () => {
   });
 
   it.each([
-    [parseTimeOfDay, '25:00', /isn't a valid time\. Use a format like 09:00/],
-    [parseTimeOfDay, '9:75', /isn't a valid time/],
-    [parseTimeOfDay, '13pm', /isn't a valid time/],
-    [parseWeekdays, 'mon-fun', /isn't a day of the week/],
-    [parseDatesAndRanges, '2026-02-30', /isn't a valid date/],
-    [parseDatesAndRanges, '13-40', /Enter the month and day/],
-    [parseDatesAndRanges, '2027-01-01..2026-12-01', /ends before it starts/],
     [parseLevelRange, '4-2', /not a valid level/],
     [parseAnswerWindow, '1m', /not a valid duration/],
   ] as const)('%o rejects %s', (parseInput, input, expectedError) => {

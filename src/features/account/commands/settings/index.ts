@@ -8,7 +8,7 @@ import {
   getFormFieldValue,
 } from '../../../../bot/command.ts';
 import { privateReply, type Reply, text } from '../../../../chat/index.ts';
-import { listTimeZoneCompletions } from '../../../../lib/time/index.ts';
+import { listTimeZoneCompletions } from '../../../../lib/time/zone-suggestions.ts';
 import { interviewPreferences } from '../../../interview/index.ts';
 import { settingsActions } from '../../actions.ts';
 import { createAssistantToken } from '../../flows/assistant-tokens.ts';

@@ -11,7 +11,7 @@ import {
   type Reply,
   text,
 } from '../../../../chat/index.ts';
-import { formatTimeOfDay, formatWeekdays } from '../../../../lib/time/parse-and-format.ts';
+import { formatTimeOfDay, formatWeekdays } from '../../../../lib/time/format.ts';
 import { dailyActions } from '../../actions.ts';
 import type { PostOutcome } from '../../rules/post.ts';
 import { type DailySchedule, isStopped } from '../../rules/schedule.ts';

@@ -8,7 +8,12 @@ import type { ActionArgs } from '../../../../bot/action-id.ts';
 import type { ActionInteraction } from '../../../../bot/command.ts';
 import type { ChatEvent, ChatUser, Form, FormField } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { formatDateRanges, formatTimeOfDay, WEEKDAY_NAMES } from '../../../../lib/time/parse-and-format.ts';
+import {
+  formatDateRanges,
+  formatTimeOfDay,
+  nameWeekdayDigits,
+  WEEKDAY_NAMES,
+} from '../../../../lib/time/format.ts';
 import { DAILY_CONTENTS, DEFAULT_SEASON_WEEKDAYS } from '../../../season/index.ts';
 import { dailyActions } from '../../actions.ts';
 import { hashShownFields } from '../../rules/edited-fields.ts';
@@ -50,7 +55,7 @@ export function buildScheduleForm(
       label: 'Time of day',
       hint: 'For example, 09:00 or 21:30',
       required: true,
-      maxLength: 20,
+      maxLength: 40,
       value: `${at.slice(0, 2)}:${at.slice(2)}`,
     },
     {
@@ -163,7 +168,7 @@ export function buildAdvancedScheduleForm({
       name: 'until',
       label: 'Pause until',
       hint: 'The date to resume, such as 2027-01-07. Leave blank if you don’t want to pause.',
-      maxLength: 20,
+      maxLength: 40,
       value: pausedUntil,
     },
   ];
@@ -265,7 +270,8 @@ export function parseScheduleForm({ fields }: ActionInteraction): DailySetupComm
   const { at, timezone, days, topic, level, off, close, order, runs, until, content, points, role } =
     mapValues(fields, (value) => [value].flat().join(' ').trim());
   return {
-    ...{ at, days, topic, level, off, close, until },
+    ...{ at, topic, level, off, close, until },
+    days: days && nameWeekdayDigits(days),
     timezone: timezone || undefined,
     content: DAILY_CONTENTS.find((one) => one === content),
     points: POINTS_CHOICES.find((one) => one === points),
@@ -295,7 +301,7 @@ export function buildSetupForm({ user, channelRef, timezone }: ChatEvent): Form 
         required: true,
         value: channelRef.thread ? undefined : channelRef.channel,
       },
-      { kind: 'line', name: 'at', label: 'Time of day', required: true, maxLength: 20, value: '09:00' },
+      { kind: 'line', name: 'at', label: 'Time of day', required: true, maxLength: 40, value: '09:00' },
       {
         kind: 'line',
         name: 'timezone',

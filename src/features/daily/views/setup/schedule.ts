@@ -14,7 +14,7 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { formatDateRanges, formatTimeOfDay, formatWeekdays } from '../../../../lib/time/parse-and-format.ts';
+import { formatDateRanges, formatTimeOfDay, formatWeekdays } from '../../../../lib/time/format.ts';
 import { dailyActions } from '../../actions.ts';
 import { type DailySchedule, isStopped } from '../../rules/schedule.ts';
 import type { DailyViewContext } from '../../services.ts';

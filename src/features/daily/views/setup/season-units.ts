@@ -13,7 +13,7 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { listUnits, type Unit } from '../../../../content/syllabus.ts';
-import { formatDay } from '../../../../lib/time/parse-and-format.ts';
+import { formatDay } from '../../../../lib/time/format.ts';
 import {
   findFinaleDay,
   getSeasonStatus,
