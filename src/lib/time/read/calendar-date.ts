@@ -27,7 +27,7 @@ export function listCalendarDates(phrase: string, earliest: string): string[] {
   const weekdays: number[] = [];
   const words = phrase
     .replace(/[- ]feira\b/, '')
-    .replace(/\b(?:on|the|of|de|am|den)\b|[(),]/g, ' ')
+    .replace(/^am |\b(?:on|the|of|de|den)\b|[(),]/g, ' ')
     .replace(/(?<![\da-z])[a-z]+\.?/g, (word) => {
       const name = word.replace('.', '');
       // `mar` is also a Tuesday in Spanish.

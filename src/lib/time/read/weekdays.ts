@@ -48,12 +48,12 @@ const GROUPS: readonly (readonly [RegExp, string])[] = [
 ];
 const RANGE_WORDS =
   /\b(?:through to|to|through|thru|till?|until|bis|ate)\b|(?<=\w) a (?=\w)|-+>?|\.{2,}|[~→]/g;
-const FILLER = /^(?:and|n|plus|also|every|each|all|on|only|just|both|from|the|inclusive|und|von|am|e|de)$/;
+const FILLER = /^(?:and|n|plus|also|every|each|all|on|only|just|both|from|the|inclusive|und|von|e|de)$/;
 
 /** Lists what a list of days and ranges may mean. There are several meanings only if it has a bare `T` or `S`. */
 function listUnions(text: string): Weekdays[] {
   const items = GROUPS.reduce((rest, [pattern, days]) => rest.replace(pattern, days), text)
-    .replace(/[- ]feiras?\b|'s\b/g, '')
+    .replace(/^am |[- ]feiras?\b|'s\b/g, '')
     // Portuguese numbers the days from Sunday, so `2ª` is Monday.
     .replace(/\b([2-6])a\b/g, (_all, n: string) => SHORT_WEEKDAY_NAMES[Number(n) - 2]?.toLowerCase() ?? n)
     .replace(/\bbetween (\w+) and /, '$1-')

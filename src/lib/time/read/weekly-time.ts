@@ -36,7 +36,7 @@ function listWeeklyTimes(phrase: string): WeeklyTime[] {
       { days: after, time: before },
     ];
   });
-  // The longest time comes first, because `am` is also a German word that a list of days skips.
+  // The longest time comes first, because a list of days may start with the German `am`.
   for (const { days, time } of splits.sort((a, b) => b.time.length - a.time.length)) {
     const found = listMinutes(time).flatMap((minuteOfDay) =>
       listWeekdaySets(days).map((weekdays) => ({ minuteOfDay, weekdays })),

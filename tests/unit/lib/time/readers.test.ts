@@ -111,7 +111,7 @@ describe('readWeekdays', () => {
     '12 or 14': 'M, T',
     '6 or 7': 'S',
     refused:
-      'mon-fun | monkey | 5 | 3 days a week | every other day | Mon or Tue | Mon 7 | Mon- | Mon except Mon | not | Mon 9am | next Monday | .',
+      'mon-fun | Mon am | monkey | 5 | 3 days a week | every other day | Mon or Tue | Mon 7 | Mon- | Mon except Mon | not | Mon 9am | next Monday | .',
   });
 });
 
@@ -154,7 +154,7 @@ describe('readDate', () => {
     '2027-03-04 or 2027-04-03': '3/4 | 03/04/2027 | 3.4.27',
     '2027-03-11 or 2027-03-12': 'Thursday, March 12',
     refused:
-      'February 30 | Mar | 2027-02-30 | March | March 2027 | mid March | next week | in a few weeks | in 2-3 weeks | 2 weeks ago | March 12-14 | March 12 or 13 | March 12 at 2pm | March 12 EST | 2 days before March 4 | Mon Tue March 12 | 13/13 | 14 | last Friday | Monday the 15th',
+      'February 30 | March 1 am | Mar | 2027-02-30 | March | March 2027 | mid March | next week | in a few weeks | in 2-3 weeks | 2 weeks ago | March 12-14 | March 12 or 13 | March 12 at 2pm | March 12 EST | 2 days before March 4 | Mon Tue March 12 | 13/13 | 14 | last Friday | Monday the 15th',
   });
 
   it('adds months by the calendar', () => {
