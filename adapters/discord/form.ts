@@ -6,7 +6,7 @@ import {
   SelectMenuDefaultValueType,
   TextInputStyle,
 } from 'discord.js';
-import type { FileConstraints } from '../../src/chat/attachments.ts';
+import { type FileConstraints, listPickerEndings } from '../../src/chat/attachments.ts';
 import { type Form, type FormField, text } from '../../src/chat/index.ts';
 import { formatFieldHint } from '../../src/chat/platforms.ts';
 import { encodeDiscordSelectOption } from './encode.ts';
@@ -137,5 +137,7 @@ function encodeInput(field: FormField, required: boolean): APILabelComponent['co
 }
 
 /** Returns the extensions that Discord's file picker should offer. Discord checks only the file name. */
-export const getAllowedFileExtensions = ({ endings }: FileConstraints): `.${string}`[] =>
-  endings.slice(0, DISCORD_LIMITS.fileTypes).map((ending): `.${string}` => `.${ending.slice(1)}`);
+export const getAllowedFileExtensions = (accepts: FileConstraints): `.${string}`[] | undefined =>
+  listPickerEndings(accepts)
+    ?.slice(0, DISCORD_LIMITS.fileTypes)
+    .map((ending): `.${string}` => `.${ending.slice(1)}`);

@@ -100,7 +100,7 @@ async function fetchFollowingRedirects(
       url = new URL(location, url);
       continue;
     }
-    if (response.ok && !response.headers.get('content-type')?.startsWith('text/html')) return response;
+    if (response.ok && !isWebPage(response)) return response;
     await response.body?.cancel();
     if (response.ok) throw new AttachmentReadError(htmlResponseErrorMessage);
     if (response.status < 500)
@@ -109,6 +109,11 @@ async function fetchFollowingRedirects(
   }
   throw new AttachmentReadError(htmlResponseErrorMessage);
 }
+
+/** A platform may take a file of markup, such as a drawing, for HTML. Unlike a sign-in page, it is sent as an attachment. */
+const isWebPage = ({ headers }: Response): boolean =>
+  /^text\/html/.test(headers.get('content-type') ?? '') &&
+  !/^attachment/i.test(headers.get('content-disposition') ?? '');
 
 async function readLimitedBody(maxBytes: number, { body }: Response): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];

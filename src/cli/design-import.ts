@@ -6,7 +6,7 @@ import { type OutputOptions, requireTarget } from './design-input.ts';
 /** Returns a drawing's components as a design. What became of each box goes to stderr, so that stdout is only the design. */
 export async function convertDrawing(
   drawing: string,
-  pageIndex: number,
+  pageIndex: number | undefined,
   problem: string | undefined,
   options: OutputOptions,
 ): Promise<string> {

@@ -47,11 +47,18 @@ export function configureCliCommand(command: Command): void {
     .description('Print a design with the components of an Excalidraw, draw.io or Mermaid drawing')
     .argument('<drawing>', 'a file, or - for standard input')
     .option('--problem <problem>', "add the components to this problem's starter")
-    .addOption(createIntegerOption('--page <n>', 'the page of a draw.io file', 1, 1000).default(1))
+    .addOption(
+      createIntegerOption(
+        '--page <n>',
+        'the page of a draw.io file, or the diagram in notes (default: the first with boxes)',
+        1,
+        1000,
+      ),
+    )
     .action(async (file, { page, problem }) => {
       const { convertDrawing } = await import('./design-import.ts');
       writeOutput(
-        await convertDrawing(readDrawingFile(file), page - 1, problem, design.opts()),
+        await convertDrawing(readDrawingFile(file), page && page - 1, problem, design.opts()),
         design.opts().out,
       );
     });

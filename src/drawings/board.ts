@@ -1,22 +1,26 @@
 /** Brings a file onto the whiteboard, and takes the whiteboard's drawing to the judge. */
 
 import { formatCountWithNoun, InvalidInputError, joinWithAnd, truncateAtWord } from '@quorum/util';
-import { partition } from 'es-toolkit';
+import { compact, partition } from 'es-toolkit';
 import { DRAFT_LIMITS } from '../lib/drafts.ts';
 import {
   type BoxShape,
   DRAWING_LIMITS,
   type Drawing,
   type DrawingArrow,
+  describeDrawing,
   isDrawingEmpty,
   NOTE_WIDTH,
 } from '../lib/drawing.ts';
 import { chooseShape } from './boxes.ts';
-import { type ImportProposal, parseDiagram } from './drawing.ts';
+import type { ImportProposal } from './drawing.ts';
+import { attachArrowsToBoxes } from './groups.ts';
 import { convertPanelsToNotes, listNotes, splitLongNotes } from './notes.ts';
+import { parseDiagram } from './pages.ts';
 import { type ParsedBox, splitLabelIntoLines } from './parsed-diagram.ts';
 import { placeItems } from './placement.ts';
-import { attachArrowsToBoxes, proposeBoxes } from './proposal.ts';
+import { proposeBoxes } from './proposal.ts';
+import { replaceCanvases } from './recognize.ts';
 import type { BoxKind } from './vocabulary.ts';
 
 /** A new box is a service, so that shape is no choice that could overrule a name such as `Load Balancer`. */
@@ -31,11 +35,11 @@ const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
 /**
  * Reads an Excalidraw, draw.io or Mermaid file as a drawing that is within the whiteboard's limits.
  *
- * @param pageIndex The page of a draw.io file, starting at 0.
+ * @param pageIndex As for `parseDiagram`.
  * @returns The drawing, and sentences that say what was left out or shortened, if anything was.
  * @throws InvalidInputError, which says what to do, if the text is no drawing, or is damaged, empty or too large.
  */
-export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; notice?: string } {
+export function readDrawing(source: string, pageIndex?: number): { drawing: Drawing; notice?: string } {
   const { diagram, pageNotice } = parseDiagram(source, pageIndex);
   const attached = convertPanelsToNotes({ ...diagram, ...attachArrowsToBoxes(diagram) });
   const [loops, links] = partition(attached.arrows, ({ from, to }) => from === to);
@@ -97,6 +101,7 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
       ' with a loose end',
     ),
     ...count(diagram.omitted?.shapes ?? 0, 'unlabeled shape', 'unlabeled shapes'),
+    ...count(diagram.omitted?.pictures ?? 0, 'picture', 'pictures'),
   ];
   const sentences = [
     pageNotice,
@@ -117,6 +122,21 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
     notice: sentences.filter(Boolean).join(' ') || undefined,
   };
 }
+
+/**
+ * Writes out the Excalidraw and draw.io drawings in a text as their boxes, arrows and notes, because their source is
+ * mostly coordinates. One that can't be read stays as it is, and so does Mermaid, which is readable already.
+ */
+export const describeCanvases = (words: string): string =>
+  replaceCanvases(words, ({ text }) => {
+    try {
+      const { drawing, notice } = readDrawing(text);
+      return compact([describeDrawing(drawing), notice]).join('\n');
+    } catch (error) {
+      if (error instanceof InvalidInputError) return text;
+      throw error;
+    }
+  });
 
 /** Puts two drawings side by side. It throws what `placeBeside` does. */
 export function addDrawing(existing: Drawing, added: Drawing): Drawing {

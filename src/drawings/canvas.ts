@@ -3,97 +3,47 @@
  * shape, and an arrow often only ends near its target, so this module decides by position what belongs together.
  */
 
-import { formatThousands, InvalidInputError } from '@quorum/util';
-import { clamp, memoize, minBy } from 'es-toolkit';
+import { memoize, minBy, partition } from 'es-toolkit';
 import type { DiagramPoint, DiagramRect } from '../infra/render/architecture/place/diagram.ts';
 import { getCenter } from '../infra/render/drawing/geometry.ts';
+import { mergeArrowheads } from './arrowheads.ts';
+import type { Canvas, CanvasConnector, CanvasShape, ConnectorEnd } from './canvas-elements.ts';
+import {
+  MAX_SNAP_DISTANCE,
+  MAX_TRACED,
+  measureDistance,
+  measureGap,
+  measureGapToPath,
+  measurePath,
+  TOUCH_DISTANCE,
+  toRect,
+} from './gaps.ts';
 import {
   checkDiagramSize,
   flattenLabel,
-  JUNCTION_TEXT,
   MAX_NAME_LENGTH,
+  NothingToImportError,
   orientArrow,
   type ParsedArrow,
   type ParsedDiagram,
   type ParsedNote,
   splitLabelIntoLines,
+  UNLABELED_NAME,
 } from './parsed-diagram.ts';
-import type { BoxKind } from './vocabulary.ts';
 
-export interface Canvas {
-  readonly shapes: readonly CanvasShape[];
-  readonly connectors: readonly CanvasConnector[];
-  /** The names of all pages in the file, if its format has pages. */
-  readonly pageNames?: readonly string[];
-}
-
-export interface CanvasShape {
-  readonly id: string;
-  /** Plain text, which may be empty or have several lines. */
-  readonly label: string;
-  readonly rect: DiagramRect;
-  /** It is only text, without an outline. */
-  readonly isText: boolean;
-  readonly suggestedKind?: BoxKind;
-  /** The ids of the elements that it is made of, such as the strokes of an icon or the rows of a table. */
-  readonly partIds?: readonly string[];
-}
-
-export interface CanvasConnector {
-  readonly id: string;
-  /** The points that it runs through. It is empty if the file leaves the route to the editor. */
-  readonly path: readonly DiagramPoint[];
-  readonly start: ConnectorEnd;
-  readonly end: ConnectorEnd;
-  readonly label: string;
-}
-
-export interface ConnectorEnd {
-  /** The id of the element that the end is bound to. */
-  readonly boundId?: string;
-  readonly point?: DiagramPoint;
-  readonly hasHead: boolean;
-}
-
-/** Positions are compared in pairs, so this bounds the time that a canvas takes. */
-const MAX_ELEMENTS = 3000;
 /** Text this close to an icon, in pixels, is its caption. */
 const MAX_CAPTION_DISTANCE = 40;
 /** Text this close to a single unlabeled arrow, in pixels, is its label. */
 const MAX_LABEL_DISTANCE = 25;
 const MAX_LABEL_LENGTH = 2000;
-/** Things this close together, in pixels, touch. */
-const TOUCH_DISTANCE = 15;
-/** How far, in pixels, an arrow may stop short of the shape that it points at. */
-const MAX_SNAP_DISTANCE = 50;
 /** An unlabeled shape up to this size, in pixels, is a dot where lines meet. */
 const MAX_JUNCTION_SIZE = 20;
-/** Beyond these, nothing is taken to touch a line, which bounds the time. */
-const MAX_TRACED = { connectors: 200, points: 12, branches: 4 };
-
-/** A dot, a bar or a crow's foot at the end of a line gives it no direction. */
-export const isArrowhead = (name: string | null | undefined): boolean =>
-  !!name && !/^(?:none|oval|circle|dot|bar|dash|diamond|ER|crowfoot|cardinality)/.test(name);
-
-/** @throws InvalidInputError if a drawing has too many elements. */
-export function checkElementCount(count: number): void {
-  if (count > MAX_ELEMENTS)
-    throw new InvalidInputError(
-      `A drawing can have at most ${formatThousands(MAX_ELEMENTS)} elements. Select the part that you need, copy it and paste it here.`,
-    );
-}
+/** A loop turns back, so its ends are at most this share of its length apart. */
+const MAX_LOOP_OPENING = 0.9;
+/** A picture that is larger than this, in pixels, is a screenshot or a photo, and not an icon. */
+const MAX_ICON_SIZE = 200;
 
 const getArea = ({ rect }: CanvasShape): number => rect.width * rect.height;
-
-/** Returns the gap between two rectangles, which is 0 if they touch. A point is a rectangle without a size. */
-const measureGap = (
-  a: DiagramRect,
-  { x, y, width = 0, height = 0 }: DiagramPoint & Partial<DiagramRect>,
-): number =>
-  Math.hypot(
-    Math.max(0, a.x - x - width, x - a.x - a.width),
-    Math.max(0, a.y - y - height, y - a.y - a.height),
-  );
 
 const isInside = (inner: CanvasShape, outer: CanvasShape): boolean =>
   inner !== outer &&
@@ -112,18 +62,6 @@ const splitLabel = (label: string): string[] => splitLabelIntoLines(label.slice(
 
 const listIds = ({ id, partIds = [] }: CanvasShape): string[] => [id, ...partIds];
 const orient = ({ start, end }: CanvasConnector) => orientArrow(start, end, start.hasHead, end.hasHead);
-
-/** Returns the gap between a rectangle and the point of a path that is nearest to its center. */
-function measureGapToPath(rect: DiagramRect, path: readonly DiagramPoint[]): number {
-  const { x, y } = getCenter(rect);
-  return path.reduce((gap, to, i) => {
-    const from = path[i - 1];
-    if (!from) return gap;
-    const [dx, dy] = [to.x - from.x, to.y - from.y];
-    const share = clamp(((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1), 0, 1);
-    return Math.min(gap, measureGap(rect, { x: from.x + share * dx, y: from.y + share * dy }));
-  }, Infinity);
-}
 
 const listTouching = (
   rect: DiagramRect,
@@ -192,11 +130,21 @@ function snapArrows({ shapes, connectors }: Canvas): CanvasConnector[] {
     const target = minBy(reached, (shape) => measureGap(shape.rect, point) + measurePenalty(shape));
     return { ...end, boundId: target?.id };
   };
+  // Excalidraw can keep both ends bound to one shape after one of them has been dragged to another.
+  const dropStaleBinding = (end: ConnectorEnd, other: ConnectorEnd): ConnectorEnd => {
+    const shape = end.boundId === other.boundId && shapes.find(({ id }) => id === end.boundId);
+    const isStale = shape && end.point && measureGap(shape.rect, end.point) > MAX_SNAP_DISTANCE;
+    return isStale ? { ...end, boundId: undefined } : end;
+  };
   // A plain line may be a divider or an underline, so it must not make a box of whatever it touches.
   return connectors.map((one) =>
     orient(one).heads === 'none'
       ? one
-      : { ...one, start: snap(one.start, one.path[1]), end: snap(one.end, one.path.at(-2)) },
+      : {
+          ...one,
+          start: snap(dropStaleBinding(one.start, one.end), one.path[1]),
+          end: snap(dropStaleBinding(one.end, one.start), one.path.at(-2)),
+        },
   );
 }
 
@@ -210,7 +158,7 @@ function traceConnectors(
 ) {
   const findTrunk = memoize((end: ConnectorEnd) => {
     const touching = end.point
-      ? listTouching({ ...end.point, width: 0, height: 0 }, connectors)
+      ? listTouching(toRect(end.point), connectors)
       : connectors.filter(({ id }) => id === end.boundId);
     const others = touching.filter((one) => one.start !== end && one.end !== end);
     return others.length === 1 ? others[0] : undefined;
@@ -259,30 +207,31 @@ export function convertCanvasToDiagram(canvas: Canvas): ParsedDiagram {
     'arrows',
     canvas.connectors.filter(({ start, end }) => start.hasHead || end.hasHead).length,
   );
-  const drawn = mergeStacks(canvas.shapes);
-  const connectors = snapArrows({ ...canvas, shapes: drawn });
+  const [pictures, figures] = partition(canvas.shapes, isPastedPicture);
+  const drawn = mergeStacks(figures);
+  const connectors = snapArrows({ shapes: drawn, connectors: mergeArrowheads({ ...canvas, shapes: drawn }) });
   const boundIds = new Set(connectors.flatMap(({ start, end }) => [start.boundId, end.boundId]));
   const isBound = (shape: CanvasShape) => listIds(shape).some((one) => boundIds.has(one));
   const shapes = attachFreeText(drawn, isBound);
   const isLabeled = ({ label }: CanvasShape) => splitLabel(label).length > 0;
   const outlines = shapes.filter((shape) => isBound(shape) || (!shape.isText && isLabeled(shape)));
   if (outlines.length === 0)
-    throw new InvalidInputError(
+    throw new NothingToImportError(
       'This drawing has no labeled boxes. Draw a shape for each component, type its name in it, and connect the shapes with arrows.',
     );
   const containers = new Map(outlines.map((shape) => [shape, findContainer(shape, outlines)]));
-  // An icon inside a box does not make the box a group.
+  // An icon inside a box does not make the box a group, but a labeled shape does, at any depth.
   const groups = new Set(outlines.filter(isLabeled).flatMap((shape) => containers.get(shape) ?? []));
+  for (const group of groups) groups.add(containers.get(group) ?? group);
   const findOwner = (shape: CanvasShape): CanvasShape => {
     const container = containers.get(shape);
     return container && !groups.has(container) ? findOwner(container) : shape;
   };
   const isNote = (shape: CanvasShape) =>
-    shape.isText
-      ? !isBound(shape) || shape.label.length > MAX_NAME_LENGTH
-      : isBound(shape) && isDot(shape) && findOwner(shape) === shape;
-  const boxes = outlines.filter(
-    (shape) => !groups.has(shape) && !isNote(shape) && findOwner(shape) === shape,
+    shape.isText && (!isBound(shape) || shape.label.length > MAX_NAME_LENGTH);
+  const [junctions, boxes] = partition(
+    outlines.filter((shape) => !groups.has(shape) && !isNote(shape) && findOwner(shape) === shape),
+    isDot,
   );
   checkDiagramSize('boxes', boxes.length);
 
@@ -296,7 +245,7 @@ export function convertCanvasToDiagram(canvas: Canvas): ParsedDiagram {
   });
   const links = traceConnectors(connectors, findShape);
 
-  const getText = (shape: CanvasShape) => (isLabeled(shape) ? splitLabel(shape.label) : ['Unlabeled']);
+  const getText = (shape: CanvasShape) => (isLabeled(shape) ? splitLabel(shape.label) : [UNLABELED_NAME]);
   const locate = (shape: CanvasShape) => ({ id: shape.id, center: getCenter(shape.rect) });
   const notes: ParsedNote[] = [];
   const labels = new Map(connectors.map((one) => [one, one.label.trim()]));
@@ -305,7 +254,7 @@ export function convertCanvasToDiagram(canvas: Canvas): ParsedDiagram {
     const canLabel = !isBound(shape) && shape.label.length <= MAX_NAME_LENGTH;
     const [touched, other] = canLabel ? listTouching(shape.rect, joining, MAX_LABEL_DISTANCE) : [];
     if (touched && !other && !labels.get(touched)) labels.set(touched, shape.label);
-    else notes.push({ ...locate(shape), text: shape.isText ? shape.label : JUNCTION_TEXT });
+    else notes.push({ ...locate(shape), text: shape.label });
   }
 
   const arrows: ParsedArrow[] = [];
@@ -314,16 +263,12 @@ export function convertCanvasToDiagram(canvas: Canvas): ParsedDiagram {
     const { id, start, end, path } = connector;
     const label = labels.get(connector);
     const anchor = from ?? to;
-    // A line that stays within one shape is part of its icon, and not a loop.
-    const isWithin =
-      from &&
-      from === to &&
-      path.length > 0 &&
-      path.every((point) => measureGap(from.rect, point) <= TOUCH_DISTANCE);
-    if (isWithin && !label) continue;
-    if (from && to) arrows.push({ from: from.id, to: to.id, label, heads });
+    const isFalseLoop = from && from === to && !isLoop(connector, from, findShape);
+    // A stroke that stays within one shape is part of its icon.
+    if (isFalseLoop && !label && isWithin(path, from)) continue;
+    if (from && to && !isFalseLoop) arrows.push({ from: from.id, to: to.id, label, heads });
     else if (label) {
-      const side = anchor ? ` ${from ? 'from' : 'to'} ${getText(anchor)[0]}` : '';
+      const side = anchor && isLabeled(anchor) ? ` ${from ? 'from' : 'to'} ${getText(anchor)[0]}` : '';
       const center = (findShape(start) ? end : start).point ?? (anchor && getCenter(anchor.rect));
       notes.push({ id, text: `${label} (on a loose ${heads === 'none' ? 'line' : 'arrow'}${side})`, center });
     } else looseCount++;
@@ -337,19 +282,44 @@ export function convertCanvasToDiagram(canvas: Canvas): ParsedDiagram {
       suggestedKind: shape.suggestedKind,
       group: containers.get(shape)?.id,
     })),
-    groups: [...groups].map((shape, i) => ({
+    groups: [...groups].map((shape) => ({
       ...locate(shape),
-      title: flattenLabel(shape.label) || `Group ${i + 1}`,
+      title: flattenLabel(shape.label),
+      group: containers.get(shape)?.id,
     })),
     arrows,
     notes,
+    junctionIds: junctions.map(({ id }) => id),
     omitted: {
+      pictures: pictures.length,
       connectors: looseCount,
       shapes: shapes.filter(
         (shape) => !shape.isText && !containers.has(shape) && !findContainer(shape, boxes),
       ).length,
     },
   };
+}
+
+const isPastedPicture = ({ isPicture, label, rect }: CanvasShape): boolean =>
+  isPicture && label === '' && Math.max(rect.width, rect.height) > MAX_ICON_SIZE;
+
+const isWithin = (path: readonly DiagramPoint[], { rect }: CanvasShape): boolean =>
+  path.length > 0 && path.every((point) => measureGap(rect, point) <= TOUCH_DISTANCE);
+
+/**
+ * Whether a connector that leads back to its shape was drawn as a loop. A stub, a stroke of an icon, a pointer to a
+ * caption and a branch of another line can all have both ends at one shape too.
+ */
+function isLoop(
+  { path, start, end, label }: CanvasConnector,
+  shape: CanvasShape,
+  findShape: (end: ConnectorEnd) => CanvasShape | undefined,
+): boolean {
+  if (findShape(start) !== findShape(end)) return false;
+  const [first, last] = [path[0], path.at(-1)];
+  if (!first || !last) return !start.point && !end.point && start.boundId === end.boundId;
+  const turnsBack = measureDistance(first, last) <= MAX_LOOP_OPENING * measurePath(path);
+  return turnsBack && (label !== '' || ((start.hasHead || end.hasHead) && !isWithin(path, shape)));
 }
 
 const isDot = ({ label, rect }: CanvasShape): boolean =>

@@ -11,7 +11,7 @@ export interface ImportedBox extends ProposedBox {
   readonly isAdded: boolean;
   /** The judge refuses a service in which no flow runs, so its line starts as a comment. */
   readonly needsFlow: boolean;
-  /** The name of the component of which it is a standby or a replica. */
+  /** The name of the component of which it is a standby, a replica or a node. */
   readonly storeName?: string;
 }
 
@@ -65,6 +65,7 @@ export function describeImportedBox({
   storeName,
   copies,
 }: ImportedBox): string {
+  if (storeName && !copies) return `a node of ${storeName}`;
   if (storeName)
     return `${copies?.standbys ? 'a standby' : copies?.replicas === 1 ? 'a replica' : 'replicas'} of ${storeName}`;
   if (!type) return '';

@@ -3,6 +3,7 @@ import { InvalidInputError } from '@quorum/util';
 import { Inflate } from 'fflate';
 import { type Handler, Parser } from 'htmlparser2';
 import type { DiagramPoint, DiagramRect } from '../infra/render/architecture/place/diagram.ts';
+import { removePictures } from '../lib/embedded-pictures.ts';
 import {
   type Canvas,
   type CanvasConnector,
@@ -10,8 +11,13 @@ import {
   type ConnectorEnd,
   checkElementCount,
   isArrowhead,
-} from './canvas.ts';
-import { DRAWING_EXPANDS_TOO_FAR_MESSAGE, MAX_DRAWING_BYTES } from './formats.ts';
+} from './canvas-elements.ts';
+import {
+  DRAWING_EXPANDS_TOO_FAR_MESSAGE,
+  MAX_BYTES_WITH_PICTURES,
+  MAX_DRAWING_BYTES,
+  PICTURES_TOO_LARGE_MESSAGE,
+} from './formats.ts';
 import { type BoxKind, recognizeTerm } from './vocabulary.ts';
 
 type Attributes = Readonly<Record<string, string | undefined>>;
@@ -43,18 +49,21 @@ const createDamagedError = () =>
     'This draw.io drawing is incomplete or damaged. Save it again as a `.drawio` file, or copy its shapes and paste them.',
   );
 
+/** The clipboard holds the XML in URL encoding. */
+const decodeClipboard = (text: string): string => (text.startsWith('%') ? decodeUrlEncoding(text) : text);
+
+/** @throws InvalidInputError if the text is not a complete drawing. */
+export const listDrawioPageNames = (text: string): string[] =>
+  parsePages(decodeClipboard(text)).map(({ name }) => name);
+
 /**
  * @param pageIndex The page to read, starting at 0.
- * @throws InvalidInputError if the text is not a complete drawing, is too large, or has no such page.
+ * @throws InvalidInputError if the text is not a complete drawing, or is too large.
  */
 export function readDrawio(text: string, pageIndex: number): Canvas {
-  // The clipboard holds the XML in URL encoding.
-  const pages = parsePages(text.startsWith('%') ? decodeUrlEncoding(text) : text, pageIndex);
-  const page = pages[pageIndex];
-  if (!page) throw new InvalidInputError(`This file has no page ${pageIndex + 1}. It has ${pages.length}.`);
-  const compressed = page.compressed.trim();
-  const cells = compressed === '' ? page.cells : (parsePages(inflatePage(compressed), 0)[0]?.cells ?? []);
-  return { ...convertCells(cells), pageNames: pages.map(({ name }) => name) };
+  const page = parsePages(decodeClipboard(text), pageIndex)[pageIndex];
+  const compressed = page?.compressed.trim();
+  return convertCells((compressed ? parsePages(inflatePage(compressed), 0)[0] : page)?.cells ?? []);
 }
 
 function decodeUrlEncoding(text: string): string {
@@ -76,17 +85,27 @@ function inflatePage(base64: string): string {
   });
   try {
     const binary = atob(base64);
-    for (let start = 0; start < binary.length && size <= MAX_DRAWING_BYTES; start += INFLATE_STEP_BYTES) {
+    for (
+      let start = 0;
+      start < binary.length && size <= MAX_BYTES_WITH_PICTURES;
+      start += INFLATE_STEP_BYTES
+    ) {
       const step = binary.slice(start, start + INFLATE_STEP_BYTES);
       inflater.push(
         Uint8Array.from(step, (character) => character.charCodeAt(0)),
         start + step.length === binary.length,
       );
+      // Dropping pictures only now and then keeps both the memory and the time small.
+      if (text.length <= 2 * MAX_DRAWING_BYTES) continue;
+      text = removePictures(text);
+      if (text.length > MAX_DRAWING_BYTES) break;
     }
   } catch {
     throw createDamagedError();
   }
-  if (size > MAX_DRAWING_BYTES) throw new InvalidInputError(DRAWING_EXPANDS_TOO_FAR_MESSAGE);
+  if (size > MAX_BYTES_WITH_PICTURES) throw new InvalidInputError(PICTURES_TOO_LARGE_MESSAGE);
+  text = removePictures(text);
+  if (text.length > MAX_DRAWING_BYTES) throw new InvalidInputError(DRAWING_EXPANDS_TOO_FAR_MESSAGE);
   return text.startsWith('<') ? text : decodeUrlEncoding(text);
 }
 
@@ -117,8 +136,8 @@ function parseMarkup(markup: string, xmlMode: boolean, handler: Partial<Handler>
 const toNumber = (text: string | undefined): number => (Math.abs(Number(text)) < 1e9 ? Number(text) : 0);
 const toPoint = ({ x, y }: Attributes): DiagramPoint => ({ x: toNumber(x), y: toNumber(y) });
 
-/** Returns every page, but reads the cells of only one. */
-function parsePages(xml: string, pageIndex: number): Page[] {
+/** Returns every page, but reads the cells of one at most. */
+function parsePages(xml: string, pageIndex?: number): Page[] {
   const pages: Page[] = [];
   let isInDiagram = false;
   // A cell that has a link or custom properties is wrapped in an element that holds its id and label.
@@ -232,6 +251,7 @@ function convertCells(cells: readonly Cell[]): Canvas {
       label: getLabel(cell),
       rect: { ...cell.rect, ...toAbsolute(cell, cell.rect) },
       isText: cell.style.has('text') || cell.style.has('edgeLabel') || cell.style.get('shape') === 'note',
+      isPicture: cell.style.has('image'),
       suggestedKind: suggestKind(cell),
       partIds: parts.get(cell)?.map(({ id }) => id),
     }),

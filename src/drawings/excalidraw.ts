@@ -11,7 +11,7 @@ import {
   type CanvasShape,
   checkElementCount,
   isArrowhead,
-} from './canvas.ts';
+} from './canvas-elements.ts';
 
 // Many tools write this format, so a missing or malformed field gets a default.
 const coordinate = z.catch(z.number().check(z.gte(-1e9), z.lte(1e9)), 0);
@@ -90,6 +90,7 @@ export function readExcalidraw(text: string): Canvas {
         label: parts.map(getLabel).join(''),
         rect: measureBounds(parts.flatMap(listRotatedPoints)),
         isText: parts.every(({ type }) => type === 'text'),
+        isPicture: parts.every(({ type }) => type === 'image'),
       };
     });
   const connectors = [...elements.filter(({ type }) => type === 'arrow'), ...[...lines].flat()].map(

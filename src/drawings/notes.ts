@@ -3,6 +3,7 @@ import { joinWithAnd, truncateAtWord } from '@quorum/util';
 import { partition } from 'es-toolkit';
 import { DRAFT_LIMITS } from '../lib/drafts.ts';
 import { DRAWING_LIMITS, NOTE_WIDTH } from '../lib/drawing.ts';
+import { getGroupNoteId, listMembers } from './groups.ts';
 import {
   MAX_NAME_LENGTH,
   type ParsedArrow,
@@ -28,7 +29,10 @@ export function convertPanelsToNotes(diagram: ParsedDiagram): ParsedDiagram {
   return { ...diagram, boxes, notes: [...notes, ...(diagram.notes ?? [])] };
 }
 
-/** The whiteboard has neither groups nor loops, so they become notes. Notes with arrows come first, to survive the limit. */
+/**
+ * The whiteboard has neither groups nor loops, so they become notes. Notes with arrows come first, to survive the limit.
+ * A group without a title says nothing.
+ */
 export function listNotes(
   { boxes, groups, arrows, notes = [] }: ParsedDiagram,
   loops: readonly ParsedArrow[],
@@ -36,8 +40,8 @@ export function listNotes(
   const getName = ({ id, text }: ParsedBox) => truncateAtWord(text.join(' ') || id, 40);
   const linkedIds = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const written = notes.filter(({ text }) => text.trim() !== '');
-  return [
-    ...partition(written, ({ id }) => linkedIds.has(id)).flat(),
+  const all = [
+    ...written,
     ...loops.map(({ from, label }) => {
       const box = boxes.find(({ id }) => id === from);
       return {
@@ -46,14 +50,17 @@ export function listNotes(
         center: box?.center,
       };
     }),
-    ...groups.map(({ id, title }) => {
-      const members = boxes.filter(({ group }) => group === id).map(getName);
-      return {
-        id: `${id} members`,
-        text: members.length > 0 ? `${title} contains ${joinWithAnd(members)}` : title,
-      };
-    }),
+    ...groups
+      .filter(({ title }) => title !== '')
+      .map(({ id, title }) => {
+        const members = listMembers({ boxes, groups }, id).map(getName);
+        return {
+          id: getGroupNoteId(id),
+          text: members.length > 0 ? `${title} contains ${joinWithAnd(members)}` : title,
+        };
+      }),
   ];
+  return partition(all, ({ id }) => linkedIds.has(id)).flat();
 }
 
 const FITTING_TEXT = `.{1,${DRAFT_LIMITS.noteLength}}`;

@@ -4,7 +4,7 @@ import { DRAWING_EXPANDS_TOO_FAR_MESSAGE, MAX_DRAWING_BYTES } from './formats.ts
 import { decompressLzString } from './lz-string.ts';
 
 /** Labels are written unescaped above the scene and may hold fences, so the scene is found by its heading. */
-const SCENE_START = /^##? Drawing\s*\n```(compressed-)?json$/gm;
+const SCENE_START = /^##? Drawing\s*\n```(compressed-)?json[ \t]*$/gm;
 
 /**
  * Returns the Excalidraw scene of a note, as JSON.

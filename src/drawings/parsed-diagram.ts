@@ -12,8 +12,10 @@ export interface ParsedDiagram {
   readonly groups: readonly ParsedGroup[];
   readonly arrows: readonly ParsedArrow[];
   readonly notes?: readonly ParsedNote[];
-  /** How many unlabeled things on a canvas are not in the diagram, because they connect nothing. */
-  readonly omitted?: { readonly connectors: number; readonly shapes: number };
+  /** The points where lines meet, which `junctions.ts` replaces with arrows. */
+  readonly junctionIds?: readonly string[];
+  /** How many unlabeled things on a canvas are not in the diagram, because they connect nothing or are pasted pictures. */
+  readonly omitted?: { readonly connectors: number; readonly shapes: number; readonly pictures: number };
   /** The way that a flowchart runs, such as `LR` for left to right. */
   readonly direction?: string;
 }
@@ -27,8 +29,8 @@ export interface ParsedNote {
 /** Longer free text is a remark, even if it lies on an arrow or an arrow points at it. */
 export const MAX_NAME_LENGTH = 50;
 
-/** A point where lines meet stays as a note with this text, since nothing says which of them continue each other. */
-export const JUNCTION_TEXT = 'Junction';
+/** The name of a shape that has arrows but no label. */
+export const UNLABELED_NAME = 'Unlabeled';
 
 export interface ParsedBox {
   readonly id: string;
@@ -50,11 +52,14 @@ export interface ParsedBox {
 
 export interface ParsedGroup {
   readonly id: string;
+  /** It is empty if the group has none. */
   readonly title: string;
+  /** The id of the innermost group that contains this one. */
+  readonly group?: string;
   readonly center?: DiagramPoint;
 }
 
-/** Each end is the id of a box, a group or a note. */
+/** Each end is the id of a box, a group, a note or a junction. */
 export interface ParsedArrow {
   readonly from: string;
   readonly to: string;
@@ -62,6 +67,9 @@ export interface ParsedArrow {
   readonly label?: string;
   readonly heads?: DrawingArrow['heads'];
 }
+
+/** A page is empty, or is a type of diagram that has no components, so another page may be the one to read. */
+export class NothingToImportError extends InvalidInputError {}
 
 /** Orders the ends of a line so that a single head is at `to`. */
 export function orientArrow<End>(

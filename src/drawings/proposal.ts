@@ -6,13 +6,8 @@ import { COMPONENT_TYPES, type ComponentType } from '@quorum/judge/notation';
 import { pick } from 'es-toolkit';
 import type { DiagramPoint } from '../infra/render/architecture/place/diagram.ts';
 import { classifyBox, splitBoxText } from './boxes.ts';
-import {
-  flattenLabel,
-  type ParsedArrow,
-  type ParsedBox,
-  type ParsedDiagram,
-  splitLabelIntoLines,
-} from './parsed-diagram.ts';
+import { attachArrowsToBoxes, createNodeTest } from './groups.ts';
+import { flattenLabel, type ParsedBox, type ParsedDiagram, UNLABELED_NAME } from './parsed-diagram.ts';
 import { type Copies, findCopies, findListedCopies } from './replicas.ts';
 
 /** It is plain data, so a user corrects it by changing its type. */
@@ -21,15 +16,15 @@ export interface ProposedBox {
   readonly label: string;
   /** It is absent if the box is left out, because a design doesn't declare such things or nothing says what it is. */
   readonly type?: ComponentType;
-  /** The label of the store whose standby or replica it is. This counts only while it has no type of its own. */
+  /** The label of the component whose standby, replica or node it is. This counts only while it has no type of its own. */
   readonly copyOf?: string;
-  /** What it adds to that store, or else what its own label lists. */
+  /** What it adds to that store, which a mere node doesn't, or else what its own label lists. */
   readonly copies?: Copies;
   /** A Mermaid diagram has no positions. */
   readonly center?: DiagramPoint;
 }
 
-/** @param defaultType The type of a box that is no copy, if nothing says what it is. */
+/** @param defaultType The type of a box that is no copy, if it has a name that doesn't say what it is. */
 export function proposeBoxes(diagram: ParsedDiagram, defaultType?: ComponentType): ProposedBox[] {
   const { boxes, arrows } = attachArrowsToBoxes(diagram);
   const takenLabels = new Set<string>();
@@ -42,35 +37,33 @@ export function proposeBoxes(diagram: ParsedDiagram, defaultType?: ComponentType
     typed,
     arrows.map((arrow) => ({ ...arrow, label: flattenLabel(arrow.label) })),
   );
+  const getDefaultType = ({ text }: ParsedBox) => (text[0] === UNLABELED_NAME ? undefined : defaultType);
+  const areNodes = createNodeTest(boxes);
+  const components = typed.filter(
+    (box) => (box.type ?? getDefaultType(box) ?? 'other') !== 'other' && !copies.has(box.id),
+  );
+  const findFirstNode = (id: string | undefined) => {
+    const box = components.find((one) => one.id === id);
+    return (
+      box &&
+      components.find(
+        (one) =>
+          one === box || (one.type === box.type && box.text[0] !== UNLABELED_NAME && areNodes(one, box)),
+      )
+    );
+  };
   return typed.map(({ label, type, ...box }) => {
+    const first = findFirstNode(box.id);
+    if (first && first.id !== box.id) return { label, center: box.center, copyOf: first.label };
     const copy = copies.get(box.id);
     return {
       label,
-      type: copy || type === 'other' ? undefined : (type ?? defaultType),
+      type: copy || type === 'other' ? undefined : (type ?? getDefaultType(box)),
       center: box.center,
-      copyOf: typed.find(({ id }) => id === copy?.storeId)?.label,
+      copyOf: findFirstNode(copy?.storeId)?.label,
       copies: copy ? pick(copy, ['standbys', 'replicas']) : findListedCopies(box),
     };
   });
-}
-
-/** An arrow to a group of one box leads to that box. Any other group with an arrow becomes a box of its own. */
-export function attachArrowsToBoxes(diagram: ParsedDiagram): { boxes: ParsedBox[]; arrows: ParsedArrow[] } {
-  const boxes = new Map<string, ParsedBox>(diagram.boxes.map((box) => [box.id, box]));
-  const resolveEnd = (id: string): string => {
-    const group = diagram.groups.find((one) => one.id === id);
-    if (!group || boxes.has(id)) return id;
-    const [member, otherMember] = diagram.boxes.filter((box) => box.group === id);
-    if (member && !otherMember) return member.id;
-    boxes.set(id, { id, text: splitLabelIntoLines(group.title), center: group.center });
-    return id;
-  };
-  const arrows = diagram.arrows.map((arrow) => ({
-    ...arrow,
-    from: resolveEnd(arrow.from),
-    to: resolveEnd(arrow.to),
-  }));
-  return { boxes: [...boxes.values()], arrows };
 }
 
 function claimLabel(label: string, takenLabels: Set<string>): string {

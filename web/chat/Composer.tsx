@@ -11,6 +11,7 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import type { ConversationRef } from '../../adapters/web/wire.ts';
+import { listPickerEndings } from '../../src/chat/attachments.ts';
 import { CHAT_DRAWING_FILES } from '../../src/drawings/formats.ts';
 import { showErrorToast } from '../components/ErrorMessage.tsx';
 import { useDraft } from '../lib/drafts.ts';
@@ -268,7 +269,7 @@ export function Composer({
         ref={filePicker}
         type="file"
         hidden
-        accept={fileOption?.accepts?.endings.join(',')}
+        accept={fileOption?.accepts && listPickerEndings(fileOption.accepts)?.join(',')}
         onChange={({ target }) => attach(takeChosenFiles(target))}
       />
     </div>

@@ -1,6 +1,6 @@
 import { type ChangeEvent, type SubmitEvent, useId, useState } from 'react';
 import type { SignedForm, WebFormField } from '../../adapters/web/wire.ts';
-import { formatFileHint } from '../../src/chat/attachments.ts';
+import { formatFileHint, listPickerEndings } from '../../src/chat/attachments.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { RichText } from '../components/RichText.tsx';
@@ -222,7 +222,7 @@ function FileInput({ field, file, onChange }: FileInputProps) {
             id={id}
             type="file"
             required={field.required}
-            accept={field.accepts.endings.join(',')}
+            accept={listPickerEndings(field.accepts)?.join(',')}
             aria-describedby={`${id}-hint`}
             onChange={({ target }) => attach(takeChosenFiles(target))}
           />

@@ -24,12 +24,21 @@ export async function readAttachment(files: readonly File[], constraints: FileCo
       return content;
     },
   }));
-  try {
-    await (constraints.binary ? readBinaryAttachment : readTextAttachment)(attachments, constraints);
-  } catch (error) {
+  const name = files[0]?.name ?? '';
+  const read = await (constraints.binary ? readBinaryAttachment : readTextAttachment)(
+    attachments,
+    constraints,
+  ).catch((error) => {
     throw new Error(stripMarkdown(getErrorText(error)));
-  }
-  return new File([content], files[0]?.name ?? '');
+  });
+  if (!constraints.largestWithPictures || !read || !('text' in read)) return new File([content], name);
+  // The server takes only small files, so the pictures are dropped here. Those in a compressed page can't be.
+  const file = new File([read.text], name);
+  if (file.size > constraints.largest)
+    throw new Error(
+      `${name} is too large to upload. If it is a drawing, remove its pasted pictures, and attach it again.`,
+    );
+  return file;
 }
 
 /** Returns the props that let an element accept dropped files. Without them, the browser would navigate to the file. */

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { addDrawing, readDrawing } from '../../src/drawings/board.ts';
 import type { Drawing } from '../../src/lib/drawing.ts';
-import type { ImportOpening } from '../import/ImportButton.tsx';
+import type { ImportOpening } from '../import/ImportTrigger.tsx';
 import { SourceDialog, useImportSource } from '../import/SourceDialog.tsx';
 import { showToast } from '../lib/toasts.ts';
 

@@ -17,11 +17,12 @@ import {
   Undo2,
 } from 'lucide-react';
 import { lazy } from 'react';
+import { hasDrawing } from '../../src/drawings/recognize.ts';
 import { BOX_SHAPES, type BoxShape, isDrawingEmpty } from '../../src/lib/drawing.ts';
 import { IconButton } from '../components/IconButton.tsx';
 import { ExportButton } from '../design/ExportButton.tsx';
 import { Outline } from '../design/Outline.tsx';
-import { ImportTrigger } from '../import/ImportButton.tsx';
+import { ImportTrigger } from '../import/ImportTrigger.tsx';
 import { useMediaQuery } from '../lib/media-query.ts';
 import {
   addItem,
@@ -104,6 +105,7 @@ export function EditToolbar({ board }: BoardProps) {
         onClick={() => stepThroughHistory(board, 'redo')}
       />
       <ImportTrigger
+        isDrawing={hasDrawing}
         renderDialog={(props) => (
           <DrawingImportDialog
             {...props}

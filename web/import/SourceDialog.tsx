@@ -1,12 +1,11 @@
 import './import.css';
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { listPageNames } from '../../src/drawings/drawing.ts';
 import {
   BINARY_DRAWING_MESSAGE,
-  DRAWING_FILE_EXTENSIONS,
-  DRAWING_TOO_LARGE_MESSAGE,
-  MAX_DRAWING_BYTES,
+  MAX_BYTES_WITH_PICTURES,
+  PICTURES_TOO_LARGE_MESSAGE,
 } from '../../src/drawings/formats.ts';
+import { listPageNames } from '../../src/drawings/pages.ts';
 import { decodeText, UnreadableTextError } from '../../src/lib/decode-text.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
@@ -42,7 +41,7 @@ export function useImportSource<Source, Result>(
   };
   const openFile = (file: File | undefined) => {
     if (!file) return;
-    if (file.size > MAX_DRAWING_BYTES) open(undefined, DRAWING_TOO_LARGE_MESSAGE);
+    if (file.size > MAX_BYTES_WITH_PICTURES) open(undefined, PICTURES_TOO_LARGE_MESSAGE);
     else
       file
         .arrayBuffer()
@@ -100,11 +99,7 @@ export function SourceDialog({ title, file, hint, hasChoices, onClose, children 
           <>
             <label>
               An Excalidraw, draw.io or Mermaid file
-              <input
-                type="file"
-                accept={[...DRAWING_FILE_EXTENSIONS, '.mmd', '.md'].join(',')}
-                onChange={(event) => openFile(event.target.files?.[0])}
-              />
+              <input type="file" onChange={(event) => openFile(event.target.files?.[0])} />
             </label>
             <label>
               Or paste copied shapes, or a Mermaid diagram

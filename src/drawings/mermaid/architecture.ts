@@ -2,20 +2,18 @@
 
 import {
   flattenLabel,
-  JUNCTION_TEXT,
   orientArrow,
   type ParsedArrow,
   type ParsedBox,
   type ParsedDiagram,
   type ParsedGroup,
-  type ParsedNote,
   splitLabelIntoLines,
 } from '../parsed-diagram.ts';
 import { recognizeTerm } from '../vocabulary.ts';
 import { createSyntaxError, type NumberedLine } from './lines.ts';
 
 const DECLARATION =
-  /^(group|service|junction)\s+([\w-]+)\s*(?:\(([^)]*)\)|"[^"]*")?\s*(?:\[(.*)\])?(?:\s*in\s+([\w-]+))?$/;
+  /^(group|service|junction)\s+([\w-]+)\s*(?:\(([^)]*)\)|"[^"]*")?\s*(?:\[(.*)\])?(?:\s*in\s+([\w-]+))?$/i;
 const EDGE =
   /^([\w-]+?)(?:\{group\})?(?:\s*:\s*[LRTB])?\s*(<)?-(?:\[(.*)\])?-(>)?\s*(?:[LRTB]\s*:\s*)?([\w-]+)(?:\{group\})?(?:\s*:(.*))?$/;
 
@@ -27,13 +25,14 @@ export function readArchitectureDiagram(lines: readonly NumberedLine[]): ParsedD
   const boxes: ParsedBox[] = [];
   const groups: ParsedGroup[] = [];
   const arrows: ParsedArrow[] = [];
-  const notes: ParsedNote[] = [];
+  const junctionIds: string[] = [];
   for (const { line, text: withComment } of lines) {
     const text = withComment.replace(/%%.*/, '').trim();
-    const [, keyword, id = '', icon = '', label = '', group] = DECLARATION.exec(text) ?? [];
+    const [, typedKeyword, id = '', icon = '', label = '', group] = DECLARATION.exec(text) ?? [];
+    const keyword = typedKeyword?.toLowerCase();
     const edge = EDGE.exec(text);
-    if (keyword === 'junction') notes.push({ id, text: JUNCTION_TEXT });
-    else if (keyword === 'group') groups.push({ id, title: splitLabelIntoLines(label)[0] ?? id });
+    if (keyword === 'junction') junctionIds.push(id);
+    else if (keyword === 'group') groups.push({ id, title: splitLabelIntoLines(label)[0] ?? '', group });
     else if (keyword === 'service') {
       // The built-in `server`, `cloud` and `internet` icons are used for anything.
       const suggestedKind = /^(?:server|cloud|internet)$/.test(icon) ? undefined : recognizeTerm(icon)?.kind;
@@ -51,5 +50,5 @@ export function readArchitectureDiagram(lines: readonly NumberedLine[]): ParsedD
         'Write services as in `service db(database)[Postgres]` and edges as in `api:R --> L:db`.',
       );
   }
-  return { boxes, groups, arrows, notes };
+  return { boxes, groups, arrows, junctionIds };
 }

@@ -42,7 +42,7 @@ export function readC4Diagram(lines: readonly NumberedLine[]): ParsedDiagram {
         group: openGroups.at(-1),
       });
     } else if (BOUNDARY.test(keyword)) {
-      groups.push({ id, title: splitLabelIntoLines(label)[0] ?? id });
+      groups.push({ id, title: splitLabelIntoLines(values[1] ?? id)[0] ?? '', group: openGroups.at(-1) });
       openGroups.push(id);
     } else if (RELATIONSHIP.test(keyword)) {
       const isBack = keyword.startsWith('Rel_Back');
@@ -77,4 +77,4 @@ const splitArguments = (list: string): string[] =>
   (list.match(/(?:"[^"]*"|[^,"])+/g) ?? [])
     .map((value) => value.trim())
     .filter((value) => !value.startsWith('$'))
-    .map((value) => value.replace(/^["']|["']$/g, ''));
+    .map((value) => value.replace(/^["'‘]|["'’]$/g, ''));

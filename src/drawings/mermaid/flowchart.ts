@@ -1,5 +1,6 @@
 /** Reads a Mermaid flowchart (https://mermaid.js.org/syntax/flowchart.html). */
 
+import { lowerFirst, upperFirst } from 'es-toolkit';
 import {
   checkDiagramSize,
   flattenLabel,
@@ -14,15 +15,15 @@ import type { BoxKind } from '../vocabulary.ts';
 import { createSyntaxError, type NumberedLine } from './lines.ts';
 
 const STYLING =
-  /^(?:style|classDef|class|linkStyle|click|direction|accTitle|accDescr|title|[Nn]ote)(?:\s+[^\s\-=&]|:)/;
-const SUBGRAPH = /^subgraph\b\s*(?:([^\s["]+)\s*\[(.*)\]|(.*?))(?::::[\w-]+)?$/s;
+  /^(?:style|classDef|class|linkStyle|click|direction|accTitle|accDescr|title|[Nn]ote|Style|ClassDef|LinkStyle|Direction)(?:\s+[^\s\-=&]|:)/;
+const SUBGRAPH = /^[Ss]ubgraph\b\s*(?:([^\s["]+)\s*\[(.*)\]|(.*?))(?::::[\w-]+)?$/s;
 
 /**
  * @param lines The lines after the `flowchart` keyword, without comments.
  * @throws InvalidInputError if a statement is not valid flowchart syntax.
  */
 export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
-  const boxes = new Map<string, ParsedBox>();
+  const boxes = new Map<string, ParsedBox & Pick<FlowchartNode, 'role'>>();
   const groups: ParsedGroup[] = [];
   const openGroups: string[] = [];
   const arrows: ParsedArrow[] = [];
@@ -32,10 +33,11 @@ export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
     const subgraph = SUBGRAPH.exec(text);
     if (subgraph) {
       const [, explicitId, bracketed, bare = ''] = subgraph;
-      const id = explicitId ?? bare.replaceAll('"', '').trim();
+      const id = explicitId ?? (bare.replaceAll('"', '').trim() || `line ${line}`);
       groups.push({
         id,
-        title: splitLabelIntoLines(bracketed ?? bare)[0] ?? id,
+        title: splitLabelIntoLines(bracketed ?? bare)[0] ?? '',
+        group: openGroups.at(-1),
       });
       openGroups.push(id);
       continue;
@@ -52,6 +54,7 @@ export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
         'Write boxes and arrows as in `api[Order Service] -->|reads| db[(Postgres)]`.',
       );
     for (const node of chain.nodes.flat()) {
+      node.id = findIntendedId(node, boxes);
       const known = boxes.get(node.id);
       boxes.set(node.id, {
         text: [],
@@ -74,7 +77,20 @@ export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
   }
   // An arrow can name a group before the group is declared, which makes it look like a box at first.
   for (const { id } of groups) if (boxes.get(id)?.text.length === 0) boxes.delete(id);
-  return { boxes: [...boxes.values()], groups, arrows };
+  const nodes = [...boxes.values()];
+  return {
+    boxes: nodes.filter(({ role }) => !role),
+    groups,
+    arrows,
+    notes: nodes.filter(({ role }) => role === 'note').map(({ id, text }) => ({ id, text: text.join('\n') })),
+    junctionIds: nodes.filter(({ role }) => role === 'junction').map(({ id }) => id),
+  };
+}
+
+/** A phone capitalizes the first word of a line, so a bare `Api` means the box `api` if there is one, and the reverse. */
+function findIntendedId({ id, text }: FlowchartNode, boxes: ReadonlyMap<string, ParsedBox>): string {
+  if (text || id.length < 2 || boxes.has(id)) return id;
+  return [lowerFirst(id), upperFirst(id)].find((other) => boxes.has(other)) ?? id;
 }
 
 /** The most lines that one label can span. It keeps an unclosed quote from swallowing the whole diagram. */
@@ -116,7 +132,11 @@ const maskLabels = (text: string): string =>
     /\|[^|]*\||[#&]\w+;/g,
   ].reduce((masked, label) => masked.replace(label, (match) => '_'.repeat(match.length)), text);
 
-type FlowchartNode = Pick<ParsedBox, 'id'> & Partial<Pick<ParsedBox, 'text' | 'suggestedKind'>>;
+type FlowchartNode = {
+  id: string;
+  /** What the node is, if it is not a box. A blank one is a junction, or only takes up space. */
+  readonly role?: 'junction' | 'note';
+} & Partial<Pick<ParsedBox, 'text' | 'suggestedKind'>>;
 
 interface FlowchartLink {
   readonly id?: string;
@@ -141,6 +161,11 @@ const SHAPE_KINDS: readonly (readonly [RegExp, BoxKind])[] = [
   [/^(?:cyl|cylinder|database|db|disk|lin-cyl)$/, 'postgres'],
   [/^(?:das|h-cyl|horizontal-cylinder)$/, 'queue'],
 ];
+const SHAPE_ROLES: readonly (readonly [RegExp, FlowchartNode['role']])[] = [
+  [/^(?:junction|f-circ|filled-circle|sm-circ|small-circle|fork|join)$/, 'junction'],
+  [/^(?:comment|braces?|brace-[lr])$/, 'note'],
+];
+const BLANK_LABEL = /^(?:[\s"]|&nbsp;)*$/;
 
 /** Scans one statement, such as `A[Web] & B -->|calls| C --> D`. */
 class ChainScanner {
@@ -187,7 +212,13 @@ class ChainScanner {
       const label = this.#scanLabel(opening);
       if (label === undefined) return undefined;
       const text = splitLabelIntoLines(label.replace(/^[/\\]|[/\\]$/g, ''));
-      node = { id, text, suggestedKind: opening === '[(' ? 'postgres' : undefined };
+      const suggestedKind = opening === '[(' ? 'postgres' : undefined;
+      node = {
+        id,
+        text,
+        suggestedKind,
+        role: !suggestedKind && BLANK_LABEL.test(label) ? 'junction' : undefined,
+      };
     }
     const attributes = this.#take(NODE_ATTRIBUTES)?.[1];
     if (attributes !== undefined) {
@@ -198,6 +229,7 @@ class ChainScanner {
         ...node,
         ...(label !== undefined && { text: splitLabelIntoLines(label) }),
         suggestedKind: SHAPE_KINDS.find(([pattern]) => pattern.test(shape))?.[1],
+        role: SHAPE_ROLES.find(([pattern]) => pattern.test(shape))?.[1],
       };
     }
     this.#take(NODE_CLASS);

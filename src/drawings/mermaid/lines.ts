@@ -1,5 +1,6 @@
-/** Finds the lines of a Mermaid diagram, which may be inside a Markdown document. */
-import { formatThousands, formatTruncatedInlineCode, InvalidInputError, listCodeBlocks } from '@quorum/util';
+/** Splits a Mermaid diagram into the lines that hold its statements. */
+import { formatThousands, formatTruncatedInlineCode, InvalidInputError } from '@quorum/util';
+import type { MermaidSource } from './find.ts';
 
 export interface NumberedLine {
   /** The line number in the user's text, starting at 1. */
@@ -10,15 +11,17 @@ export interface NumberedLine {
 const MAX_DIAGRAM_LENGTH = 20_000;
 /** Many patterns take quadratic time in the length of a statement. */
 const MAX_STATEMENT_LENGTH = 2000;
-const LINE_BREAK = /\r\n|[\n\r\u2028\u2029]/;
 
 /**
  * Lists the lines that hold statements, without blank lines, comments, directives or front matter.
  *
  * @throws InvalidInputError if the diagram or one of its statements is too long to read.
  */
-export function listDiagramLines(document: string): NumberedLine[] {
-  const { firstLine, text } = extractDiagram(document);
+export function listDiagramLines({ firstLine, text: source }: MermaidSource): NumberedLine[] {
+  const text = source
+    .split(/[\n\u2028\u2029]/)
+    .map((line) => line.trimEnd())
+    .join('\n');
   if (text.length > MAX_DIAGRAM_LENGTH)
     throw new InvalidInputError(
       `A Mermaid diagram can have at most ${formatThousands(MAX_DIAGRAM_LENGTH)} characters.`,
@@ -33,21 +36,24 @@ export function listDiagramLines(document: string): NumberedLine[] {
     .replace(frontMatter, keepLineBreaks)
     .replace(/%%\{[^%]*(?:%(?!%)[^%]*)*%%/g, keepLineBreaks)
     .split('\n')
-    .map((content, i) => ({ line: firstLine + i, text: content.trim() }))
+    .map((content, i) => ({ line: firstLine + i, text: undoSmartPunctuation(content).trim() }))
     .filter((line) => line.text !== '' && !line.text.startsWith('%%'));
 }
 
-/** Returns the first code block that is marked as Mermaid, or else the first block, or else the whole text. */
-function extractDiagram(document: string): { firstLine: number; text: string } {
-  const text = document
-    .split(LINE_BREAK)
-    .map((line) => line.trimEnd())
-    .join('\n');
-  const blocks = listCodeBlocks(text);
-  return (
-    blocks.find(({ language }) => /^(?:mermaid|mmd)$/.test(language)) ?? blocks[0] ?? { firstLine: 1, text }
-  );
-}
+const TYPED_LINKS: Readonly<Record<string, string>> = { '→': '-->', '⟶': '-->', '←': '<--', '↔': '<-->' };
+/** The first alternative is a label, whose punctuation is the author's own. A dash between digits is a range. */
+const LABEL_OR_LINK = /("[^"]*"|\[[^[\]]*\]|\([^()]*\)|\{[^{}]*\}|\|[^|]*\||\d–\d)|(\.[—–]|[—–]\.)|[—–→⟶←↔]/g;
+
+/** A phone curls quotation marks as they are typed, and turns two hyphens into a long dash. */
+const undoSmartPunctuation = (line: string): string =>
+  line
+    .replaceAll('\u200b', '')
+    .replace(/("[^"]*")|[“”„]/g, (_match, quoted?: string) => quoted ?? '"')
+    .replace(
+      LABEL_OR_LINK,
+      (match, label?: string, dotted?: string) =>
+        label ?? dotted?.replace(/[—–]/, '-') ?? TYPED_LINKS[match] ?? '--',
+    );
 
 /** @param advice Shows how to write such a statement. */
 export function createSyntaxError({ line, text }: NumberedLine, syntax: string, advice: string) {

@@ -128,6 +128,12 @@ export const importDrawingJob: WorkerJobDescriptor<
   { readonly text: string; readonly lines: readonly string[] }
 > = { name: 'design-import', skipsCache: true };
 
+/** Runs `describeCanvases` on a text. */
+export const describeCanvasesJob: WorkerJobDescriptor<string, string> = {
+  name: 'design-describe-canvases',
+  skipsCache: true,
+};
+
 export const toJobInput = (
   { problem, followUp, own }: ResolvedTarget,
   designText: string,

@@ -24,7 +24,7 @@ export const readMessageJob: ProblemJob<{ message: string; vectors?: TextVectors
   skipsCache: true,
 };
 
-/** Runs `readDrawing` on a file's first page, and rejects with its errors. */
+/** Runs `readDrawing` on a text's first page that has boxes, and rejects with its errors. */
 export const readDrawingJob: WorkerJobDescriptor<
   string,
   { readonly drawing: Drawing; readonly notice?: string }

@@ -1,4 +1,5 @@
 /** Builds small Excalidraw and draw.io files. */
+import { deflateRawSync } from 'node:zlib';
 
 export const createExcalidrawFile = (elements: readonly object[]): string =>
   JSON.stringify({ type: 'excalidraw', version: 2, elements });
@@ -29,3 +30,16 @@ export const BOOKING_DRAWING = createExcalidrawFile([
 
 export const createDrawioModel = (cells: string): string =>
   `<mxGraphModel><root><mxCell id="0"/><mxCell id="1" parent="0"/>${cells}</root></mxGraphModel>`;
+
+export const createDrawioFile = (...pages: string[]): string =>
+  `<mxfile>${pages.map((page, i) => `<diagram name="Page-${i + 1}">${page}</diagram>`).join('')}</mxfile>`;
+
+export const compressDrawioPage = (model: string): string =>
+  deflateRawSync(encodeURIComponent(model)).toString('base64');
+
+/** Adds a pasted picture with this many characters of Base64 to an Excalidraw file. */
+export const addExcalidrawPicture = (file: string, length: number): string =>
+  JSON.stringify({
+    ...JSON.parse(file),
+    files: { shot: { mimeType: 'image/png', dataURL: `data:image/png;base64,${'A'.repeat(length)}` } },
+  });

@@ -89,6 +89,55 @@ describe('reading a drawing onto the whiteboard', () => {
     ['a reversed head', [{ ...A_TO_B, startArrowhead: 'arrow', endArrowhead: null }], ['B -> A']],
     ['a rotated arrow', [{ ...A_TO_B, angle: Math.PI }], ['B -> A']],
     ['two heads', [{ ...A_TO_B, startArrowhead: 'triangle' }], ['A <-> B']],
+    ['a short arrow as a second head', [A_TO_B, draw('arrow', 200, 42, -38, 0)], ['A <-> B']],
+    ['a second head that is far longer', [A_TO_B, draw('arrow', 300, 42, -138, 0)], ['A <-> B']],
+    ['a head that is drawn twice', [A_TO_B, draw('arrow', 430, 40, 66, 0)], ['A -> B']],
+    [
+      'a plain line with a short arrow at each end',
+      [{ ...A_TO_B, type: 'line' }, draw('arrow', 200, 40, -35, 0), draw('arrow', 460, 40, 35, 0)],
+      ['A <-> B'],
+    ],
+    ['a response beside its request', [A_TO_B, draw('arrow', 495, 50, -330, 0)], ['A -> B', 'B -> A']],
+    [
+      'an arrow whose tail is still bound to its target',
+      [createExcalidrawArrow('B', 'B', { x: 165, y: 40, width: 330 })],
+      ['A -> B'],
+    ],
+    [
+      'unnamed cards in a named frame',
+      [
+        { ...draw('frame', -90, -90, 900, 240), name: 'EU' },
+        draw('rectangle', -40, -40, 240, 160),
+        draw('rectangle', 460, -40, 240, 160),
+        createExcalidrawArrow('rectangle -40', 'rectangle 460'),
+      ],
+      ['A -> B', 'Note 1: EU contains A and B'],
+    ],
+    ['a stub beside a box', [draw('arrow', 185, 70, -22, 0)], [LOOSE]],
+    [
+      'a dot where arrows meet',
+      [
+        draw('ellipse', 325, 35, 10, 10),
+        createExcalidrawArrow('A', 'ellipse 325', { endArrowhead: null }),
+        createExcalidrawArrow('ellipse 325', 'B'),
+        createExcalidrawArrow('ellipse 325', 'C'),
+      ],
+      ['A -> B', 'A -> C'],
+    ],
+    [
+      'a screenshot with an arrow and a remark',
+      [
+        draw('image', 0, 600, 400, 300),
+        createText('Slow', 50, 700),
+        createExcalidrawArrow('A', 'image 0', { x: 80, y: 85, height: 510 }),
+      ],
+      ['Note 1: Slow', 'Left out: 1 arrow or line with a loose end and 1 picture.'],
+    ],
+    [
+      'an arrow to an unnamed frame around a caller and its callee',
+      [draw('frame', -50, -50, 800, 200), A_TO_B, createExcalidrawArrow('C', 'frame -50')],
+      ['A -> B', 'C -> A'],
+    ],
     ['a dot at the tail', [{ ...A_TO_B, startArrowhead: 'dot' }], ['A -> B']],
     ['a branch', [A_TO_B, draw('arrow', 330, 40, 0, 255)], ['A -> B', 'A -> C']],
     [
@@ -115,12 +164,12 @@ describe('reading a drawing onto the whiteboard', () => {
     [
       'an arrow to a frame',
       [draw('rectangle', -50, -50, 800, 200), draw('arrow', 330, 295, 0, -140)],
-      ['C -> Group 1', 'Note 1: Group 1 contains A and B'],
+      ['C -> A', 'C -> B'],
     ],
     [
       'an arrow that ends on a frame, just short of a box in it',
       [{ ...draw('frame', -25, -25, 710, 130), name: 'EU' }, draw('arrow', 410, 300, 150, -195)],
-      ['C -> EU', 'Note 1: EU contains A and B'],
+      ['C -> Note 1', 'Note 1: EU contains A and B'],
     ],
     [
       'an arrow into the empty part of a frame',
@@ -154,19 +203,45 @@ describe('reading a drawing onto the whiteboard', () => {
     ]);
   });
 
+  it('invents nothing for a second head, a stub or an unnamed group in draw.io', () => {
+    const cells = `
+      <mxCell id="A" value="A" vertex="1"><mxGeometry width="80" height="80"/></mxCell>
+      <mxCell id="g" style="group" vertex="1"><mxGeometry x="400" y="-60" width="80" height="200"/></mxCell>
+      <mxCell id="B" value="B" vertex="1" parent="g"><mxGeometry width="80" height="80"/></mxCell>
+      <mxCell id="C" value="C" vertex="1" parent="g"><mxGeometry y="120" width="80" height="80"/></mxCell>
+      <mxCell id="call" edge="1" source="A" target="g"/>
+      <mxCell id="head" edge="1" target="A"><mxPoint x="105" y="40" as="sourcePoint"/></mxCell>
+      <mxCell id="stub" edge="1" target="A"><mxPoint x="40" y="100" as="sourcePoint"/></mxCell>
+      <mxCell id="loop" edge="1" source="B" target="B"/>`;
+    expect(readLines(createDrawioModel(cells))).toEqual(['A <-> B', 'A <-> C', 'Note 1: B to itself', LOOSE]);
+  });
+
   it.each([
+    ['flowchart LR\nsubgraph g[" "]\nsubgraph " "\nB\nend\nC\nend\nA --> g', ['A -> B', 'A -> C']],
+    ['flowchart LR\nA --- j((" ")) -->|get| B & C\ngap[ ] ~~~ A', ['A -> B: get', 'A -> C: get']],
+    ['flowchart LR\nA & B --> j@{ shape: junction } --> C', ['A -> C', 'B -> C']],
+    ['flowchart LR\nA --- n@{ shape: comment, label: "Retries" }', ['A -- Note 1', 'Note 1: Retries']],
+    ['flowchart LR\nsubgraph EU\nA\nend\nA --> EU', ['Note 1: EU contains A']],
+    [
+      'flowchart LR\nsubgraph g[Redis cluster]\nr[Redis]\nMonitor\nend\nAPI --> g',
+      ['API -> Redis', 'Note 1: Redis cluster contains Redis and Monitor'],
+    ],
+    [
+      'C4Context\nSystem(a, "A")\nBoundary(g, "") {\nSystem(b, "B")\nSystem(c, "C")\n}\nRel(a, g, "")',
+      ['A -> B', 'A -> C'],
+    ],
     [
       'flowchart LR\nA -->|"get<br>all"| B --- C <--> D ~~~ A -->|retry| A',
       ['A -> B: get all', 'B -- C', 'C <-> D', 'Note 1: A to itself: retry'],
     ],
-    ['flowchart TB\nsubgraph Data\nB\nC\nend\nA --> Data', ['A -> Data', 'Note 1: Data contains B and C']],
+    ['flowchart TB\nsubgraph West\nB\nC\nend\nA --> West', ['A -> Note 1', 'Note 1: West contains B and C']],
     [
       'C4Context\nSystem(a, "A")\nSystem(b, "B")\nBiRel(a, b, "syncs", "gRPC")\nRel_Back(a, b, "")\nRel(a, z, "")',
       ['A <-> B: syncs (gRPC)', 'B -> A', LOOSE],
     ],
     [
       'architecture-beta\nservice a[A]\nservice b[B]\njunction j\na:R -- L:j\nb:L <-[get]- R:j',
-      ['A -- Note 1', 'Note 1 -> B: get', 'Note 1: Junction'],
+      ['A -> B: get'],
     ],
   ])('reads and lays out %j', (source, lines) => {
     expect(readLines(source)).toEqual(lines);
@@ -286,6 +361,7 @@ describe('proposing components for a drawing', () => {
     ['Hot links', 'cache', 'redis'],
     ['', 'queue', 'queue'],
     ['Ana', 'client', undefined],
+    ['Unlabeled', 'service', undefined],
     ['Load Balancer', 'service', undefined],
     ['Kafka', 'service', 'stream'],
     ['Cassandra', 'store', 'cassandra'],

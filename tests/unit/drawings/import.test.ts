@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { deflateRawSync } from 'node:zlib';
 import { parseFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { addComponents, formatImportedBox } from '../../../src/drawings/components.ts';
@@ -7,17 +6,13 @@ import { importDrawing } from '../../../src/drawings/drawing.ts';
 import { recognizeTerm } from '../../../src/drawings/vocabulary.ts';
 import {
   BOOKING_DRAWING,
+  compressDrawioPage,
+  createDrawioFile,
   createDrawioModel,
   createExcalidrawArrow,
   createExcalidrawBox,
   createExcalidrawFile,
 } from '../../support/app/drawings.ts';
-
-const compressDrawioPage = (model: string): string =>
-  deflateRawSync(encodeURIComponent(model)).toString('base64');
-
-const createDrawioFile = (...pages: string[]): string =>
-  `<mxfile>${pages.map((page, i) => `<diagram name="Page-${i + 1}">${page}</diagram>`).join('')}</mxfile>`;
 
 const createFlowchart = (body: string) => `flowchart LR\n${body}`;
 
@@ -233,6 +228,11 @@ describe('importing an Obsidian note', () => {
     );
   });
 
+  it('ignores spaces at the ends of lines', () => {
+    const note = readNote('booking');
+    expect(importDrawing(note.replaceAll('\n', '  \n'))).toEqual(importDrawing(note));
+  });
+
   it('refuses a scene that is missing, was cut off or expands hugely', () => {
     for (const length of [60, 400])
       expect(() => importDrawing(readNote('booking').slice(0, length))).toThrow('missing or damaged');
@@ -256,7 +256,21 @@ describe('importing a text diagram', () => {
     ]);
   });
 
-  it('makes a group a component if an arrow ends at it', () => {
+  it.each([
+    ['subgraph " "\na[Redis]\nb[Redis]\nend', ['Redis: redis (as redis)', 'Redis 2: a node of redis']],
+    [
+      'a[Redis node 1]; b[Redis node 2]',
+      ['Redis node 1: redis (as redis_node_1)', 'Redis node 2: a node of redis_node_1'],
+    ],
+    [
+      'subgraph VPC\na[Cache]; b[Cache]; API\nend',
+      ['Cache: redis (as cache)', 'Cache 2: redis (as cache_2)', 'API: service (as api)'],
+    ],
+  ])('tells the nodes of one component from namesakes in %j', (body, lines) => {
+    expect(importLines(createFlowchart(body))).toEqual(lines);
+  });
+
+  it('makes a group that names a component one, if an arrow ends at it', () => {
     const chart = createFlowchart('subgraph Kafka\nOrders\nBilling\nend\nAPI --> Kafka');
     expect(importLines(chart)).toContain('Kafka: stream (as kafka)');
   });

@@ -15,7 +15,7 @@ import { getFormDraft, hashDraftText } from '../../../bot/form-drafts.ts';
 import { readTextAttachment } from '../../../chat/attachments.ts';
 import { appendBlocks, buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findFlawedDesign, parseTargetName } from '../../../content/problems/judged-targets.ts';
-import { looksLikeDrawing } from '../../../drawings/formats.ts';
+import { isDrawingRatherThanDesign } from '../../../drawings/drawing-or-design.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions, toActionArgs, toTarget } from '../actions.ts';
 import { revealAnswer, revealListedDesignInChat } from '../flows/answers.ts';
@@ -117,7 +117,9 @@ export function parseProblemOption(input: string): { request: TargetRequest; pas
 /** Returns an uploaded drawing as it is, and an uploaded design on the lines that it has in its file. */
 export async function readUpload({ files }: DesignContext): Promise<string | undefined> {
   const source = (await readTextAttachment(files.file, ACCEPTED_DESIGN_FILES))?.text;
-  return source && !looksLikeDrawing(source) ? extractDesign(source, { keepsLineNumbers: true }) : source;
+  return source && !isDrawingRatherThanDesign(source)
+    ? extractDesign(source, { keepsLineNumbers: true })
+    : source;
 }
 
 const refreshButtonTarget = (args: ActionArgs<typeof judgeActions.brief>, context: DesignContext) =>
@@ -337,7 +339,7 @@ export async function offerToUsePastedDesign(
   message: string,
   context: DesignContext,
 ): Promise<Reply | undefined> {
-  if (looksLikeDrawing(message)) return buildPastedDrawingReply();
+  if (isDrawingRatherThanDesign(message)) return buildPastedDrawingReply();
   const pasted = await findPastedDesign(message, context);
   if (!pasted) return undefined;
   if (pasted.problems.length === 0) return buildUnmatchedDesignReply();

@@ -11,7 +11,7 @@ import {
   saveChatDraftOrWarn,
 } from '../../../bot/form-drafts.ts';
 import type { Button, MessageBlock, Reply } from '../../../chat/index.ts';
-import { looksLikeDrawing } from '../../../drawings/formats.ts';
+import { isDrawingRatherThanDesign } from '../../../drawings/drawing-or-design.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import type { Drawing } from '../../../lib/drawing.ts';
 import { judgeActions, toActionArgs } from '../actions.ts';
@@ -77,7 +77,7 @@ export async function saveAsDraft(
   context: DesignContext,
   openedHash?: string,
 ): Promise<{ designText: string; warning: MessageBlock[] }> {
-  if (looksLikeDrawing(source))
+  if (isDrawingRatherThanDesign(source))
     throw new UserError(
       'That is a drawing. Import it with `/design submit`, and add its tables and flows first.',
     );

@@ -4,7 +4,7 @@ import { hasProse } from '@quorum/judge/notation';
 import type { AttackView } from '@quorum/judge/puzzle-play';
 import { appendBlocks, type Reply } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
-import { looksLikeDrawing } from '../../../drawings/formats.ts';
+import { isDrawingRatherThanDesign } from '../../../drawings/drawing-or-design.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { DesignSubmission } from '../api.ts';
 import { attackJob, toJobInput } from '../jobs.ts';
@@ -50,7 +50,7 @@ export async function submitFromChat(
   openedHash?: string,
 ): Promise<Reply> {
   const target = await refreshUnlockedTarget(request, context);
-  if (looksLikeDrawing(source)) return importDrawingIntoDraft(target, source, context);
+  if (isDrawingRatherThanDesign(source)) return importDrawingIntoDraft(target, source, context);
   const { designText, warning } = await saveAsDraft(target, source, context, openedHash);
   return appendBlocks(
     await offerNewVerdict(await submitDesign(target, designText, context), context),

@@ -3,9 +3,10 @@
 import { formatCountWithNoun, InvalidInputError, joinWithAnd } from '@quorum/util';
 import { compact, uniqBy } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
-import { readTextAttachment } from '../../../chat/attachments.ts';
+import { NotTextError, readTextAttachment } from '../../../chat/attachments.ts';
 import { buttons, footnote, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
-import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.ts';
+import { CHAT_DRAWING_FILES } from '../../../drawings/formats.ts';
+import { hasDrawing } from '../../../drawings/recognize.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { getDrawing } from '../../../lib/drawing.ts';
 import { buildJudgeText } from '../../design/index.ts';
@@ -17,21 +18,27 @@ import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { createButtonFactory } from '../views/design.ts';
 import { buildDrawingBlocks } from '../views/drawing.ts';
-import { hasDiagram, importIntoDraft } from '../whiteboard/drawing.ts';
+import { importIntoDraft } from '../whiteboard/drawing.ts';
 
 /** Later ones get no link, so that the links fit in the debrief. */
 const MAX_ATTACHMENTS = 8;
-/** Such a file may hold anything. Discord turns a long paste into a `.txt`, for example. */
-const GENERAL_FILE_NAME = /\.(txt|md|json|xml)$/i;
+/** Each is downloaded to see whether it has a drawing. */
+const MAX_FILES_SEARCHED = 3;
+/** A phone may add to such a name, as in `shop.excalidraw (1).txt`. */
+const DRAWING_FILE_NAME = /\.(excalidraw|drawio|mmd|mermaid)\b/i;
+/** These are not worth downloading. Any other file may hold a drawing, such as a long paste that the platform has named. */
+const MEDIA_FILE_NAME =
+  /\.(png|jpe?g|gif|webp|hei[cf]|svg|pdf|mp[34]|m4a|mov|webm|ogg|wav|zip|docx|pptx|xlsx)$/i;
+/** Whoever sends one of these means it to be read, so they are told why it can't be. */
+const TEXT_FILE_NAME = /\.(txt|md|json|xml)$/i;
 /** Both platforms show these pictures in the conversation. */
 const PICTURE_FILE_NAME = /\.(png|jpe?g|gif|webp|heic)$/i;
 /** Naming the extensions helps someone whose draw.io or Excalidraw file is an export, such as `design.drawio.svg`. */
 const DRAWABLE_FILES = 'a `.drawio`, `.excalidraw` or Mermaid file';
 
-const isReadableFile = ({ name }: { readonly name: string }): boolean =>
-  CHAT_DRAWING_FILES.endings.some((ending) => name.toLowerCase().endsWith(ending));
+const isReadableFile = ({ name }: { readonly name: string }): boolean => !MEDIA_FILE_NAME.test(name);
 const isDrawingFile = (file: { readonly name: string }): boolean =>
-  isReadableFile(file) && !GENERAL_FILE_NAME.test(file.name);
+  isReadableFile(file) && DRAWING_FILE_NAME.test(file.name);
 
 /**
  * Takes one drawing from the request's files or else from the candidate's message, and notes any other file. Repeating
@@ -52,7 +59,7 @@ export async function receiveDrawing(
   let unreadCount = files.length;
   try {
     const attached = await readDrawingFile(context);
-    const source = attached ?? (hasDiagram(message) ? message : undefined);
+    const source = attached ?? (hasDrawing(message) ? message : undefined);
     if (source) blocks.push(...(await addToWhiteboard(record, source, context)));
     if (attached) unreadCount--;
   } catch (error) {
@@ -80,11 +87,14 @@ export async function receiveDrawing(
 async function readDrawingFile({ files }: InterviewContext): Promise<string | undefined> {
   const readable = (files.file ?? []).filter(isReadableFile);
   const drawingFile = readable.find(isDrawingFile);
-  const file = await readTextAttachment(
-    drawingFile ? [drawingFile] : readable.slice(0, 1),
-    CHAT_DRAWING_FILES,
-  );
-  return file && (drawingFile || looksLikeDrawing(file.text)) ? file.text : undefined;
+  if (drawingFile) return (await readTextAttachment([drawingFile], CHAT_DRAWING_FILES))?.text;
+  for (const file of readable.slice(0, MAX_FILES_SEARCHED)) {
+    const read = await readTextAttachment([file], CHAT_DRAWING_FILES).catch((error: unknown) => {
+      if (!(error instanceof NotTextError) || TEXT_FILE_NAME.test(file.name)) throw error;
+    });
+    if (read && hasDrawing(read.text)) return read.text;
+  }
+  return undefined;
 }
 
 /** A drawing always replaces the one that was sent before it, because a file's name doesn't tell whether it is a revision. */

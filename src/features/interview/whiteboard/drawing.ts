@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { compact } from 'es-toolkit';
-import { looksLikeDrawing } from '../../../drawings/formats.ts';
+import { hasDrawing } from '../../../drawings/recognize.ts';
 import { EMPTY_WHITEBOARD, getInterviewDraftName, getSketchDraftName } from '../../../lib/drafts.ts';
 import {
   type Drawing,
@@ -60,9 +60,6 @@ export async function describeDrawingForModel(record: InterviewRecord, viewer: V
   };
 }
 
-/** `looksLikeDrawing` examines only the start of a text, and a long answer may end with its diagram. */
-export const hasDiagram = (message: string): boolean => message.split(/(?=```)/).some(looksLikeDrawing);
-
 /**
  * Applies `replaceImportedDrawing` to a draft, whose text stays, and returns its result. Call it in a transaction.
  *
@@ -96,7 +93,7 @@ export async function importSketchNotes(problemId: string, notes: string, contex
   const name = getSketchDraftName(problemId);
   // A sketch has no record until it is finished, so a second draft remembers which parts came from the notes.
   const importedName = `${name}/imported`;
-  const read = hasDiagram(notes) ? await workers.run(readDrawingJob, notes) : undefined;
+  const read = hasDrawing(notes) ? await workers.run(readDrawingJob, notes) : undefined;
   return store.transaction(async () => {
     const previous = await loadDraftDrawing(learner.id, importedName, context);
     if (!read && isDrawingEmpty(previous)) return undefined;

@@ -288,6 +288,13 @@ it('adds a drawing’s components to the draft, once, without submitting anythin
   await expect(submit(BOOKING_DRAWING.slice(0, 200))).rejects.toThrow('incomplete or damaged');
 });
 
+it('says which of the diagrams in notes it imported, and judges notes that also have a design', async () => {
+  const notes = '```mermaid\ngraph LR\nAPI --> Redis\n```\nOr:\n```mermaid\ngraph LR\nAPI --> Kafka\n```';
+  expect(await submit(notes)).toContain('This is diagram 1 of 2. To use another, send it by itself.');
+  await submit(`${notes}\n\`\`\`\n${LOST_CHARGE_DESIGN}\n\`\`\``);
+  expect((await getDraft())?.trim()).toBe(LOST_CHARGE_DESIGN.trim());
+});
+
 it('does not judge a design that runs out of time, and keeps it', async () => {
   group.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
   expect(await submit(RIGHT_DESIGN)).toMatch(/^Not judged\nThe judge ran out of time/);

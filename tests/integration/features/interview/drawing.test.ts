@@ -7,6 +7,7 @@ import type { InterviewRoom } from '../../../../src/features/interview/api.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/flows/design-turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
+import { addExcalidrawPicture, BOOKING_DRAWING } from '../../../support/app/drawings.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
   chooseOption,
@@ -54,7 +55,7 @@ const listImages = () =>
   ana.messages.at(-1)!.blocks.flatMap((block) => (block.kind === 'image' ? block.name : []));
 
 /** Posts a file in the interview's thread, and returns the reply. */
-async function attach(member: Member, name: string, content: string, text = ''): Promise<string> {
+async function attach(member: Member, name: string, content: string | Buffer, text = ''): Promise<string> {
   const reply = await visitThread(member).forge({
     kind: 'message',
     text,
@@ -234,6 +235,33 @@ it('keeps the words around pasted Mermaid, and those sent with a file that it ca
   ).toContain('didn’t save');
   expect((await loadDrawing()).boxes).toHaveLength(3);
   expect(JSON.stringify(await group.store.interviews.getTranscript(1))).toMatch(/It scales.*It is sharded/);
+});
+
+it('draws a diagram that is deep in notes or in a code block, and says which of several it is', async () => {
+  await ana.run('/mock start chat');
+  const notes = `${'- A requirement.\n'.repeat(200)}~~~mermaid\n${MERMAID}\n~~~\nFinal:\ngraph TD\nA --> B`;
+  expect(await attach(ana, 'notes.md', notes)).toContain('3 boxes and 2 arrows. This is diagram 1 of 2.');
+  expect(await ana.say(`Here:\n\`\`\`json\n${BOOKING_DRAWING}\n\`\`\`\nIt scales.`)).toContain(
+    'with 4 boxes',
+  );
+});
+
+it('draws a file by its content, whatever its name, pictures or encoding', async () => {
+  await ana.run('/mock start chat');
+  const file = addExcalidrawPicture(BOOKING_DRAWING, 600_000);
+  for (const name of ['Untitled', 'shop.excalidraw (1)', 'shop.bin'])
+    expect(await attach(ana, name, Buffer.from(`\ufeff${file}`, 'utf16le'))).toContain('with 4 boxes');
+  expect(await attach(ana, 'slides.key', Buffer.of(80, 75, 0))).toContain('I can’t read that attachment');
+  expect(await attach(ana, 'shop.excalidraw', Buffer.alloc(20_000_001))).toMatch(
+    /too large \(20,001 kB\).*remove its pasted pictures/,
+  );
+});
+
+it('tests a pasted drawing as its boxes and arrows', async () => {
+  const target = { problem: 'payments', followUp: 0 };
+  await ana.callEndpoint('design/start-test', { ...target, text: `Mine:\n${BOOKING_DRAWING}\nIt retries.` });
+  const { text } = await ana.callEndpoint<{ text: string }>('design/description', target);
+  expect(text).toMatch(/^Mine:\nBoxes:\n.*"Booking Service" -> "Postgres"\nIt retries\.$/s);
 });
 
 it('gives a model the drawing as data, tells it of a picture, and lets it quote a note', async () => {

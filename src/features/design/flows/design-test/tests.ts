@@ -9,9 +9,11 @@ import { UserError } from '../../../../bot/command.ts';
 import { getCurrentRequester } from '../../../../chat/request-context.ts';
 import { findInterviewProblem } from '../../../../content/problems/index.ts';
 import { listJudgedProblemIds } from '../../../../content/problems/judged.ts';
+import { hasDrawing } from '../../../../drawings/recognize.ts';
 import { USAGE_LIMIT_TEXT } from '../../../../infra/llm/token-budget.ts';
 import { recordPractice } from '../../../practice/index.ts';
 import type { DesignTest, JudgeTarget, PendingTranslation, TestStage } from '../../api.ts';
+import { describeCanvasesJob } from '../../jobs.ts';
 import {
   canReadBack,
   type DesignRun,
@@ -88,7 +90,11 @@ export async function startTest(
 ): Promise<number> {
   const { store, learner, now } = context;
   const { target } = await resolveSubject(request, notes.question, context);
-  const texts = notes.texts.map((text) => text.replaceAll('\r\n', '\n').trim()).filter(Boolean);
+  const texts: string[] = [];
+  for (const typed of notes.texts) {
+    const text = hasDrawing(typed) ? await context.workers.run(describeCanvasesJob, typed) : typed;
+    if (text.trim() !== '') texts.push(text.replaceAll('\r\n', '\n').trim());
+  }
   const baseDesign = target && (await findStartingDesign(target, context));
   const words = { ...notes, texts, drawing: notes.drawing || undefined, baseDesign, answers: [] };
   assertWithinLimit(words);
