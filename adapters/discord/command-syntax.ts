@@ -3,8 +3,8 @@ import type { Bot, CommandSpec } from '../../src/chat/adapter.ts';
 import type { MessageBlock, Reply } from '../../src/chat/index.ts';
 import type { MessengerTransformers } from '../../src/chat/wrap-messenger.ts';
 
-/** Matches any code, so that a closing backtick is never taken for an opening one, and captures a command. */
-const CODE_PATTERN = /```[\s\S]*?```|`(\/[a-z][^`\n]{0,300})`|`[^`\n]+`/g;
+/** Captures a command. It matches all code and escapes, so that no other backtick is taken for an opening one. */
+const CODE_PATTERN = /\\.|```[\s\S]*?```|`(\/[a-z][^`\n]{0,300})`|`[^`\n]+`/g;
 
 /** Returns the name of a command's entry in the picker, such as `mock start`, or undefined if it has none. */
 function findPickerName({ name, subcommands }: CommandSpec, subcommand: string | undefined) {

@@ -1,5 +1,4 @@
-import { trimLoneSurrogate } from '@quorum/util';
-import { escapeDisplayName } from '../../src/chat/display-names.ts';
+import { escapeMarkdown, trimLoneSurrogate } from '@quorum/util';
 import {
   joinTableCells,
   listTableRows,
@@ -9,12 +8,13 @@ import {
 } from '../../src/chat/index.ts';
 import { DISCORD_LIMITS } from './limits.ts';
 
-const CODE_PATTERN = /(```[\s\S]*?```|`[^`\n]+`)/;
+/** Discord reads an escaped character and code as we do. */
+const LITERAL_PATTERN = /\\[!-/:-@[-`{-~]|```[\s\S]*?```|`[^`\n]+`/;
 const LINK_PATTERN =
-  /(\[[^[\]\n]*\]\(https?:\/\/[^\s)]+\)|(?<![<(\w])https?:\/\/[^\s<>)\]]*[^\s<>)\].,;:!?'"*])/;
-const TIME_PATTERN = /(\{time:\d{1,15}\})/;
-/** Matches a channel tag, or a command tag from `command-syntax.ts`. */
-const MENTION_PATTERN = /(\{(?:channel|command:[a-z ]{1,65}):\d{1,20}\})/;
+  /\[(?:\\.|[^\\[\]\n])*\]\(https?:\/\/[^\s)]+\)|(?<![<(\w])https?:\/\/[^\s<>)\]`]*[^\s<>)\]`.,;:!?'"*]/;
+/** Matches a time tag, a channel tag, or a command tag from `command-syntax.ts`. */
+const TAG_PATTERN = /\{(?:time:\d{1,15}|(?:channel|command:[a-z ]{1,65}):\d{1,20})\}/;
+const SPAN_PATTERN = new RegExp(`(${LITERAL_PATTERN.source}|${LINK_PATTERN.source}|${TAG_PATTERN.source})`);
 const ZERO_WIDTH = '\u200b';
 
 /**
@@ -22,27 +22,17 @@ const ZERO_WIDTH = '\u200b';
  * as extra markup: mentions, timestamps, emoji, spoilers, underlines and headings. Links keep their labels
  * but lose their previews.
  */
-export function toDiscordMarkdown(markdown: string): string {
-  const convertMentions = (text: string) => mapSegments(text, MENTION_PATTERN, formatMention, escapeMarkup);
-  const convertTimes = (text: string) => mapSegments(text, TIME_PATTERN, formatTimestamp, convertMentions);
-  const convertLinks = (text: string) => mapSegments(text, LINK_PATTERN, suppressLinkPreview, convertTimes);
-  return mapSegments(markdown, CODE_PATTERN, (source) => source, convertLinks);
-}
-
-/**
- * Transforms the pattern's matches with one function and the text between them with another. The pattern must
- * be a single capture group.
- */
-const mapSegments = (
-  text: string,
-  pattern: RegExp,
-  mapMatch: (part: string) => string,
-  mapOther: (part: string) => string,
-): string =>
-  text
-    .split(pattern)
-    .map((part, i) => (i % 2 === 1 ? mapMatch(part) : mapOther(part)))
+export const toDiscordMarkdown = (markdown: string): string =>
+  markdown
+    .split(SPAN_PATTERN)
+    .map((part, i) => (i % 2 === 0 ? escapeMarkup(part) : convertSpan(part)))
     .join('');
+
+function convertSpan(span: string): string {
+  if (/^[\\`]/.test(span)) return span;
+  if (span.startsWith('{time:')) return formatTimestamp(span);
+  return span.startsWith('{') ? formatMention(span) : suppressLinkPreview(span);
+}
 
 /**
  * Formats a time tag as both a local time and a relative time. See
@@ -62,7 +52,7 @@ const formatMention = (tag: string): string =>
 
 /** Discord shows no preview for a link in angle brackets. */
 function suppressLinkPreview(link: string): string {
-  const [, label, address] = /^\[([^\]]*)\]\((.*)\)$/.exec(link) ?? [];
+  const [, label, address] = /^\[((?:\\.|[^\\\]])*)\]\((.*)\)$/.exec(link) ?? [];
   return address === undefined ? `<${link}>` : `[${escapeMarkup(label ?? '')}](<${address}>)`;
 }
 
@@ -76,9 +66,6 @@ function escapeMarkup(text: string): string {
       .replace(/^([^\S\n]*)(#{1,3}\s|-#\s|>>>)/gm, '$1\\$2')
   );
 }
-
-/** Escapes text that must contain no markup at all, such as a heading. */
-const escapeAllMarkup = (text: string): string => escapeMarkup(text.replace(/[\\*_~`|]/g, '\\$&'));
 
 /**
  * Truncates text to `limit` characters, after a sentence if one ends late enough, and otherwise after a word.
@@ -109,9 +96,7 @@ const createProse = (body: string): MarkdownFragment => ({
 
 /** Columns in a code block would wrap on a phone, and emoji would misalign them, so each row is an ordinary line. */
 function formatTable(block: TableBlock): string {
-  const [header = [], ...rows] = listTableRows(block).map((row) =>
-    row.map((cell) => escapeMarkup(escapeDisplayName(cell))),
-  );
+  const [header = [], ...rows] = listTableRows(block).map((row) => row.map((cell) => escapeMarkdown(cell)));
   const lines = rows.map(([first = '', ...rest]) => joinTableCells([first && `**${first}**`, ...rest]));
   return [`-# ${joinTableCells(header)}`, ...lines].join('\n');
 }
@@ -121,7 +106,7 @@ function toFragment(block: MessageBlock): MarkdownFragment | undefined {
     case 'text':
       return createProse(toDiscordMarkdown(block.markdown));
     case 'heading':
-      return createProse(`### ${escapeAllMarkup(block.text.replace(/\s+/g, ' '))}`);
+      return createProse(`### ${escapeMarkdown(block.text.replace(/\s+/g, ' '))}`);
     case 'footnote':
       return createProse(
         toDiscordMarkdown(block.markdown)
@@ -140,12 +125,12 @@ function toFragment(block: MessageBlock): MarkdownFragment | undefined {
     case 'table':
       return createProse(formatTable(block));
     case 'file':
-      return block.title ? createProse(`**${escapeAllMarkup(block.title)}**`) : undefined;
+      return block.title ? createProse(`**${escapeMarkdown(block.title)}**`) : undefined;
     case 'mention':
       return createProse(
         [
           ...(block.group ? [`<@&${block.group}>`] : []),
-          ...block.users.map(({ id, name }) => (/^\d+$/.test(id) ? `<@${id}>` : escapeAllMarkup(name))),
+          ...block.users.map(({ id, name }) => (/^\d+$/.test(id) ? `<@${id}>` : escapeMarkdown(name))),
         ].join(' '),
       );
     // These blocks have no text. They become other components in encode.ts.
@@ -224,5 +209,6 @@ function findSplitIndex(text: string, available: number, isProse: boolean): numb
     const at = head.lastIndexOf(end);
     if (at > available / 3) return at + (end === '. ' ? 1 : 0);
   }
-  return trimLoneSurrogate(head).length;
+  // A backslash belongs with the character that it escapes.
+  return trimLoneSurrogate(isProse ? head.replace(/(?<!\\)((?:\\\\)*)\\$/, '$1') : head).length;
 }

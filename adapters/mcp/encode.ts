@@ -2,10 +2,11 @@
  * Encodes messages as a tool result. Clients give their model either the text or the structured content, so
  * each must be complete.
  */
+
 import { isUtf8 } from 'node:buffer';
 import type { CallToolResult, ContentBlock } from '@modelcontextprotocol/server';
+import { escapeMarkdown } from '@quorum/util';
 import * as z from 'zod';
-import { escapeDisplayName } from '../../src/chat/display-names.ts';
 import {
   type Form,
   listTableRows,
@@ -80,19 +81,20 @@ export function encodeToolResult(messages: readonly McpMessage[]): CallToolResul
 function toMarkdown(block: MessageBlock): string {
   switch (block.kind) {
     case 'heading':
-      return `## ${block.text}`;
+      return `## ${escapeMarkdown(block.text)}`;
     case 'code': {
       const fence = (block.source.match(/`{3,}/g) ?? []).sort().at(-1)?.concat('`') ?? '```';
       return `${fence}${block.language ?? ''}\n${block.source}\n${fence}`;
     }
     case 'table':
       return listTableRows(block)
+        .map((row) => row.map(escapeMarkdown))
         .toSpliced(
           1,
           0,
           block.columns.map(({ align }) => (align ? '---:' : '---')),
         )
-        .map((row) => `| ${row.map(escapeDisplayName).join(' | ')} |`)
+        .map((row) => `| ${row.join(' | ')} |`)
         .join('\n');
     case 'image':
       return `Image: ${block.alt}`;

@@ -1,3 +1,4 @@
+import { escapeMarkdown } from '@quorum/util';
 import type { types } from '@slack/bolt';
 import { partition } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
@@ -10,6 +11,7 @@ import {
   toPlainText,
 } from '../../src/chat/index.ts';
 import { SLACK_LIMITS, truncateLabel } from './limits.ts';
+import { parseMarkdown } from './markdown.ts';
 import {
   createSlackPlainText,
   escapeMrkdwn,
@@ -18,6 +20,7 @@ import {
   toCodeFenceChunks,
   toMrkdwnChunks,
 } from './mrkdwn.ts';
+import { hasLiteralMarks, readRichText, toRichTextBlocks } from './rich-text.ts';
 import { getImageKey } from './shown-images.ts';
 
 /** Encodes message blocks as Slack Block Kit. Images are referenced by the ids of their uploaded files. */
@@ -57,7 +60,7 @@ const BLOCK_ENCODERS: {
     getImageId: ImageIdLookup,
   ) => SlackBlock[];
 } = {
-  text: (b) => toMrkdwnChunks(b.markdown).map(createSlackSectionBlock),
+  text: (b) => encodeSlackMarkdown(b.markdown),
   heading: (b) => encodeSlackHeading(b.text),
   code: (b) => toCodeFenceChunks(b.source).map(createSlackSectionBlock),
   table: (b) => encodeTable(b),
@@ -65,7 +68,7 @@ const BLOCK_ENCODERS: {
   file: (b) => encodeFootnote(`📎 ${b.title ?? b.name}`),
   buttons: (b) => encodeButtons(b),
   select: (b) => (b.max !== undefined && b.max > 1 ? encodeMultiSelect(b) : [encodeSingleSelect(b)]),
-  footnote: (b) => toMrkdwnChunks(b.markdown, SLACK_LIMITS.contextText).map(contextBlock),
+  footnote: (b) => encodeSlackMarkdown(b.markdown, 'footnote'),
   mention: (b) => (formatMentions(b) === '' ? [] : [createSlackSectionBlock(formatMentions(b))]),
 };
 
@@ -77,7 +80,7 @@ export type SlackBlockEncoder = (blocks: readonly MessageBlock[], getImageId: Im
  */
 export function createSlackBlockEncoder(commands: readonly string[]): SlackBlockEncoder {
   if (commands.length === 0) return encodeSlackBlocks;
-  const commandPattern = new RegExp(`\`/(?=(?:${commands.join('|')})[ \`])`, 'g');
+  const commandPattern = new RegExp(`(?<!\\\\)\`/(?=(?:${commands.join('|')})[ \`])`, 'g');
   const rewriteCommands = (block: MessageBlock): MessageBlock =>
     block.kind === 'text' || block.kind === 'footnote'
       ? { ...block, markdown: block.markdown.replace(commandPattern, '`/quorum ') }
@@ -162,7 +165,7 @@ export function replaceSlackStatusLine(currentBlocks: readonly SlackBlock[], lin
 
 export function replaceImagesWithAltText(message: SlackMessage): SlackMessage {
   const blocks = message.blocks.flatMap((block): SlackMessage['blocks'] =>
-    block.type === 'image' ? splitIntoSections(escapeMrkdwn(block.alt_text)) : [block],
+    block.type === 'image' ? encodePlainText(block.alt_text) : [block],
   );
   return { text: message.text, blocks: blocks.slice(0, SLACK_LIMITS.blocks) };
 }
@@ -219,37 +222,41 @@ export function createSlackSectionBlock(text: string): types.SectionBlock {
   return { type: 'section', text: { type: 'mrkdwn', text, verbatim: true }, expand: true };
 }
 
-const splitIntoSections = (mrkdwn: string): types.SectionBlock[] =>
-  splitMrkdwn(mrkdwn, SLACK_LIMITS.section).map(createSlackSectionBlock);
+/** Rich text has no small type, so a footnote that needs it looks like other text. */
+export function encodeSlackMarkdown(markdown: string, kind: 'text' | 'footnote' = 'text'): SlackBlock[] {
+  const tokens = parseMarkdown(markdown);
+  if (hasLiteralMarks(tokens)) return toRichTextBlocks(tokens);
+  return kind === 'text'
+    ? toMrkdwnChunks(tokens).map(createSlackSectionBlock)
+    : toMrkdwnChunks(tokens, SLACK_LIMITS.contextText).map(contextBlock);
+}
+
+const encodePlainText = (text: string): SlackBlock[] => encodeSlackMarkdown(escapeMarkdown(text));
 
 function contextBlock(text: string): types.ContextBlock {
   return { type: 'context', elements: [{ type: 'mrkdwn', text, verbatim: true }] };
 }
 
 /** Encodes plain text as small gray context blocks. */
-function encodeFootnote(text: string): types.ContextBlock[] {
-  return splitMrkdwn(escapeMrkdwn(text), SLACK_LIMITS.contextText)
-    .filter((part) => part.trim() !== '')
-    .map(contextBlock);
-}
+const encodeFootnote = (text: string): SlackBlock[] => encodeSlackMarkdown(escapeMarkdown(text), 'footnote');
 
 function encodeSlackHeading(text: string): SlackBlock[] {
   if (text.trim() === '') return [];
   return text.length <= SLACK_LIMITS.header
     ? [{ type: 'header', text: { type: 'plain_text', text } }]
-    : splitIntoSections(escapeMrkdwn(text));
+    : encodePlainText(text);
 }
 
 /** A table that is too large for Slack becomes lines of text. */
 function encodeTable(block: TableBlock): SlackBlock[] {
   const rows = listTableRows(block);
-  const lines = escapeMrkdwn(toPlainText([block]));
+  const lines = toPlainText([block]);
   if (
     rows.length > SLACK_LIMITS.tableRows ||
     block.columns.length > SLACK_LIMITS.tableColumns ||
-    lines.length > SLACK_LIMITS.messageText
+    escapeMrkdwn(lines).length > SLACK_LIMITS.messageText
   )
-    return splitIntoSections(lines);
+    return encodePlainText(lines);
   return [
     {
       type: 'table',
@@ -262,7 +269,7 @@ function encodeTable(block: TableBlock): SlackBlock[] {
 
 function encodeImage(image: ImageBlock, fileId: string | undefined): SlackBlock[] {
   if (fileId === undefined)
-    return splitIntoSections(`*${escapeMrkdwn(image.title ?? 'Image')}*\n${escapeMrkdwn(image.alt)}`);
+    return encodeSlackMarkdown(`**${escapeMarkdown(image.title ?? 'Image')}**\n${escapeMarkdown(image.alt)}`);
   return [
     {
       type: 'image',
@@ -396,6 +403,8 @@ function getBlockText(block: SlackBlock): string {
   switch (block.type) {
     case 'section':
       return block.text?.text ?? '';
+    case 'rich_text':
+      return escapeMrkdwn(readRichText(block));
     case 'header':
       return escapeMrkdwn(block.text.text);
     case 'context':

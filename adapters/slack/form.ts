@@ -1,10 +1,16 @@
+import { escapeMarkdown } from '@quorum/util';
 import type { types } from '@slack/bolt';
 import type { Form, FormField } from '../../src/chat/index.ts';
 import { formatFieldHint } from '../../src/chat/platforms.ts';
 import { formatMissingScopeError } from './api.ts';
-import { createSlackSectionBlock, encodeSelectOptions, encodeSlackOption } from './encode.ts';
+import {
+  createSlackSectionBlock,
+  encodeSelectOptions,
+  encodeSlackMarkdown,
+  encodeSlackOption,
+} from './encode.ts';
 import { SLACK_LIMITS } from './limits.ts';
-import { createSlackPlainText, escapeMrkdwn, toMrkdwnChunks } from './mrkdwn.ts';
+import { createSlackPlainText, escapeMrkdwn } from './mrkdwn.ts';
 
 /**
  * Encodes a form as a modal. Slack returns `metadata` with the submission.
@@ -26,9 +32,9 @@ export function encodeSlackModal(
     private_metadata: metadata,
     blocks: [
       ...(form.title.length > SLACK_LIMITS.modalTitle
-        ? [createSlackSectionBlock(`*${escapeMrkdwn(form.title)}*`)]
+        ? encodeSlackMarkdown(`**${escapeMarkdown(form.title)}**`)
         : []),
-      ...(form.about === undefined ? [] : toMrkdwnChunks(form.about).map(createSlackSectionBlock)),
+      ...(form.about === undefined ? [] : encodeSlackMarkdown(form.about)),
       ...form.fields.map((field) =>
         field.kind === 'file' && missingScopes.includes(READ_FILES_SCOPE)
           ? createSlackSectionBlock(

@@ -1,30 +1,14 @@
-import type { types } from '@slack/bolt';
-import MarkdownIt, { type Token } from 'markdown-it';
-import {
-  CHANNEL_TAG_PATTERN,
-  formatUtcDateTime,
-  type MessageBlock,
-  TIME_TAG_PATTERN,
-} from '../../src/chat/index.ts';
-import { SLACK_LIMITS, truncateLabel } from './limits.ts';
-
 /**
  * Converts Markdown to Slack's mrkdwn format (https://docs.slack.dev/messaging/formatting-message-text).
  *
- * Slack interprets only `<…>` (links and mentions) and `&…;`, and escaping `&`, `<` and `>` rules out both.
- * Text objects are also sent as `verbatim`, so that `@here` or `#general` in user input stays plain text.
+ * Escaping `&`, `<` and `>` rules out links, mentions and entities. Text objects are also sent as `verbatim`, so that
+ * `@here` or `#general` in user input stays plain text.
  */
-const markdown = new MarkdownIt({ html: false, linkify: true, breaks: true }).disable([
-  'table',
-  'heading',
-  'lheading',
-  'hr',
-  'code',
-  'reference',
-  'image',
-  'entity',
-]);
-markdown.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
+import type { types } from '@slack/bolt';
+import type { Token } from 'markdown-it';
+import { formatUtcDateTime, type MessageBlock } from '../../src/chat/index.ts';
+import { SLACK_LIMITS, truncateLabel } from './limits.ts';
+import { DATE_FORMAT, formatBullet, isLinkable, splitAtTags } from './markdown.ts';
 
 /** Escapes `&`, `<` and `>` so that the text cannot contain a mention or link. */
 export function escapeMrkdwn(text: string): string {
@@ -65,9 +49,9 @@ export const formatMentions = ({ users, group }: Extract<MessageBlock, { kind: '
   ].join(' ');
 
 /** Converts Markdown to nonempty mrkdwn chunks of at most `limit` characters, without dropping any text. */
-export function toMrkdwnChunks(source: string, limit: number = SLACK_LIMITS.section): string[] {
+export function toMrkdwnChunks(tokens: readonly Token[], limit: number = SLACK_LIMITS.section): string[] {
   const chunks: string[] = [];
-  for (const part of renderBlocks(markdown.parse(source, {}), 0)) {
+  for (const part of renderBlocks(tokens, 0)) {
     const last = chunks.at(-1);
     if (last !== undefined && last.length + 2 + part.length <= limit)
       chunks[chunks.length - 1] = `${last}\n\n${part}`;
@@ -161,7 +145,8 @@ function renderList(tokens: readonly Token[], depth: number, first: number | und
   let number = first;
   for (let i = 0; i < tokens.length; ) {
     const end = findClosingToken(tokens, i);
-    const bullet = number === undefined ? ['•', '◦', '▪'][depth % 3] : `${number++}.`;
+    const bullet = formatBullet(number, depth);
+    if (number !== undefined) number++;
     const [head = '', ...rest] = renderBlocks(tokens.slice(i + 1, end), depth + 1)
       .join('\n')
       .split('\n');
@@ -206,40 +191,25 @@ function renderInline(tokens: readonly Token[]): string {
       append(`\`${escapeMrkdwn(token.content).replaceAll('`', 'ˋ')}\``);
     } else if (token.type === 'softbreak' || token.type === 'hardbreak') {
       append('\n');
-    } else append(convertTimeTags(token.content));
+    } else append(renderText(token.content));
   }
   return out;
 }
 
-/**
- * Displays times in each reader's time zone, with a UTC fallback for clients that cannot. See
- * https://docs.slack.dev/messaging/formatting-message-text#date-formatting.
- */
-function convertTimeTags(text: string): string {
-  return text
-    .split(new RegExp(TIME_TAG_PATTERN))
-    .map((part, i) => {
-      if (i % 2 === 0) return convertChannelTags(part);
-      const at = Number(part);
-      return `<!date^${Math.floor(at / 1000)}^{date_short_pretty} at {time}|${formatUtcDateTime(at)}>`;
+const renderText = (text: string): string =>
+  splitAtTags(text)
+    .map((part) => {
+      if (typeof part === 'string') return escapeMrkdwn(part);
+      if ('channel' in part) return `<#${part.channel}>`;
+      return `<!date^${Math.floor(part.at / 1000)}^${DATE_FORMAT}|${formatUtcDateTime(part.at)}>`;
     })
-    .join('');
-}
-
-/** Converts channel tags to links. Slack shows the channel's name to users who have access to it. */
-const convertChannelTags = (text: string): string =>
-  text
-    .split(new RegExp(CHANNEL_TAG_PATTERN))
-    .map((part, i) =>
-      i % 2 === 0 ? escapeMrkdwn(part) : /^[CDG]\w+$/.test(part) ? `<#${part}>` : `#${escapeMrkdwn(part)}`,
-    )
     .join('');
 
 function renderLink(href: string, inner: readonly Token[]): string {
   const label = escapeMrkdwn(inner.map((t) => t.content || ' ').join(''))
     .replaceAll('|', '¦')
     .trim();
-  if (!/^(?:https?:|mailto:)/.test(href)) return label;
+  if (!isLinkable(href)) return label;
   const target = escapeMrkdwn(href.replaceAll('|', '%7C').replaceAll('<', '%3C').replaceAll('>', '%3E'));
   return label === '' || label === target ? `<${target}>` : `<${target}|${label}>`;
 }

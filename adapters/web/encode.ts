@@ -1,7 +1,7 @@
 import { createHash, createHmac } from 'node:crypto';
 import type { MarkGrid, MessageBlock } from '../../src/chat/index.ts';
 import type { StoredWebFile } from '../../src/chat/web-store.ts';
-import { parseMarkdownToRichText } from './rich-text.ts';
+import { parseMarkdownToRichText, parseTypedTextToRichText } from './rich-text.ts';
 import type { RichTextNode, WebMessageBlock } from './wire.ts';
 
 /** The context for encoding one message's blocks. */
@@ -90,9 +90,8 @@ export function encodeWebBlocks(
   };
 }
 
-/** Encodes a user's message with the same Markdown subset, preserving line breaks. */
 export const encodeUserText = (text: string): readonly WebMessageBlock[] => [
-  { kind: 'text', words: parseMarkdownToRichText(text) },
+  { kind: 'text', words: parseTypedTextToRichText(text) },
 ];
 
 /**

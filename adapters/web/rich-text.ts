@@ -3,18 +3,21 @@ import MarkdownIt from 'markdown-it';
 import { CHANNEL_TAG_PATTERN, TIME_TAG_PATTERN } from '../../src/chat/index.ts';
 import type { RichTextElement, RichTextNode } from './wire.ts';
 
-function createParser(...extraRules: string[]) {
+function createParser(...rules: string[]) {
   const parser = new MarkdownIt('zero', { html: false, breaks: true, linkify: true })
-    .enable(['backticks', 'emphasis', 'strikethrough', 'link', 'escape', 'linkify'])
-    .enable(['list', 'blockquote', 'fence', ...extraRules]);
+    .enable(['linkify', 'fence', ...rules])
+    // An escaped character stays a token of its own, so it can't be part of a tag.
+    .disable('text_join');
   // Do not treat words such as `node.js` as links.
   parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false, fuzzyIP: false });
   parser.validateLink = (url: string) => /^https?:\/\//i.test(url);
   return parser;
 }
 
-const markdown = createParser('newline');
-const articleMarkdown = createParser('table', 'code');
+const FORMATTING_RULES = ['backticks', 'emphasis', 'strikethrough', 'link', 'escape', 'list', 'blockquote'];
+const markdown = createParser(...FORMATTING_RULES, 'newline');
+const articleMarkdown = createParser(...FORMATTING_RULES, 'table', 'code');
+const typedText = createParser('newline');
 
 type Token = ReturnType<typeof markdown.parse>[number];
 
@@ -46,6 +49,11 @@ export function parseArticleToRichText(source: string): readonly RichTextNode[] 
   return buildTree(articleMarkdown.parse(source, {}));
 }
 
+/** Parses what a member wrote in the chat. It stays as typed, except that code blocks are set apart and addresses are links. */
+export function parseTypedTextToRichText(source: string): readonly RichTextNode[] {
+  return buildTree(typedText.parse(source, {}), (text) => [text]);
+}
+
 /** Converts time tags to nodes that the browser formats in its own time zone, and channel tags to text. */
 function convertTags(text: string): RichTextNode[] {
   return text
@@ -59,11 +67,16 @@ function convertTags(text: string): RichTextNode[] {
     .filter((part) => part !== '');
 }
 
-function buildTree(tokens: readonly Token[]): RichTextNode[] {
+function buildTree(tokens: readonly Token[], convertText = convertTags): RichTextNode[] {
   const root: RichTextNode[] = [];
   const open: RichTextNode[][] = [];
   const getCurrentChildren = () => open.at(-1) ?? root;
-  const add = (node: RichTextNode) => getCurrentChildren().push(node);
+  const add = (node: RichTextNode) => {
+    const siblings = getCurrentChildren();
+    const last = siblings.at(-1);
+    if (typeof node === 'string' && typeof last === 'string') siblings[siblings.length - 1] = last + node;
+    else siblings.push(node);
+  };
   for (const token of tokens) {
     const tag = TAGS[token.type.replace(/_(open|close)$/, '')];
     if (token.nesting === 1 && tag) {
@@ -80,12 +93,13 @@ function buildTree(tokens: readonly Token[]): RichTextNode[] {
         });
       open.push(children);
     } else if (token.nesting === -1 && tag) open.pop();
-    else if (token.type === 'inline') for (const node of buildTree(token.children ?? [])) add(node);
+    else if (token.type === 'inline')
+      for (const node of buildTree(token.children ?? [], convertText)) add(node);
     else if (token.type === 'softbreak' || token.type === 'hardbreak') add({ tag: 'br' });
     else if (token.type === 'code_inline') add({ tag: 'code', has: [token.content] });
     else if (token.type === 'fence' || token.type === 'code_block')
       add({ tag: 'pre', has: [token.content.replace(/\n$/, '')] });
-    else if (token.content) for (const node of convertTags(token.content)) add(node);
+    else if (token.content) for (const node of convertText(token.content)) add(node);
   }
   return root;
 }

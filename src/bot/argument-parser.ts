@@ -19,6 +19,7 @@ import { unwrapLeadingName, unwrapLeadingSpan } from './pasted-formatting.ts';
  * - `takesFollowingWords: true` to also take the bare words after a named option, as in `days=mon wed fri`.
  * - `takesPhrase: true` to take several words by position, as in `/mock start food delivery`.
  * - `takesDate: true` to take a date of several words by position, as in `/daily pause March 5`.
+ * - `takesOwnWords: true` to take everything up to the next option verbatim, as in `question=Design 3*4 shards`.
  * - `takesWholeInput: true` to take the entire input verbatim, including line breaks.
  */
 interface OptionJsonSchema extends Partial<ParsingRules> {
@@ -38,6 +39,7 @@ interface ParsingRules {
   readonly takesFollowingWords: boolean;
   readonly takesPhrase: boolean;
   readonly takesDate: boolean;
+  readonly takesOwnWords: boolean;
   readonly takesWholeInput: boolean;
 }
 
@@ -77,6 +79,7 @@ export function getCommandOptionSpecs(input: CommandInputSchema): readonly Parsa
         takesFollowingWords: property.takesFollowingWords ?? false,
         takesPhrase: property.takesPhrase ?? false,
         takesDate: property.takesDate ?? false,
+        takesOwnWords: property.takesOwnWords ?? false,
         takesWholeInput: property.takesWholeInput ?? false,
       };
     });
@@ -98,6 +101,7 @@ export function toCommandSpec(command: Command<never>): CommandSpec {
         'takesFollowingWords',
         'takesPhrase',
         'takesDate',
+        'takesOwnWords',
         'takesWholeInput',
       ]),
     );
@@ -150,7 +154,8 @@ export function tokenizeArguments(line: string): string[] {
 }
 
 /** An option with a raised limit holds a learner's own text, such as a design, in which every character counts. */
-const isOwnText = ({ maxLength }: ParsableOption) => maxLength > DEFAULT_MAX_OPTION_LENGTH;
+const isOwnText = ({ maxLength, takesOwnWords }: ParsableOption) =>
+  takesOwnWords || maxLength > DEFAULT_MAX_OPTION_LENGTH;
 
 /** Matches formatted arguments or a formatted value. It also matches quoted text, in order to skip it. */
 const FORMATTED_ARGUMENTS = new RegExp(
@@ -193,11 +198,11 @@ export function parseArgumentLine(
   const rawOption = options.find((o) => o.takesWholeInput);
   if (rawOption && !namesAnotherOption(line, options)) return parseRawLine(line, rawOption.name);
   const restOption = options.find((o) => o.takesRemainingTokens);
-  const values: Record<string, string> = {};
+  const [values, rest] = cutOwnText(line, options);
   const extraPairs: string[] = [];
   const positional: string[] = [];
   let openPhrase: string | undefined;
-  for (const token of tokenizeArguments(unwrapArguments(line, options))) {
+  for (const token of tokenizeArguments(unwrapArguments(rest, options))) {
     const equalsIndex = token.indexOf('=');
     const key = equalsIndex > 0 ? token.slice(0, equalsIndex).toLowerCase() : '';
     const option = options.find((o) => o.name === key);
@@ -264,6 +269,19 @@ const isChannelMention = (token: string, options: readonly ParsableOption[]): bo
 function countDateWords(tokens: readonly string[], options: readonly ParsableOption[]): number {
   if (isIsoDate(tokens[0] ?? '')) return 1;
   return takeWhile(tokens, (token) => !isChannelMention(token, options)).length;
+}
+
+/**
+ * Takes a learner's own words out of a line, from their option's name to the next option's, so that their quotation
+ * marks, formatting and equals signs stay as typed. Returns them by name, and the rest of the line.
+ */
+function cutOwnText(line: string, options: readonly ParsableOption[]): [Record<string, string>, string] {
+  const own = options.find((option) => option.takesOwnWords);
+  if (!own) return [{}, line];
+  const names = options.map(({ name }) => name).join('|');
+  const words = new RegExp(`(?<!\\S)${own.name}=(?!${QUOTED})(\\S.*?)(?=\\s(?:${names})=|$)`, 'is');
+  const [match, typed] = words.exec(line) ?? [];
+  return match && typed ? [{ [own.name]: typed.trim() }, line.replace(match, '')] : [{}, line];
 }
 
 /** A digit that no word follows is left for a later option, as in `chat 4`, but not in `top 5 songs`. */

@@ -74,7 +74,7 @@ export function buildCommandButtons(
   platform: Platform,
 ): MessageBlock[] {
   const { formatCommand, hasClickableCommands } = PLATFORM_TRAITS[platform];
-  const row = [...new Set([...markdown.matchAll(/`([^`\n]+)`/g)].map(([, line = '']) => line))]
+  const row = [...new Set([...markdown.matchAll(/\\.|`([^`\n]+)`/g)].map(([, line = '']) => line))]
     .filter((line) => line.length <= MAX_COMMAND_LABEL_LENGTH && isClickableCommand(line, commands))
     .slice(0, 5)
     .map((line) => createCommandButton(line, formatCommand(line)));

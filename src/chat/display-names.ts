@@ -102,10 +102,3 @@ function createDisambiguator(among: readonly NamedLearner[]): (person: NamedLear
 /** Applies `disambiguateNames` to a single learner. */
 export const disambiguateName = ({ id, name }: { readonly id: number; readonly name: string }): string =>
   createDisambiguator([])({ learner: id, name });
-
-/** Escapes a user's name so that Markdown treats none of it as markup or a link. */
-export const escapeDisplayName = (name: string): string =>
-  name
-    .replace(/[\\*_`~[\]|]/g, '\\$&')
-    .replaceAll('://', ': //')
-    .replace(/\{(?=time:|channel:|command:)/g, '{ ');

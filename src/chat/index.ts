@@ -244,7 +244,7 @@ type BlockContent =
    * Markdown text with paragraphs, **bold**, *italic*, `code`, lists, > quotes and [links](https://…), but no
    * headings, tables or HTML. `{time:1763800000000}` shows an epoch-millisecond timestamp in each reader's
    * time zone (see `formatTimeTag`). `{channel:123}` shows the name of the channel with that id (see
-   * `formatChannelTag`).
+   * `formatChannelTag`). A member's text goes in through `escapeMarkdown`. Every other text of a block is plain.
    */
   | {
       readonly kind: 'text';

@@ -4,6 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
+import { escapeMarkdown } from '@quorum/util';
 import { partition } from 'es-toolkit/array';
 import { LRUCache } from 'lru-cache';
 import { deleteAccountEntries, echoLongText, getFormCacheKey } from '../bot/form-drafts.ts';
@@ -124,7 +125,12 @@ function echoSubmittedText({ fields }: SubmitEvent, form: Form | undefined): Mes
   );
   const getLabel = (name: string) => form?.fields.find((field) => field.name === name)?.label ?? name;
   return [
-    text(['You wrote:', ...shortLines.map(([name, value]) => `**${getLabel(name)}** ${value}`)].join('\n')),
+    text(
+      [
+        'You wrote:',
+        ...shortLines.map(([name, value]) => `**${getLabel(name)}** ${escapeMarkdown(value)}`),
+      ].join('\n'),
+    ),
     ...others.map(([name, value]) => echoLongText(value, getLabel(name))),
   ];
 }

@@ -4,14 +4,14 @@
  * that the buttons expire, and do so early if the copy may name someone who has since erased their data or hidden.
  */
 import { hash } from 'node:crypto';
-import { DAY_MS } from '@quorum/util';
+import { DAY_MS, escapeMarkdown } from '@quorum/util';
 import { assertCanReadChannel, isRequestFromChannel } from '../bot/access.ts';
 import { bindActionHandlers } from '../bot/action-handlers.ts';
 import { assertSenderCan } from '../bot/assistant-policy.ts';
 import { type ActionInteraction, type Command, type RequestContext, UserError } from '../bot/command.ts';
 import { SAVED_REPLY_COMMAND, savedReplyActions } from '../bot/links.ts';
 import { assertCanPublish } from '../bot/publishing.ts';
-import { disambiguateName, escapeDisplayName } from '../chat/display-names.ts';
+import { disambiguateName } from '../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -111,7 +111,7 @@ async function shareReply(interaction: Interaction, context: Context): Promise<R
   if (!(await store.savedReplies.claim(id, claimant)))
     throw new UserError(`This has already been shared in ${channel}.`);
   const blocks = [
-    footnote(`Shared by ${escapeDisplayName(disambiguateName(learner))}`),
+    footnote(`Shared by ${escapeMarkdown(disambiguateName(learner))}`),
     ...deserializeBlocks(content),
   ];
   if (isInChannel) return reply(...blocks);

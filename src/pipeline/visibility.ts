@@ -1,6 +1,6 @@
 /** Decides who sees a reply, and how much of it. */
 
-import { formatTruncatedInlineCode, MINUTE_MS } from '@quorum/util';
+import { escapeMarkdown, formatTruncatedInlineCode, MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import type { Command, RequestContext } from '../bot/command.ts';
 import { COMMAND_BUTTON_PREFIX } from '../bot/command-buttons.ts';
@@ -12,7 +12,7 @@ import {
   type PublishRefusal,
 } from '../bot/publishing.ts';
 import type { AppLogger } from '../chat/adapter.ts';
-import { disambiguateName, escapeDisplayName } from '../chat/display-names.ts';
+import { disambiguateName } from '../chat/display-names.ts';
 import {
   buttons,
   type ChannelRef,
@@ -79,7 +79,7 @@ function creditRequest(match: HandlerMatch, { chatEvent: event, learner }: Reque
     line = event.action.slice(COMMAND_BUTTON_PREFIX.length);
   const command = formatTruncatedInlineCode(formatCommand(line.replace(/[\s`]+/g, ' ').trim()));
   return [
-    footnote(`${learner.hidden ? 'A member' : escapeDisplayName(disambiguateName(learner))} used ${command}`),
+    footnote(`${learner.hidden ? 'A member' : escapeMarkdown(disambiguateName(learner))} used ${command}`),
   ];
 }
 

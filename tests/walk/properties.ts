@@ -7,6 +7,7 @@ import { type MessageBlock, toPlainText } from '../../src/chat/index.ts';
 import { listPeople } from '../../src/features/interview/rules/lobby-rules.ts';
 import { markUnits } from '../../src/features/plan/rules/marks.ts';
 import { loadStudyHistory } from '../../src/features/plan/views/history.ts';
+import { findAlteredText, MARKED_UP_SUFFIX } from '../support/app/typed-text.ts';
 import { checkDiscordMessage } from '../support/discord/rules.ts';
 import { type ChatMessage, listControls } from '../support/group/chat.ts';
 import type { Member, TestGroup } from '../support/group/index.ts';
@@ -22,6 +23,7 @@ const WRONG_ROLE =
   /^Only |only for interviewers|someone else’s|You’re the candidate|private to the candidate/;
 const LIVE_LABEL = /^(Join|Start|Start alone|Accept|Propose a time|Interviewer guide|Partner guide)$/;
 
+const getBareName = (name: string) => name.replace(MARKED_UP_SUFFIX, '');
 const findMarkers = (text: string): string[] => text.match(/zq\d+z/g) ?? [];
 const readWithFiles = (blocks: readonly MessageBlock[]) =>
   toPlainText(blocks) +
@@ -199,7 +201,10 @@ export function watchProperties(
     for (const marker of markers.values())
       marker.isErased ||= marker.author === member && !TEAM_SOURCE.test(marker.source);
     for (const row of dumpRows())
-      if (row.includes(member.user.name) || findMarkers(row).some((one) => markers.get(one)!.isErased))
+      if (
+        row.includes(getBareName(member.user.name)) ||
+        findMarkers(row).some((one) => markers.get(one)!.isErased)
+      )
         fail('erasure leaves no name or text', row);
   }
 
@@ -217,8 +222,10 @@ export function watchProperties(
     for (const message of shown) {
       const text = readWithFiles(message.blocks);
       checkLeaks(text, getReaderId(message));
-      if (message.edits.length === 0 && [...erased].some(({ user }) => text.includes(user.name)))
+      if (message.edits.length === 0 && [...erased].some(({ user }) => text.includes(getBareName(user.name))))
         fail('no new message names an erased member', text);
+      const altered = findAlteredText(message.blocks);
+      if (altered) fail('a member’s text appears as typed', altered);
       try {
         assertEncodable(message);
       } catch (error) {

@@ -7,6 +7,7 @@ import { migrateDatabase } from '../../src/app/store/migrate.ts';
 import { formatUtcDateTime, toPlainText } from '../../src/chat/index.ts';
 import { BusyError } from '../../src/chat/user-error.ts';
 import { createSqliteDatabase } from '../../src/infra/db/sqlite/database.ts';
+import { MARKED_UP_SUFFIX, MARKED_UP_TEXT } from '../support/app/typed-text.ts';
 import type { ChatMessage, Control } from '../support/group/chat.ts';
 import { type Member, TestGroup } from '../support/group/index.ts';
 import { linkAccounts } from '../support/group/steps.ts';
@@ -58,7 +59,7 @@ export class Walk {
     this.#random = createRandomStream(seed, 'walk');
     this.#members = [
       ...['Anastasia', 'Benedict', 'Cordelia', 'Demetrius'].map((name, i) =>
-        group.join(name, { id: `U${i}`, isManager: i === 0 }),
+        group.join(name + MARKED_UP_SUFFIX, { id: `U${i}`, isManager: i === 0 }),
       ),
       group.join('Bennington', { id: 'U1', isManager: false }, { platform: seed % 2 ? 'discord' : 'slack' }),
     ];
@@ -214,7 +215,7 @@ export class Walk {
   }
 
   #write = (member: Member, source: string) =>
-    `${this.#pick(SENTENCES)} ${this.#properties.createMarker(member, source)}`;
+    `${this.#pick(SENTENCES)} ${this.#properties.createMarker(member, source)} ${MARKED_UP_TEXT}`;
 
   #run(member: Member, action: string, visitor = member): Promise<void> {
     const run = () => visitor.run(action).finally(() => (member.reply = visitor.reply));

@@ -36,6 +36,7 @@ export {
   type NonEmptyArray,
   requireDefined,
 } from './invariants.ts';
+export { escapeMarkdown, stripMarkdown } from './markdown.ts';
 export {
   formatDollars,
   formatFractionAsPercent,
@@ -51,7 +52,6 @@ export {
   parseChoice,
   splitIntoLowercaseWords,
   splitNameAndLearnerId,
-  stripMarkdown,
   toSectionId,
   trimLoneSurrogate,
   truncate,

@@ -52,10 +52,6 @@ export function truncateAtWord(text: string, maxLength: number): string {
   return `${head.slice(0, Math.max(head.lastIndexOf(' '), maxLength / 2))}…`;
 }
 
-/** Removes emphasis and link syntax, which labels and images cannot display. An asterisk inside code is kept. */
-export const stripMarkdown = (markdown: string): string =>
-  markdown.replace(/`([^`]*)`|[*`]/g, '$1').replace(/\[([^[\]]+)\]\([^[)]*\)/g, '$1');
-
 /** Removes a byte order mark, and changes every line ending to `\n`. */
 export const normalizeText = (text: string): string => text.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n');
 

@@ -3,7 +3,7 @@
  * `Problem` with general probes as its topics, so the same state machine runs it. Neither is in the catalog.
  */
 import { join } from 'node:path';
-import { truncateAtWord } from '@quorum/util';
+import { escapeMarkdown, truncateAtWord } from '@quorum/util';
 import { mapValues, once, pickBy } from 'es-toolkit';
 import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
@@ -120,15 +120,10 @@ export function findInterviewProblem({ problem: id, question }: ProblemChoice): 
   if (!isGeneralProblem(id)) return getProblemCatalog().find(id);
   const problem = listGeneralProblems().find((one) => one.id === id);
   if (!problem || id !== OWN_QUESTION_ID || !question) return problem;
-  // A title goes into thread names and formatted text, so it keeps no markup.
-  const title = question
-    .replace(/\n.*/s, '')
-    .replace(/[\s*_`~|<>@[\]\\]+/g, ' ')
-    .replace(/\.$/, '')
-    .trim();
+  const title = question.replace(/\n.*/s, '').replace(/\s+/g, ' ').replace(/\.$/, '').trim();
   return {
     ...problem,
     title: truncateAtWord(title, MAX_TITLE_LENGTH) || problem.title,
-    prompt: `The question is: ${question}`,
+    prompt: `The question is: ${escapeMarkdown(question)}`,
   };
 }

@@ -64,8 +64,6 @@ export { offerFix } from './views/fix.ts';
 export {
   buildComparisonBlocks,
   buildSayItForm,
-  escapeMemberLines,
-  escapeMemberText,
   formatFollowUp,
   MAX_MEMBER_TEXT_LENGTH,
   readMemberText,
@@ -77,6 +75,7 @@ export {
   buildQuestionBlocks,
   formatBlockquote,
   formatLetteredOptions,
+  formatQuotation,
   joinMarkdownLines,
   renderQuizItem,
   splitMarkdownIntoBlocks,

@@ -116,9 +116,10 @@ it.each([
       expect(readAnswers()).toEqual(WRITERS.map((writer) => `${writer} says so`));
       // Discord would hide a repeat that came this soon.
       expect(sendCount).toBe(arrives ? 6 : 7);
-      for (const { thread, notified, raw } of listAnswers()) {
+      for (const { thread, notified, raw, text } of listAnswers()) {
         expect([thread, notified]).toEqual([expect.any(String), []]);
-        expect(JSON.stringify(raw)).not.toMatch(/@everyone|@here|<!channel|<@\w|https:\/\/example/);
+        expect(JSON.stringify(raw)).not.toMatch(/(?<!\\)<(?:!channel|@\w|https)/);
+        expect(text.replaceAll('\\', '')).toMatch(/@everyone @here <!channel> <@\w+> https:\/\/example\.org/);
       }
     }),
 );

@@ -156,7 +156,7 @@ it.each(['Discord', 'Slack'])('pairs seven members for four weeks on %s, once ea
     const result = await press(channel, 'Ben', post, 'A', /Incorrect/);
     const strong = await press(channel, 'Ben', result, 'Show a strong answer', /A strong answer/);
     for (const { text, notified = [] } of [saved, post, result, strong]) {
-      expect(text.replace(/[\u200b\u2060\\]| (?=\/\/|time:)/g, '')).toContain(MARKUP);
+      expect(text.replaceAll('\\', '')).toContain(MARKUP);
       expect(notified).toEqual([]);
     }
   }),

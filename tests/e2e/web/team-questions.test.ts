@@ -22,7 +22,7 @@ it('writes, posts and answers a team’s own question, whose markup stays text',
   await page.getByLabel('Your answer').fill('A lost reply.');
   await submit();
   await page.getByText('You: A lost reply.').waitFor();
-  expect((await page.getByRole('main').innerText()).replaceAll('\u200b', '')).toContain(`${prompt}\n`);
+  expect(await page.getByRole('main').innerText()).toContain(`${prompt}\n`);
   expect(await auditView(page, 'team-question')).toEqual([]);
   expect(workspace.pageErrors).toEqual([]);
 });

@@ -1,9 +1,9 @@
+import { escapeMarkdown } from '@quorum/util';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   disambiguateName,
   disambiguateNames,
-  escapeDisplayName,
   getLookalikeNameKey,
   shortenDisplayName,
 } from '../../../src/chat/display-names.ts';
@@ -41,7 +41,7 @@ it('numbers a name that imitates the bot or contains a fake number, even without
     'Ana 1 #9',
     'Ana Ben',
   ]);
-  expect(toPlainText([{ kind: 'text', markdown: escapeDisplayName('{channel:C1}') }])).not.toContain('#C1');
+  expect(toPlainText([{ kind: 'text', markdown: escapeMarkdown('{channel:C1}') }])).not.toContain('#C1');
 });
 
 it('keeps names distinct when they are shortened [IDENT-1]', () => {

@@ -97,6 +97,7 @@ class BlockKitValidator {
       header: ['text'],
       context: ['elements'],
       divider: [],
+      rich_text: ['elements'],
       table: ['rows', 'column_settings'],
       image: ['image_url', 'slack_file', 'alt_text', 'title'],
       actions: ['elements'],
@@ -126,6 +127,9 @@ class BlockKitValidator {
         for (const [i, e] of this.checkList(block.elements, `${pointer}/elements`, 10).entries())
           this.checkText(e, `${pointer}/elements/${i}`, 3000);
         break;
+      case 'rich_text':
+        this.checkRichText(block, pointer);
+        break;
       case 'table':
         this.checkTable(block, pointer);
         break;
@@ -148,6 +152,26 @@ class BlockKitValidator {
           ...(this.surface === 'modal' ? ['file_input'] : []),
         ]);
         break;
+    }
+  }
+
+  // https://docs.slack.dev/reference/block-kit/blocks/rich-text-block
+  private checkRichText(block: SlackJson, pointer: string): void {
+    const keysByType: Readonly<Record<string, readonly string[]>> = {
+      text: ['text', 'style'],
+      link: ['url', 'text', 'style'],
+      date: ['timestamp', 'format', 'fallback'],
+      channel: ['channel_id'],
+    };
+    for (const [i, container] of this.checkList(block.elements, `${pointer}/elements`, Infinity).entries()) {
+      const place = `${pointer}/elements/${i}`;
+      if (!/^rich_text_(section|quote|preformatted)$/.test(String(container.type)))
+        this.addError('unsupported type', place);
+      for (const element of this.checkList(container.elements, `${place}/elements`, Infinity)) {
+        this.checkKeys(element, place, ['type', ...(keysByType[String(element.type)] ?? [])]);
+        this.checkKeys((element.style ?? {}) as SlackJson, place, ['bold', 'italic', 'strike', 'code']);
+        if (element.type === 'text') this.checkString(element.text, `${place}/text`, Infinity);
+      }
     }
   }
 

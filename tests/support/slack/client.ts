@@ -61,9 +61,23 @@ const toTableLines = (table: SlackJson): SlackJson[] =>
     text: { type: 'plain_text', text: row.flatMap(({ text }) => text.trim() || []).join(' · ') },
   }));
 
+/** Reads rich text with the marks and mentions of `renderMrkdwn`, so that a test needn't know which format was used. */
+const toRichTextLines = (block: SlackJson): SlackJson[] =>
+  (block.elements as { elements: SlackJson[] }[]).map(({ elements }) => {
+    const pieces = elements.map(({ type, text, style = {}, channel_id, timestamp }) => {
+      if (text === undefined) return `MENTION(${type === 'date' ? `!date^${timestamp}` : `#${channel_id}`})`;
+      const marks = Object.keys(style as object).map((name) => STYLE_MARKS[name]);
+      return [...marks, text, ...marks.toReversed()].join('');
+    });
+    return { text: { type: 'plain_text', text: pieces.join('') } };
+  });
+const STYLE_MARKS: Record<string, string> = { bold: '*', italic: '_', strike: '~', code: '`' };
+
 export function getBlockText(blocks: readonly SlackJson[]): string {
   return blocks
-    .flatMap((b) => (b.type === 'table' ? toTableLines(b) : [b]))
+    .flatMap((b) =>
+      b.type === 'table' ? toTableLines(b) : b.type === 'rich_text' ? toRichTextLines(b) : [b],
+    )
     .flatMap(
       (b) =>
         [b.text, ...((b.elements as SlackJson[] | undefined) ?? []).filter((e) => e.type !== 'button')] as (

@@ -217,7 +217,7 @@ export function createSlackTestUser(
       return {
         title: String((view.content.title as SlackJson).text),
         about: blocks
-          .flatMap((b) => (b.type === 'section' ? [String((b.text as SlackJson).text)] : []))
+          .flatMap((b) => (b.type === 'section' || b.type === 'rich_text' ? getBlockText([b]) : []))
           .join('\n'),
         fields: blocks.filter((b) => b.type === 'input').map((b) => String((b.label as SlackJson).text)),
       };

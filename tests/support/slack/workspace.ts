@@ -218,7 +218,9 @@ export class FakeSlackWorkspace implements FakeSlackInstallation {
     },
   ): FakeSlackMessage {
     const now = { ts: this.nextTimestamp(), edited: false, since: Date.now(), gone: false, state: {} };
-    const mentions = JSON.stringify([message.text, message.blocks]).match(/(?<=<@|<!subteam\^)\w+/g);
+    // The words of rich text are never read as markup.
+    const parsedBlocks = message.blocks.filter(({ type }) => type !== 'rich_text');
+    const mentions = JSON.stringify([message.text, parsedBlocks]).match(/(?<=<@|<!subteam\^)\w+/g);
     // A mention doesn't notify a user who hasn't joined the channel.
     const isReached = (id: string) =>
       !this.users.has(id) || this.channels.get(message.channel)?.members.has(id);

@@ -6,7 +6,14 @@
  *     - follow-up: a question about that point
  */
 
-import { capitalize, getElementOrThrow, requireDefined, stripMarkdown, truncateAtWord } from '@quorum/util';
+import {
+  capitalize,
+  escapeMarkdown,
+  getElementOrThrow,
+  requireDefined,
+  stripMarkdown,
+  truncateAtWord,
+} from '@quorum/util';
 import { ContentFileError, type NonEmptyListItems } from '../../body.ts';
 import { extractKeywordsNotInPrompt } from '../concepts.ts';
 import { CORRECT_SCORE, INCORRECT_SCORE, type QuestionBase, type WrittenQuestionHandler } from '../kind.ts';
@@ -135,7 +142,7 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
           const mark =
             quotedText === undefined
               ? ''
-              : `\nYou wrote: *${truncateAtWord(stripMarkdown(quotedText).replace(/\s+/g, ' '), MAX_QUOTE_LENGTH)}*`;
+              : `\nYou wrote: *${escapeMarkdown(truncateAtWord(quotedText.replace(/\s+/g, ' '), MAX_QUOTE_LENGTH))}*`;
           return `**${part + 1}** ${WEIGHT_LABELS[weight]}: ${text}${mark}`;
         }),
         ...(nextFollowUpIndex >= 0 && { nextFollowUpIndex }),

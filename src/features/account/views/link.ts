@@ -1,6 +1,6 @@
 /** The form and the messages with which a learner links two accounts. */
 
-import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { escapeMarkdown } from '@quorum/util';
 import {
   type Button,
   buttons,
@@ -44,7 +44,7 @@ export const createMergeButton = ({ code }: LinkPreview): Button => ({
 export const buildLinkQuestion = ({ name, platformNames }: LinkPreview, confirmButton: Button): Reply =>
   privateReply(
     text(
-      `Link this account with **${escapeDisplayName(name)}** (${platformNames.join(', ')})? Their histories will be merged, and either account will be able to read, export and erase all of it. **This can’t be undone.**`,
+      `Link this account with **${escapeMarkdown(name)}** (${platformNames.join(', ')})? Their histories will be merged, and either account will be able to read, export and erase all of it. **This can’t be undone.**`,
     ),
     footnote(
       'Continue only if you created this code yourself. Where both accounts have a setting, or a result for the same sketch, the older account’s is kept.',

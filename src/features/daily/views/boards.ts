@@ -1,7 +1,7 @@
 /** What a channel is told about its group: last week's board, and a season's top three. */
 
-import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
-import { escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
+import { escapeMarkdown, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
+import { shortenDisplayName } from '../../../chat/display-names.ts';
 import { buttons, type ChannelRef, type MessageBlock } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { buildWeekBoardBlocks, createWeekRankButton, loadRanking } from '../../leaderboard/index.ts';
@@ -25,7 +25,7 @@ export const hasGroup = async (
 ): Promise<boolean> => (await store.dailyPosts.countPlayers(schedule, day, RECENT_POST_COUNT)) > 1;
 
 const formatNames = (members: readonly { readonly name: string }[]): string =>
-  members.map(({ name }) => escapeDisplayName(shortenDisplayName(name))).join(', ');
+  members.map(({ name }) => escapeMarkdown(shortenDisplayName(name))).join(', ');
 
 /**
  * Returns the workspace's `leaders` in a span of epoch milliseconds, and `topThree`, such as

@@ -1,15 +1,17 @@
 /** The labels, prompts and limits that chat and the web app share. */
 import type { ProblemStatus, RecheckState, UntestedSentence } from '../api.ts';
 
+/** Matches an escape or code, so that nothing inside it is matched, or else captures the mark that makes a link or a tag. */
+const LINK_MARK = /\\.|`[^`\n]+`|(:(?=\/\/)|(?<=\])\(|(?<=<(?:mailto|https?)|\{(?:time|channel)):)/gi;
+
 /**
- * Keeps the judge's Markdown, which quotes problems and designs, from holding a link, a tag or a clickable command. A
- * zero-width space breaks each without changing how it reads. The adapters already escape mentions and their own markup.
+ * Keeps the judge's Markdown, which quotes problems and designs, from holding a link, a tag or a clickable command. The
+ * adapters already escape mentions and their own markup. Code has no escapes, so a zero-width space breaks a command.
  */
 export const breakLinks = (markdown: string): string =>
-  markdown.replace(
-    /:(?=\/\/)|\](?=\()|\b(?:mailto|https?)(?=:)|\{(?=time:|channel:)|`(?= ?\/[a-z])/gi,
-    '$&\u200b',
-  );
+  markdown
+    .replace(LINK_MARK, (match, mark?: string) => (mark ? `\\${mark}` : match))
+    .replace(/(?<!\\)`(?= ?\/[a-z])/gi, '$&\u200b');
 
 export const PROBLEM_STATUS_LABELS: Readonly<Record<ProblemStatus, string>> = {
   'not-started': 'Not started',

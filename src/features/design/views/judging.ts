@@ -1,8 +1,7 @@
 /** Runs the judge in the worker pool, and keeps nothing. Its text goes into chat through `buildJudgeText`. */
 
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
-import { InvalidInputError, truncateAtWord } from '@quorum/util';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { escapeMarkdown, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JobProgressListener } from '../../../infra/workers/job.ts';
@@ -74,15 +73,14 @@ export async function fitRejectedDesign(
 export const buildJudgeText = (markdown: string): MessageBlock => text(breakLinks(markdown));
 
 /** Makes one line of Markdown that shows a member's or a model's words as they are. */
-export const formatOwnWords = (words: string): string =>
-  breakLinks(escapeDisplayName(words.replace(/\s+/g, ' ')));
+export const formatOwnWords = (words: string): string => escapeMarkdown(words.replace(/\s+/g, ' '));
 
 /** Works like `formatOwnWords`, but keeps the inline code of a text that the judge may have worded. */
 export const formatInlineCode = (words: string): string =>
   breakLinks(
     words
       .split('`')
-      .map((part, i) => (i % 2 === 1 ? part : escapeDisplayName(part)))
+      .map((part, i) => (i % 2 === 1 ? part : escapeMarkdown(part)))
       .join('`'),
   );
 
@@ -120,6 +118,6 @@ export async function readProblemInWorker(
   return {
     reading,
     isValid: problem !== undefined,
-    title: problem ? breakLinks(truncateAtWord(problem.title, MAX_TITLE_LENGTH)) : lastTitle,
+    title: problem ? truncateAtWord(problem.title, MAX_TITLE_LENGTH) : lastTitle,
   };
 }

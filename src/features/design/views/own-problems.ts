@@ -3,13 +3,12 @@
 import { join } from 'node:path';
 import { MAX_PROBLEM_CHARS, PROBLEM_TEMPLATE, type ProblemMessage } from '@quorum/judge/problem-text';
 import { formatProblemAudit } from '@quorum/judge/report';
-import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
+import { escapeMarkdown, formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { kebabCase } from 'es-toolkit';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { UserError } from '../../../bot/command.ts';
 import { getFormDraft, hashDraftText } from '../../../bot/form-drafts.ts';
 import type { FileConstraints } from '../../../chat/attachments.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -102,7 +101,7 @@ function buildSelectBlocks(
 export async function buildOwnProblemListReply(context: DesignViewContext): Promise<Reply> {
   const problems = await listOwnProblems(context);
   const lines = problems.map(
-    ({ id, title, state }) => `- ${escapeDisplayName(title)} \`${id}\`: ${OWN_PROBLEM_STATE_LABELS[state]}`,
+    ({ id, title, state }) => `- ${escapeMarkdown(title)} \`${id}\`: ${OWN_PROBLEM_STATE_LABELS[state]}`,
   );
   return privateReply(
     heading('Your problems'),
@@ -314,6 +313,6 @@ export async function listProblemTemplates({ store, learner }: JudgeViewContext)
 
 export const buildDeletionPrompt = ({ id, title }: StoredProblem, confirmButton: Button): Reply =>
   privateReply(
-    text(`Delete **${escapeDisplayName(title)}**, with your designs for it? This can’t be undone.`),
+    text(`Delete **${escapeMarkdown(title)}**, with your designs for it? This can’t be undone.`),
     buttons(confirmButton, { ...createManageButton(id), label: 'Keep it' }),
   );

@@ -6,9 +6,9 @@ import {
   type StressSettings,
   TRAFFIC_STOPS,
 } from '@quorum/judge/stress-report';
+import { escapeMarkdown } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { UserError } from '../../../bot/command.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, type MessageBlock, privateReply, type Reply } from '../../../chat/index.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { stressActions, toActionArgs } from '../actions.ts';
@@ -51,7 +51,7 @@ export async function buildStressReply(
       ? { kind: 'image', name: 'stress.png', bytes: picture.bytes, mime: picture.mime, alt }
       : buildJudgeText(result.headline),
     ...listStressParagraphs(result).map(buildJudgeText),
-    footnote([`${escapeDisplayName(target.title)}.`, ...result.notes.map(breakLinks)].join(' ')),
+    footnote([`${escapeMarkdown(target.title)}.`, ...result.notes.map(breakLinks)].join(' ')),
     ...buildMenus({ ...toActionArgs(target), submissionId }, result),
     buttons(createBriefButton(target)),
   );

@@ -1,8 +1,8 @@
 /** Reads a design back in English, and presents a translation in chat, for practice and interviews alike. */
 
 import { formatReadback, type ReadbackSection } from '@quorum/judge/readback';
+import { escapeMarkdown } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   footnote,
@@ -55,7 +55,7 @@ export function buildFullReadbackBlocks(review: TranslationReview, platform: Pla
     title: areQuotesVerified ? 'Your words' : 'Your words, according to your assistant (unverified)',
     sentences: decisions.map(({ question, quotes }) => ({
       line: 0,
-      text: `${question} ${quotes.map((quote) => `“${escapeDisplayName(quote)}”`).join(' ')}`,
+      text: `${question} ${quotes.map((quote) => `“${escapeMarkdown(quote)}”`).join(' ')}`,
     })),
   } as const;
   const remarked = {
@@ -126,9 +126,7 @@ export async function buildEnglishReply(
   return privateReply(
     heading('Your design in plain English'),
     ...buildReadbackBlocks(sections, channelRef.platform),
-    footnote(
-      `${escapeDisplayName(target.title)}. This says what the design does, and not whether it is right.`,
-    ),
+    footnote(`${escapeMarkdown(target.title)}. This says what the design does, and not whether it is right.`),
     buttons(createBriefButton(target)),
   );
 }

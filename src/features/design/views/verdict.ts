@@ -5,10 +5,10 @@ import { findFailedTest, findHintTopic } from '@quorum/judge/hints';
 import { hasLostLineBreaks, hasProse } from '@quorum/judge/notation';
 import { canAbridge, describeVerdict, type VerdictTextOptions } from '@quorum/judge/report';
 import { isTimeoutVerdict, type NextQuestion, type Verdict } from '@quorum/judge/verdict';
+import { escapeMarkdown } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -270,7 +270,7 @@ export async function buildSubmissionReply(
         ]),
     footnote(
       own
-        ? `${escapeDisplayName(formatTargetTitle(target))} · It doesn’t count toward your progress.`
+        ? `${escapeMarkdown(formatTargetTitle(target))} · It doesn’t count toward your progress.`
         : `${formatTargetTitle(target)} · ${PROBLEM_STATUS_LABELS[status]}${submission.isDisputed ? ' · You disputed this verdict.' : ''}`,
     ),
     buttons(

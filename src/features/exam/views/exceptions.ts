@@ -1,7 +1,8 @@
 /** Finds the candidate that an administrator names, and describes a reset or extra time. Neither reveals a result. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { PermissionError, UserError } from '../../../bot/command.ts';
-import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/display-names.ts';
+import { formatNameWithLearnerId } from '../../../chat/display-names.ts';
 import { formatTimeTag } from '../../../chat/index.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { getWaitingPeriodEnd } from '../rules/eligibility.ts';
@@ -16,7 +17,7 @@ const MAX_LISTED_NAMESAKES = 10;
 type Member = Pick<Learner, 'id' | 'name'>;
 
 const formatMember = ({ id, name }: Member): string =>
-  `**${escapeDisplayName(formatNameWithLearnerId({ learner: id, name }))}**`;
+  `**${escapeMarkdown(formatNameWithLearnerId({ learner: id, name }))}**`;
 
 /** @param input A mention, an account id, a name or a member number such as `#12`. */
 export async function findMember(input: string, context: ExamViewContext): Promise<Member> {

@@ -1,8 +1,8 @@
 /** Reports for administrators, limited to the members of their own server or workspace. */
 
 import { setImmediate } from 'node:timers/promises';
-import { formatCountWithNoun, formatPercent } from '@quorum/util';
-import { escapeDisplayName, formatNameWithLearnerId } from '../../../chat/display-names.ts';
+import { escapeMarkdown, formatCountWithNoun, formatPercent } from '@quorum/util';
+import { formatNameWithLearnerId } from '../../../chat/display-names.ts';
 import { footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { type FeedbackRating, getWorkspaceScope } from '../../../infra/db/index.ts';
 import {
@@ -79,7 +79,7 @@ export async function showSuspectedCheating(context: ExamViewContext): Promise<R
   const flags = await findSuspectedCheating(getWorkspaceScope(context.channelRef), store);
   // The learner number is always shown, so that suspicion cannot fall on someone else with the same name.
   const formatLearnerName = async (learner: number) =>
-    `**${escapeDisplayName(formatNameWithLearnerId({ learner, name: (await store.learners.get(learner))?.name ?? 'somebody' }))}**`;
+    `**${escapeMarkdown(formatNameWithLearnerId({ learner, name: (await store.learners.get(learner))?.name ?? 'somebody' }))}**`;
   const lines = await Promise.all(
     flags
       .slice(0, MAX_LINES)

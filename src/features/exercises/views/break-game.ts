@@ -5,6 +5,7 @@ import { formatVirtualTime, TraceNarrator } from '@quorum/sim';
 import type { RunMoment } from '@quorum/sim/exploration';
 import {
   capitalize,
+  escapeMarkdown,
   formatCountWithNoun,
   getElementOrThrow,
   requireDefined,
@@ -13,7 +14,7 @@ import {
 import { createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
-import { disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
+import { disambiguateNames } from '../../../chat/display-names.ts';
 import type { SelectOption } from '../../../chat/index.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import {
@@ -259,7 +260,7 @@ export async function renderBreakItLeaderboard(
     .map((row) => ({ ...row, rank: row.rank - formerMembers.filter(({ rank }) => rank < row.rank).length }));
   const lines = disambiguateNames(rows).map(
     (row) =>
-      `**${row.rank}** · ${escapeDisplayName(row.name)}${row.learner === learner.id ? ' (you)' : ''}: ${formatStoredScore(task, row)}`,
+      `**${row.rank}** · ${escapeMarkdown(row.name)}${row.learner === learner.id ? ' (you)' : ''}: ${formatStoredScore(task, row)}`,
   );
   return text(
     [

@@ -4,6 +4,7 @@
 
 import { formatVirtualTime, type RunSummary, validateAndResolveRunConfig } from '@quorum/sim';
 import {
+  escapeMarkdown,
   formatApproximateDuration,
   formatCountWithNoun,
   formatTimeLeft,
@@ -14,7 +15,6 @@ import {
 import { UserError } from '../../../bot/command.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -274,7 +274,7 @@ const renderNextSteps = (exercise: CodingExercise, stage: string, ...extraButton
 
 /** Reduces text that a submission partly controls to one line without markup. */
 const sanitizeSubmissionText = (untrusted: string, maxLength: number): string =>
-  truncateAtWord(escapeDisplayName(untrusted.replace(/[\s\p{Cc}]+/gu, ' ')), maxLength);
+  escapeMarkdown(truncateAtWord(untrusted.replace(/[\s\p{Cc}]+/gu, ' '), maxLength));
 
 const renderProblemHeading = (exercise: CodingExercise, { title }: GradingProblem): MessageBlock =>
   heading(`${exercise.title}: ${title.charAt(0).toLowerCase()}${title.slice(1)}`);
@@ -288,7 +288,7 @@ function renderProblem(
   const { locationPrefix, detail, codeExcerpt } = problem;
   return [
     renderProblemHeading(exercise, problem),
-    text(`${escapeDisplayName(locationPrefix)}${truncateAtWord(detail, 700)}`),
+    text(`${escapeMarkdown(locationPrefix)}${truncateAtWord(detail, 700)}`),
     ...(codeExcerpt ? [code(codeExcerpt)] : []),
   ];
 }

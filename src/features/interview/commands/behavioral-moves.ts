@@ -11,7 +11,7 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatQuotation } from '../../practice/index.ts';
 import { syncRoundCard } from '../card/sync.ts';
 import {
   isCommandOutsideThread,
@@ -100,7 +100,7 @@ export async function playRoundMove(
   if (move.type === 'solo' && isPartner) throw new UserError('Only the candidate can do that.');
   const { round, replyText } = await saveMoveAndRespond(before.id, move, context);
   // A form's contents are visible only to the sender, so the reply repeats them.
-  const echo = move.type === 'answer' ? [text(formatBlockquote(move.text.trim()))] : [];
+  const echo = move.type === 'answer' ? [text(formatQuotation(move.text.trim()))] : [];
   const response = reply(...echo, ...(await publishMove(round, replyText, context)));
   // A round that has moved to a direct message must not be answered under the buttons that it left behind.
   const isElsewhere =

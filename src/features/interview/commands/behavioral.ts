@@ -1,10 +1,10 @@
 /** Handles the buttons of a behavioral round. */
 
+import { escapeMarkdown } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { clearFormDrafts } from '../../../bot/form-drafts.ts';
 import { privateReply, type Reply, type SelectOption, text } from '../../../chat/index.ts';
-import { escapeMemberText } from '../../practice/index.ts';
 import type { behavioralActions, MockPress } from '../actions.ts';
 import { confirmJoin, syncRoundCard } from '../card/sync.ts';
 import { recordPresence } from '../flows/attendance.ts';
@@ -130,7 +130,7 @@ export const behavioralHandlers: ActionHandlers<
         !(await loadWholeRound(round, context)).isOver || (await announceFeedback(round, context));
       return privateReply(
         text('Your feedback is saved, and only the candidate can read it.'),
-        ...(replaced ? [text(`It replaces your earlier feedback: “${escapeMemberText(replaced)}”`)] : []),
+        ...(replaced ? [text(`It replaces your earlier feedback: “${escapeMarkdown(replaced)}”`)] : []),
         ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
       );
     },

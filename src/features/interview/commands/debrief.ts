@@ -4,10 +4,9 @@ import { canSender } from '../../../bot/assistant-policy.ts';
 import { type ActionHandler, type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
-import { buildDraftAnswerBlocks, buildQuestionBlocks, formatBlockquote } from '../../practice/index.ts';
+import { buildDraftAnswerBlocks, buildQuestionBlocks, formatQuotation } from '../../practice/index.ts';
 import { type InterviewIdArgs, type MockPress, mockInterviewActions } from '../actions.ts';
 import type { DebriefRef } from '../api.ts';
 import { loadRow, saveOwnTicks } from '../debrief/assess.ts';
@@ -150,7 +149,7 @@ export async function replyToQuestion(
   // A typed question is already in the conversation, but a form's is not.
   const isTyped = context.chatEvent.kind === 'message';
   return privateReply(
-    ...(isTyped ? [] : [text(formatBlockquote(escapeDisplayName(question.trim())))]),
+    ...(isTyped ? [] : [text(formatQuotation(question.trim()))]),
     text(answer.text),
     footnote(answer.label),
     buttons(createAskButton(ref)),

@@ -15,8 +15,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
-import { buildJudgeText } from '../../design/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatQuotation } from '../../practice/index.ts';
 import { type MockPress, mockInterviewActions } from '../actions.ts';
 import { assertCanShowDesign } from '../card/publishing.ts';
 import { syncRoundCard } from '../card/sync.ts';
@@ -191,7 +190,7 @@ async function publishFormTurn(
   const response = isListening(result)
     ? reply(...buildReminder(result.record, context.now()))
     : await publishTurn(result, context);
-  const echo = buildJudgeText(formatBlockquote(truncateAtWord(message.trim(), MAX_ECHO_LENGTH)));
+  const echo = text(formatQuotation(truncateAtWord(message.trim(), MAX_ECHO_LENGTH)));
   // The echo comes below a team's card, so it keeps the guide within reach.
   const rest =
     isTeamInterview(result.record.state) && response.blocks.length === 0

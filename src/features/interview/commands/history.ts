@@ -1,9 +1,8 @@
 /** `/mock history`. It starts with the feedback that the member owes, because its thread may be locked or long out of sight. */
 
-import { truncateAtWord } from '@quorum/util';
+import { escapeMarkdown, truncateAtWord } from '@quorum/util';
 import { createStartInterviewButton } from '../../../bot/links.ts';
 import { SELECT_MENU_LIMITS } from '../../../bot/paged-menu.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   formatTimeTag,
@@ -70,7 +69,7 @@ export async function offerInterviewHistory(context: InterviewContext): Promise<
   const rows = [];
   for (const record of records.slice(0, MAX_HISTORY_LINES)) {
     const outcome = isInterviewOver(record.state) ? describeOutcome(record, attendance) : 'in progress';
-    const row = `${formatTimeTag(record.at)} **${escapeDisplayName(getInterviewTitle(record))}** ${outcome}`;
+    const row = `${formatTimeTag(record.at)} **${escapeMarkdown(getInterviewTitle(record))}** ${outcome}`;
     rows.push(await addFeedbackLine(row, record, context));
   }
   return privateReply(
@@ -127,7 +126,7 @@ async function offerOwedFeedback(context: InterviewContext): Promise<MessageBloc
     .sort((a, b) => b.at - a.at)
     .slice(0, MAX_OFFERS)
     .flatMap(({ at, title, button }) => [
-      text(`${formatTimeTag(at)} **${escapeDisplayName(title)}** is waiting for your feedback.`),
+      text(`${formatTimeTag(at)} **${escapeMarkdown(title)}** is waiting for your feedback.`),
       buttons({ ...button, style: 'primary' }),
     ]);
 }

@@ -209,7 +209,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
           .max(MAX_OWN_QUESTION_LENGTH)
           .optional()
           .describe('Your own question, in place of a problem')
-          .meta({ takesFollowingWords: true }),
+          .meta({ takesFollowingWords: true, takesOwnWords: true }),
       }),
       run: requestRound,
     }),

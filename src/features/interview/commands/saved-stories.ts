@@ -1,5 +1,6 @@
 /** Implements `/mock stories` and its buttons. Every reply is private, apart from a move in a practice round. */
 
+import { escapeMarkdown } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import {
@@ -11,7 +12,6 @@ import {
 } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { createBrowserButtons } from '../../../bot/links.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   createOpenFormButtonReply,
@@ -73,7 +73,7 @@ export async function practiceStory(storyId: number, context: InterviewContext):
   const channelRef = await openPrivatePlace(greeting, context);
   const { round, notice } = await saveNewRound({ savedStory }, { ...context, channelRef });
   await assignThread(round, channelRef, context);
-  const title = text(`Your story: **${escapeDisplayName(savedStory.title)}**`);
+  const title = text(`Your story: **${escapeMarkdown(savedStory.title)}**`);
   await postPrivateOpening(round, context, [...notice, title]);
   return round;
 }
@@ -139,7 +139,7 @@ async function askToDelete(press: StoryPress, context: InterviewContext): Promis
   const { id: storyId, title } = await loadChosenStory(press, context);
   const action = storyActions['story-deleted'].id({ storyId });
   return reply(
-    text(`Delete **${escapeDisplayName(title)}**? ${DELETION_WARNING}`),
+    text(`Delete **${escapeMarkdown(title)}**? ${DELETION_WARNING}`),
     buttons(await offerConfirmation({ action, label: 'Delete story' }, context), {
       action: storyActions['story-open'].id({ storyId }),
       label: 'Keep it',

@@ -15,7 +15,6 @@ import { findPartner, putFirst } from '../rules/lobby-pairs.ts';
 import { isOpenStage } from '../rules/lobby-rules.ts';
 import type { InterviewContext } from '../services.ts';
 import { getRoundKey, loadInterview, requireInterviewProblem } from '../store/rounds.ts';
-import { toProblemChoice } from '../views/general-problems.ts';
 import { buildStoriesPage, getSheetAction, listSheetPages, type SheetSource } from '../views/prep-sheet.ts';
 import { formatTeamAnswer } from '../views/team-questions.ts';
 import { revealModelAnswer } from '../whiteboard/sketch.ts';
@@ -36,7 +35,7 @@ export async function revealInterviewSheet(id: number, context: InterviewContext
   await revealModelAnswer(problem, context);
   const lobby = await context.store.lobbies.findByRound(getRoundKey(record));
   // The lobby may have gone on to another turn.
-  const isSameQuestion = lobby && toProblemChoice(lobby.setup).question === record.state.question;
+  const isSameQuestion = lobby && lobby.setup.question === record.state.question;
   return listSheetPages(
     record.state,
     problem,
@@ -70,7 +69,7 @@ export async function revealLobbySheet(id: number, context: InterviewContext): P
   }
   const { round, level } = setup;
   if (round === 'behavioral') return [buildStoriesPage(level)];
-  const problem = !setup.isUndecided && findInterviewProblem(toProblemChoice(setup));
+  const problem = !setup.isUndecided && findInterviewProblem(setup);
   if (!problem) throw new UserError('The prep sheet opens once the candidate has chosen a problem.');
   await revealModelAnswer(problem, context);
   const deepDives = await loadDeepDives(problem, learner, context);

@@ -1,5 +1,6 @@
 /** `/mock status`, for any kind of round and any role in it. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { compact, sortBy } from 'es-toolkit';
 import { canReadChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
@@ -108,7 +109,9 @@ export async function offerInterviewControls(
     return privateReply(text('This interview is over.'), ...buildInterviewEndBlocks(record.id));
   const problem = requireInterviewProblem(record);
   return privateReply(
-    markChatOnly(text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`)),
+    markChatOnly(
+      text(`Your *${escapeMarkdown(problem.title)}* interview started ${formatTimeTag(record.at)}.`),
+    ),
     ...(record.state.interviewer.kind === 'quorum'
       ? [markChatOnly(text(formatPrompt(record.state, problem)))]
       : []),

@@ -1,10 +1,11 @@
 /** Collects what the interviewers wrote. Ticks often disagree with that, so they are summarized only if nobody wrote anything. */
 
-import { joinWithAnd } from '@quorum/util';
+import { escapeMarkdown, joinWithAnd } from '@quorum/util';
 import { compact, uniq } from 'es-toolkit';
 import { disambiguateName } from '../../../chat/display-names.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { breakLinks } from '../../design/index.ts';
+import { formatQuotation } from '../../practice/index.ts';
 import type { DebriefRow, Opinion, Passage } from '../api.ts';
 import { listToldStories } from '../rules/behavioral.ts';
 import { getModelReview, type InterviewState } from '../rules/design.ts';
@@ -14,7 +15,7 @@ import { toSafeLine } from '../rules/story-feedback.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { listFeedbackOpinions, PRAISE_LABEL, quoteFeedback } from '../views/feedback.ts';
+import { listFeedbackOpinions, PRAISE_LABEL } from '../views/feedback.ts';
 import type { DebriefParts } from './parts.ts';
 import { formatStoryTitle, nameAssessor } from './rows.ts';
 
@@ -43,7 +44,7 @@ function findPartnerOpinion(round: BehavioralRound): Opinion | undefined {
   const name = disambiguateName({ id: partner.learner, name: partner.name });
   return {
     title: `Feedback from ${name} on your stories`,
-    summary: quoteFeedback(partner.feedback),
+    summary: formatQuotation(partner.feedback),
     passages: [],
   };
 }
@@ -51,8 +52,8 @@ function findPartnerOpinion(round: BehavioralRound): Opinion | undefined {
 function findModelOpinion(state: InterviewState): Opinion | undefined {
   const review = getModelReview(state);
   if (!review) return undefined;
-  const strengths = review.strengths.map(({ quote, comment }) => `“${quote}”: ${comment}`);
-  const errors = review.errors.map(({ quote, correction }) => `“${quote}”: ${correction}`);
+  const strengths = review.strengths.map(({ quote, comment }) => `“${escapeMarkdown(quote)}”: ${comment}`);
+  const errors = review.errors.map(({ quote, correction }) => `“${escapeMarkdown(quote)}”: ${correction}`);
   return {
     title: `The opinion of ${nameAssessor(state, 'model')}`,
     summary: breakLinks(review.summary),

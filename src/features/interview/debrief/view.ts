@@ -1,12 +1,11 @@
 /** Shows a debrief in chat: first the opinions and one thing to practice, and then a row or the details on request. */
 
-import { capitalize, joinWithAnd, truncateAtWord } from '@quorum/util';
+import { capitalize, escapeMarkdown, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { compact, uniq } from 'es-toolkit';
 import { createContinueButton } from '../../../bot/links.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { buildJudgeText, type buildTestOffer } from '../../design/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatQuotation } from '../../practice/index.ts';
 import { createSaveStoryButton, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
 import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from '../api.ts';
 import { toExcerpt } from '../views/advice.ts';
@@ -104,7 +103,7 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
   const prompt = canTick ? 'Which of these did you say?' : 'The points';
   const lines = points.map(
     ({ outcome, text, quote }, index) =>
-      `${index + 1}. ${OUTCOME_MARKS[outcome]}${text}${quote ? ` You said, “${quote}”` : ''}`,
+      `${index + 1}. ${OUTCOME_MARKS[outcome]}${text}${quote ? ` You said, “${escapeMarkdown(quote)}”` : ''}`,
   );
   return [
     ...(story ? [heading(title)] : []),
@@ -128,8 +127,8 @@ function formatExchange(
   const isFirstAnswer = all.slice(0, index).every((earlier) => earlier.answer === undefined);
   const limit = MAX_QUOTE_LENGTHS[isFirstAnswer ? 'answer' : 'followUp'];
   if (answer === undefined) return truncateAtWord(question, limit);
-  const quote = escapeDisplayName(toExcerpt(answer, limit));
-  return `${truncateAtWord(question, limit)}\n${answer === '' ? '*You gave no written answer.*' : formatBlockquote(quote)}`;
+  const quote = formatQuotation(toExcerpt(answer, limit));
+  return `${truncateAtWord(question, limit)}\n${answer === '' ? '*You gave no written answer.*' : quote}`;
 }
 
 /** A select can't be submitted empty on every platform, so a button stands for none. */

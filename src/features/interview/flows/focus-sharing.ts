@@ -3,7 +3,7 @@
  * Only the candidate can start a round, even a booked one, so the reminder is a private reply and needs no direct message.
  */
 
-import { joinWithAnd } from '@quorum/util';
+import { escapeMarkdown, joinWithAnd } from '@quorum/util';
 import { compact, difference, uniq } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
@@ -47,7 +47,7 @@ import {
   updatePart,
 } from '../store/rounds.ts';
 import { loadLatestAdvice } from '../views/advice.ts';
-import { createFocusButton, escapeWords, formatAdvice, formatFocus } from '../views/focus.ts';
+import { createFocusButton, formatAdvice, formatFocus } from '../views/focus.ts';
 import { loadLearnerNames } from '../views/names.ts';
 import { cacheFocusForm } from './focus.ts';
 
@@ -80,7 +80,7 @@ async function nameReaders(
   context: InterviewContext,
 ): Promise<string> {
   const people = await loadLearnerNames(listHumanReaders(readers), channelRef, context);
-  const names = people.map(({ name }) => escapeWords(name));
+  const names = people.map(({ name }) => escapeMarkdown(name));
   return joinWithAnd([...names, ...(readers.includes('model') ? ['the language model'] : [])]);
 }
 

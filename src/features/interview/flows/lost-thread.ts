@@ -1,6 +1,6 @@
 /** Pauses a round whose thread the bot can no longer use, or ends it if the bot was removed. */
 
-import { MINUTE_MS } from '@quorum/util';
+import { escapeMarkdown, MINUTE_MS } from '@quorum/util';
 import { listUserIds } from '../../../bot/access.ts';
 import type { RemovedChannelPredicate } from '../../../bot/command.ts';
 import type { MessageKind } from '../../../bot/outbox.ts';
@@ -116,7 +116,7 @@ function buildLostThreadBlocks(
     const problem = findInterviewProblem(part.state);
     if (!problem || part.state.clock.status !== 'paused') return undefined;
     return [
-      explain(`*${problem.title}* interview`, 'Reply here or press Resume'),
+      explain(`*${escapeMarkdown(problem.title)}* interview`, 'Reply here or press Resume'),
       buildInterviewControls(part, problem),
     ];
   }

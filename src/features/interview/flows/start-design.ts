@@ -54,7 +54,7 @@ import { formatHowToAnswer } from '../views/controls.ts';
 import { buildInterviewControls, formatInterviewTimeLeft } from '../views/design.ts';
 import { buildDrawingAdvice, type DrawingPlace } from '../views/drawing.ts';
 import { buildGeneralNotices } from '../views/general-problems.ts';
-import { formatRequesterName } from '../views/names.ts';
+import { endWithTitle, formatRequesterName } from '../views/names.ts';
 import { recordPresence } from './attendance.ts';
 import { drawProblem } from './choose-problem.ts';
 import { warmUpMatching } from './read-message.ts';
@@ -96,7 +96,7 @@ export async function startInterview(
   const buildOpening = (limit: ListeningLimit | undefined) =>
     buildOpeningBlocks(record, problem, limit, context);
   return {
-    ...reply(text(`${formatRequesterName(context)} started a mock interview: *${title}*.`)),
+    ...reply(text(`${formatRequesterName(context)} started a mock interview: ${endWithTitle(title)}`)),
     thread: isTeamInterview(record.state)
       ? await createCardThread(record, title, context)
       : createInterviewThread(record, { title, listeningLimit, buildOpening }, context),
@@ -264,7 +264,7 @@ export async function offerRunningInterview(context: InterviewContext): Promise<
     throw new UserError('You already have an interview in progress. You can end it from `/mock history`.');
   return privateReply(
     text(
-      `You already have an interview in progress: *${problem.title}*. Continue it, or end it before starting another.`,
+      `You already have an interview in progress: ${endWithTitle(problem.title)} Continue it, or end it before starting another.`,
     ),
     ...(isTeamInterview(active.state)
       ? await offerTeamControls(active, context)

@@ -1,7 +1,7 @@
 /** Runs once a minute for every kind of round. It calls time and outages, notices lost threads, and ends what was abandoned. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { DEFAULT_TURN_TIMEOUT_MS } from '../../../infra/llm/interviewer-model.ts';
@@ -149,7 +149,7 @@ function buildDesignCall(
   if (call.kind === 'end') {
     const isLate = owner !== undefined && owner !== getSubject(record);
     const words = isLate
-      ? `Your earlier *${escapeDisplayName(getInterviewTitle(record))}* interview has ended.`
+      ? `Your earlier *${escapeMarkdown(getInterviewTitle(record))}* interview has ended.`
       : call.text;
     return [text(words), ...buildInterviewEndBlocks(record.id)];
   }

@@ -1,8 +1,8 @@
 /** Reads the options of `/mock start`. Typed without their names, they arrive by position, so any can hold a mention. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { canBeNotified } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { findProblemByName, INTERVIEW_LEVELS, type InterviewLevel } from '../../../content/problems/index.ts';
 import { requirePrinciple } from '../flows/start-behavioral.ts';
 import type { RoundSetup } from '../rules/lobby.ts';
@@ -169,7 +169,7 @@ export async function resolveNamedPeople(
   for (const name of names) {
     const member = await messenger(platform)?.findMember?.(name, channelRef);
     const user = member && { platform, workspaceId, id: member.id, name: member.name };
-    const shownName = `**${escapeDisplayName((user?.name ?? name).slice(0, 40))}**`;
+    const shownName = `**${escapeMarkdown((user?.name ?? name).slice(0, 40))}**`;
     if (!user)
       throw new UserError(
         `I can’t find ${shownName} here. Mention each person with @, or name nobody and let them press *Join*.`,

@@ -27,7 +27,6 @@ import { isSharedPlace, type Lobby, type RoundSetup } from '../rules/lobby.ts';
 import { isLongBeforeBooking, markStarted, needsProblem } from '../rules/lobby-rules.ts';
 import type { InterviewContext } from '../services.ts';
 import { getRoundKey, hasCard, type RoundPart } from '../store/rounds.ts';
-import { toProblemChoice } from '../views/general-problems.ts';
 import { countSeats } from '../views/lobby-card.ts';
 import { isPressOnCard, loadLobby, lockOpenLobby, publishLobbyChanges, takeCandidateSeat } from './change.ts';
 import { lobbyCard, openLobbyThread } from './post-card.ts';
@@ -152,8 +151,7 @@ export function beginRound(
   interviewers: readonly number[],
   context: InterviewContext,
 ): Promise<Reply> {
-  const { round, level, principle } = setup;
-  const { problem, question } = toProblemChoice(setup);
+  const { round, level, principle, problem, question } = setup;
   if (round === 'amazon')
     return startAmazonRound({ level, problem, question, principle }, interviewers, context);
   if (round === 'behavioral')

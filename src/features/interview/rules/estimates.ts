@@ -1,6 +1,6 @@
 /** Checks the estimates once, and sets them beside the worked figures. */
 
-import { capitalize } from '@quorum/util';
+import { capitalize, escapeMarkdown } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
 import { ESTIMATE_TOLERANCE, isFigureRight } from '../parsing/figures.ts';
 import { listEstimates } from './agenda.ts';
@@ -62,7 +62,7 @@ export function checkEstimates(
   );
   const lines = figures.map(
     ({ name, calculation, entry, isRight }) =>
-      `${capitalize(name)}: ${calculation}${entry && ` ${isRight ? '✓' : '✗'} You entered ${entry}.`}`,
+      `${capitalize(name)}: ${calculation}${entry && ` ${isRight ? '✓' : '✗'} You entered ${escapeMarkdown(entry)}.`}`,
   );
   const worked = `**Worked figures**\n${formatList(lines)}`;
   return prependEffects(

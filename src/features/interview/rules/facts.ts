@@ -1,6 +1,6 @@
 /** Answers from the fact sheet, so that the interviewer never invents a requirement. */
 
-import { capitalize, joinWithAnd, stripMarkdown, truncateAtWord } from '@quorum/util';
+import { capitalize, escapeMarkdown, joinWithAnd, truncateAtWord } from '@quorum/util';
 import { difference, union, uniq, zip } from 'es-toolkit';
 import type { Problem } from '../../../content/problems/index.ts';
 import type { ClarifyingQuestion } from '../parsing/clarifying-questions.ts';
@@ -17,7 +17,7 @@ const MAX_OFFERED_FACTS = 5;
 export const formatFactSubject = (id: string): string => capitalize(id.replaceAll('-', ' '));
 
 export const cleanQuote = (text: string): string =>
-  truncateAtWord(stripMarkdown(text).replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH);
+  truncateAtWord(text.replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH);
 
 export const formatList = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 
@@ -46,7 +46,7 @@ export function answerQuestions(
   });
   const answers = listFactAnswers(problem, [...new Set(ids)]);
   const unanswered = questions.flatMap(({ factIds, quote }) =>
-    factIds.length === 0 ? `“${cleanQuote(quote)}”` : [],
+    factIds.length === 0 ? `“${escapeMarkdown(cleanQuote(quote))}”` : [],
   );
   if (unanswered.length > 0)
     answers.push(

@@ -16,7 +16,7 @@ export interface Turn {
   readonly skippedProblems?: readonly string[];
   /** The name of a Leadership Principle. */
   readonly principle?: string;
-  /** The candidate's own question, as Markdown. If it is a copy of `teamQuestion`, it is plain text. */
+  /** The candidate's own question, or a copy of `teamQuestion`, as plain text. */
   readonly question?: string;
   /** The ID of a question of the team's own, whose strong answer goes in the prep sheet. */
   readonly teamQuestion?: number;

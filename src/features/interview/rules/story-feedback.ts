@@ -1,8 +1,7 @@
 /** What a language model says that a story shows and lacks. Only the candidate sees it, and it counts toward nothing. */
 
-import { InvalidInputError } from '@quorum/util';
+import { escapeMarkdown, InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { sanitizeTurnText } from '../../../infra/llm/turn-text.ts';
 import { containsQuote } from '../../../lib/quotes.ts';
 
@@ -36,7 +35,7 @@ export function createFeedback(
   );
 }
 
-export const toSafeLine = (text: string) => escapeDisplayName(sanitizeTurnText(text).replace(/\s+/g, ' '));
+export const toSafeLine = (text: string) => escapeMarkdown(sanitizeTurnText(text).replace(/\s+/g, ' '));
 
 /** Returns Markdown that starts by saying whose opinion this is. */
 export function formatFeedback({ author, notes }: StoryFeedback): string {
@@ -44,10 +43,12 @@ export function formatFeedback({ author, notes }: StoryFeedback): string {
     ([kind, title]) => {
       const lines = notes
         .filter((note) => note.kind === kind)
-        .map(({ quote, comment }) => `- “${toSafeLine(quote)}”: ${toSafeLine(comment)}`);
+        .map(
+          ({ quote, comment }) => `- “${escapeMarkdown(quote.replace(/\s+/g, ' '))}”: ${toSafeLine(comment)}`,
+        );
       return lines.length > 0 ? [`**${title}**`, ...lines].join('\n') : [];
     },
   );
-  const label = `This is the opinion of a language model (${escapeDisplayName(author)}). Quorum checked only the quotes.`;
+  const label = `This is the opinion of a language model (${escapeMarkdown(author)}). Quorum checked only the quotes.`;
   return [label, ...sections].join('\n\n');
 }

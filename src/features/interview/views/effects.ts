@@ -11,7 +11,7 @@ import {
   buildVerdictCaveatBlocks,
   type DesignSubmission,
 } from '../../design/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatBlockquote, formatQuotation } from '../../practice/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { formatPoint, getTopic } from '../rules/agenda.ts';
 import { getDiscussion, type InterviewState } from '../rules/design.ts';
@@ -123,7 +123,7 @@ function quoteCandidate(title: string, words: string, maxLength = MAX_OWN_ANSWER
   if (words === '') return [];
   const compact = words.replace(/\n{2,}/g, '\n');
   return [
-    buildJudgeText(`**${title}**\n${formatBlockquote(truncateAtWord(compact, maxLength))}`),
+    text(`**${title}**\n${formatQuotation(truncateAtWord(compact, maxLength))}`),
     ...(compact.length > maxLength ? [footnote('Your transcript has the rest.')] : []),
   ];
 }

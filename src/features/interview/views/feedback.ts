@@ -1,10 +1,9 @@
 /** Shows interviewers' feedback, always in full and only in private. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { compact } from 'es-toolkit';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
-import { breakLinks } from '../../design/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatBlockquote, formatQuotation } from '../../practice/index.ts';
 import type { Opinion } from '../api.ts';
 import { isInterviewOver } from '../rules/design.ts';
 import { listReadableFeedback } from '../rules/participants.ts';
@@ -29,21 +28,17 @@ async function loadFeedback(record: InterviewRecord, context: InterviewViewConte
   );
 }
 
-/** Quoting keeps a person's words from passing for Quorum's. */
-export const quoteFeedback = (words: string): string =>
-  breakLinks(formatBlockquote(escapeDisplayName(words)));
-
 export const listFeedbackOpinions = async (
   record: InterviewRecord,
   context: InterviewViewContext,
 ): Promise<Opinion[]> =>
   (await loadFeedback(record, context)).map(({ title, parts }) => ({
     title,
-    passages: parts.map(({ label, words }) => ({ label, text: quoteFeedback(words) })),
+    passages: parts.map(({ label, words }) => ({ label, text: formatQuotation(words) })),
   }));
 
 export const buildOpinionBlocks = ({ title, summary, passages, corrections }: Opinion): MessageBlock[] => [
-  text(compact([`**${breakLinks(escapeDisplayName(title))}**`, summary]).join('\n')),
+  text(compact([`**${escapeMarkdown(title)}**`, summary]).join('\n')),
   ...compact([...passages, corrections]).map((passage) => text(`*${passage.label}*\n${passage.text}`)),
 ];
 

@@ -1,12 +1,12 @@
 /** Words a member's focus, the advice that they write it from, and the form that shows that advice above an empty field. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { getFormDraft } from '../../../bot/form-drafts.ts';
 import type { Button, ChatEvent, ChatUser, Form } from '../../../chat/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
-import { breakLinks } from '../../design/index.ts';
-import { escapeMemberText } from '../../practice/index.ts';
+import { formatQuotation } from '../../practice/index.ts';
 import { type MockPress, mockInterviewActions } from '../actions.ts';
 import type { FocusSource, RoundAdvice } from '../api.ts';
 import {
@@ -27,13 +27,9 @@ import {
   summarizeFeedback,
   toExcerpt,
 } from './advice.ts';
-import { quoteFeedback } from './feedback.ts';
-
-/** Makes someone's words safe to show within a line of Markdown. */
-export const escapeWords = (words: string): string => breakLinks(escapeMemberText(words));
 
 export const formatFocus = (focus: string, label = 'Your focus'): string =>
-  `**${label}:** “${escapeWords(focus)}”`;
+  `**${label}:** “${escapeMarkdown(focus)}”`;
 
 /** Returns the line for an interviewer's guide, if the focus was shared with the requester. Their assistant isn't them. */
 export function formatGuideFocus({ state }: RoundPart, context: InterviewViewContext): string | undefined {
@@ -48,7 +44,7 @@ export async function formatFocusResults(
 ): Promise<string | undefined> {
   if (!part.state.focus) return undefined;
   const answers = (await loadConclusions(part, services)).flatMap(({ author, focusResult }) =>
-    focusResult ? `- ${escapeWords(author)}: **${FOCUS_RESULT_LABELS[focusResult]}**` : [],
+    focusResult ? `- ${escapeMarkdown(author)}: **${FOCUS_RESULT_LABELS[focusResult]}**` : [],
   );
   return [formatFocus(part.state.focus.text), ...answers].join('\n');
 }
@@ -56,9 +52,9 @@ export async function formatFocusResults(
 /** @param maxLength How many characters its authors share. */
 export function formatAdvice({ title, advice }: RoundAdvice, maxLength: number): string {
   const quotes = advice.map(({ author, text }) =>
-    quoteFeedback(`${author}: ${toExcerpt(text, Math.floor(maxLength / advice.length))}`),
+    formatQuotation(`${author}: ${toExcerpt(text, Math.floor(maxLength / advice.length))}`),
   );
-  return `**What to change, from ${escapeWords(title)}**\n${quotes.join('\n\n')}`;
+  return `**What to change, from ${escapeMarkdown(title)}**\n${quotes.join('\n\n')}`;
 }
 
 /** Returns a round's row in `/mock history`, with a second line if it has feedback. */
@@ -68,7 +64,7 @@ export async function addFeedbackLine(
   services: AdviceViewServices,
 ): Promise<string> {
   const summary = await summarizeFeedback(part, services);
-  return summary ? `${row}\n${escapeWords(summary)}` : row;
+  return summary ? `${row}\n${escapeMarkdown(summary)}` : row;
 }
 
 /** The advice must leave room for the focus within what Discord shows above a form. */

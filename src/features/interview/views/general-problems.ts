@@ -12,9 +12,7 @@ import {
   PAST_PROJECT_ID,
   type ProblemChoice,
 } from '../../../content/problems/index.ts';
-import { breakLinks, findOwnProblemStatement } from '../../design/index.ts';
-import { escapeMemberLines } from '../../practice/index.ts';
-import type { Turn } from '../rules/lobby.ts';
+import { findOwnProblemStatement } from '../../design/index.ts';
 import { MAX_OWN_QUESTION_LENGTH } from '../rules/round-kinds.ts';
 import type { InterviewViewContext } from '../services.ts';
 import { describeReaders } from './behavioral.ts';
@@ -30,16 +28,9 @@ const shortenQuestion = (question: string): string =>
     ? question
     : truncateAtWord(question, MAX_OWN_QUESTION_LENGTH - SHORTENED_NOTE.length) + SHORTENED_NOTE;
 
-/** The bot repeats the question to others, so a link in it must not hide where it leads. */
 export const createOwnQuestion = (question: string): ProblemChoice => ({
   problem: OWN_QUESTION_ID,
-  question: shortenQuestion(breakLinks(question.trim())),
-});
-
-/** Returns a turn's problem, with any question as Markdown. */
-export const toProblemChoice = ({ problem, question, teamQuestion }: Turn): ProblemChoice => ({
-  problem,
-  question: question && teamQuestion ? escapeMemberLines(question) : question,
+  question: shortenQuestion(question.trim()),
 });
 
 /** Finds the problem with this name. Quorum's come first, so that no button posts a private problem with the same title. */

@@ -1,9 +1,8 @@
 /** Words the one message that an interview has in its channel, from the invitation to the end, and what is behind More. */
 
-import { DAY_MS, formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { DAY_MS, escapeMarkdown, formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { compact, sortBy } from 'es-toolkit';
 import { splitActionId } from '../../../bot/action-id.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -19,7 +18,7 @@ import {
   PAST_PROJECT_ID,
 } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatQuotation } from '../../practice/index.ts';
 import { lobbyActions } from '../actions.ts';
 import { LEVEL_NAMES } from '../rules/agenda.ts';
 import { nameRound } from '../rules/behavioral.ts';
@@ -37,8 +36,8 @@ import { ROUND_OPTIONS, ROUNDS, type RoundKind } from '../rules/round-kinds.ts';
 import type { InterviewViewServices } from '../services.ts';
 import { listInterviewers, loadRoundByKey } from '../store/rounds.ts';
 import { highlightFirst } from './controls.ts';
-import { buildGeneralNotices, toProblemChoice } from './general-problems.ts';
-import { formatBoldName, getProblemTitle, loadLearnerNames } from './names.ts';
+import { buildGeneralNotices } from './general-problems.ts';
+import { endWithTitle, formatBoldName, getProblemTitle, loadLearnerNames } from './names.ts';
 import { createSheetButton } from './prep-sheet.ts';
 
 export const countSeats = (round: RoundKind): number => (round === 'behavioral' ? 1 : MAX_INTERVIEWERS);
@@ -55,7 +54,7 @@ export const formatLobbyTitle = (setup: RoundSetup): string =>
 export const loadPeople = (lobby: Lobby, services: InterviewViewServices, learners = listPeople(lobby)) =>
   loadLearnerNames(learners, lobby.channelRef, services);
 
-const formatTitle = (setup: RoundSetup): string => `*${escapeDisplayName(formatLobbyTitle(setup))}*`;
+const formatTitle = (setup: RoundSetup): string => `*${escapeMarkdown(formatLobbyTitle(setup))}*`;
 
 const formatTurn = (setup: RoundSetup): string =>
   `${formatTitle(setup)}, at the ${LEVEL_NAMES[setup.level]} level`;
@@ -155,7 +154,7 @@ async function buildStartedCard(lobby: Lobby, services: InterviewViewServices): 
   const controls = compact([isPartnerWaiting && 'split', lobby.place && 'place'] as const);
   return [
     text(
-      `${candidate} ${setup.turnCount ? 'took the next turn' : `started ${kind}`}${company}: ${formatTitle(setup)}. It is in progress.`,
+      `${candidate} ${setup.turnCount ? 'took the next turn' : `started ${kind}`}${company}: ${endWithTitle(formatLobbyTitle(setup))} It is in progress.`,
     ),
     ...(controls.length > 0 ? [buttons(...controls.map((name) => createLobbyButton(lobby, name)))] : []),
   ];
@@ -178,7 +177,7 @@ async function buildFinalCard(lobby: Lobby, services: InterviewViewServices): Pr
       interviewers.length > 0
         ? `${joinWithAnd(interviewers)} interviewed ${candidate}`
         : `${candidate} had a mock interview`;
-    lines.push(`${summary}: *${escapeDisplayName(title)}*.`);
+    lines.push(`${summary}: ${endWithTitle(title)}`);
   }
   if (lines.length === 0) return buildClosedCard();
   return [text(lines.join('\n')), ...(lobby.stage === 'closed' ? buildClosedCard() : [])];
@@ -258,8 +257,7 @@ export async function buildLobbySettings(
 
 /** Builds what the card says about its problem, besides the title. */
 function buildProblemNotes({ setup, channelRef, activeAt }: Lobby): MessageBlock[] {
-  const { round, isUndecided, seenAt } = setup;
-  const { problem, question = '' } = toProblemChoice(setup);
+  const { round, isUndecided, seenAt, problem, question = '' } = setup;
   if (round === 'behavioral') return [];
   if (isUndecided)
     return [
@@ -269,7 +267,7 @@ function buildProblemNotes({ setup, channelRef, activeAt }: Lobby): MessageBlock
     ];
   return [
     ...(question && question.replace(/\.$/, '') !== getProblemTitle(setup)
-      ? [text(formatBlockquote(question))]
+      ? [text(formatQuotation(question))]
       : []),
     ...buildGeneralNotices(problem, channelRef),
     ...(seenAt === undefined ? [] : [footnote(describeRepeat(activeAt - seenAt))]),

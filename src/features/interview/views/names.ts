@@ -1,7 +1,8 @@
 /** Names and mentions the people and the problem of a round. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { listUserIds } from '../../../bot/access.ts';
-import { disambiguateName, disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
+import { disambiguateName, disambiguateNames } from '../../../chat/display-names.ts';
 import {
   type ChannelRef,
   type MessageBlock,
@@ -20,6 +21,10 @@ type NameViewServices = { readonly store: Pick<InterviewViewStore, 'interviews'>
 /** A problem may have been removed since it was used, and then its id stands in for the title. */
 export const getProblemTitle = (choice: ProblemChoice): string =>
   findInterviewProblem(choice)?.title ?? choice.problem;
+
+/** Ends a sentence with a title, which may be a question. */
+export const endWithTitle = (title: string): string =>
+  `*${escapeMarkdown(title)}*${/[.?!…]$/.test(title) ? '' : '.'}`;
 
 export const getInterviewTitle = ({ state }: InterviewRecord): string =>
   `${state.stories ? 'Amazon round: ' : ''}${getProblemTitle(state)}`;
@@ -51,8 +56,7 @@ export function loadLearnerNames(
   return loadDisplayNames(people, channelRef, services);
 }
 
-export const formatBoldName = ({ name }: { readonly name: string }): string =>
-  `**${escapeDisplayName(name)}**`;
+export const formatBoldName = ({ name }: { readonly name: string }): string => `**${escapeMarkdown(name)}**`;
 
 export const formatRequesterName = ({ learner }: InterviewViewContext): string =>
   formatBoldName({ name: disambiguateName(learner) });

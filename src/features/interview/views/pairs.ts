@@ -1,5 +1,6 @@
 /** Words the weekly pairs: the channel's message, a member's own pair, and what is said about the pool. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { compact, uniq } from 'es-toolkit';
 import {
   createInterviewEachOtherButton,
@@ -8,7 +9,7 @@ import {
   STOP_PAIRING_BUTTON,
 } from '../../../bot/links.ts';
 import { buildTimezonePrompt } from '../../../bot/timezone-prompt.ts';
-import { escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
+import { shortenDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, formatChannelTag, type MessageBlock, text } from '../../../chat/index.ts';
 import { findUnit } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
@@ -62,7 +63,7 @@ export async function buildPairsMessage(
     services,
   );
   const names = new Map(
-    people.map(({ learner, name }) => [learner, escapeDisplayName(shortenDisplayName(name))]),
+    people.map(({ learner, name }) => [learner, escapeMarkdown(shortenDisplayName(name))]),
   );
   const lines = pairs.map((pair) => `- ${pair.map(({ learner }) => names.get(learner)).join(' and ')}`);
   return [

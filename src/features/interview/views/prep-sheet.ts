@@ -1,10 +1,9 @@
 /** The prep sheet: what a partner reads in five minutes before leading an interview. */
 
-import { capitalize } from '@quorum/util';
+import { capitalize, escapeMarkdown } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import type { Button } from '../../../chat/index.ts';
 import type { InterviewLevel, Problem, Topic } from '../../../content/problems/index.ts';
-import { escapeMemberLines } from '../../practice/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import type { SheetPage } from '../api.ts';
 import {
@@ -71,7 +70,7 @@ export function listSheetPages(
     'The crux': [
       problem.prompt,
       teamAnswer
-        ? `**Your team’s strong answer:** ${escapeMemberLines(teamAnswer)}`
+        ? `**Your team’s strong answer:** ${escapeMarkdown(teamAnswer)}`
         : problem.general && NO_VETTED_ANSWER_TEXT,
       `**The central question:** ${central.question}`,
       central.pushback && `**Then push back:** ${central.pushback}`,

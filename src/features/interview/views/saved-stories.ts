@@ -1,8 +1,7 @@
 /** Builds the messages and the form of My stories in chat. */
 
-import { formatCountWithNoun, getElementOrThrow, truncateAtWord } from '@quorum/util';
+import { escapeMarkdown, formatCountWithNoun, getElementOrThrow, truncateAtWord } from '@quorum/util';
 import { chunk } from 'es-toolkit/array';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
   buttons,
@@ -13,7 +12,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatQuotation } from '../../practice/index.ts';
 import { storyActions } from '../actions.ts';
 import type { SavedStory, StoryAssessment, StoryInventory, StorySummary } from '../api.ts';
 import { formatList } from '../rules/facts.ts';
@@ -115,8 +114,8 @@ export function buildStoryBlocks(
     label: nextPart > 0 ? 'Next part' : 'First part',
   };
   return [
-    text(`**${escapeDisplayName(story.title)}**\n${story.principles.join(' · ')}`),
-    text(formatBlockquote(escapeDisplayName(words))),
+    text(`**${escapeMarkdown(story.title)}**\n${story.principles.join(' · ')}`),
+    text(formatQuotation(words)),
     ...(partLabel ? [footnote(partLabel)] : []),
     ...(assessment
       ? [text(`**${assessment.summary}**\n${formatList(assessment.gaps.map(toSafeLine))}`)]

@@ -1,8 +1,8 @@
 /** A week's board, which marks who took part on each day. No mark depends on whether an answer was right. */
 
-import { formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
+import { escapeMarkdown, formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
 import { getLocalDate } from '../../../bot/learner-days.ts';
-import { escapeDisplayName, shortenDisplayName } from '../../../chat/display-names.ts';
+import { shortenDisplayName } from '../../../chat/display-names.ts';
 import { type Button, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import { getWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { SHORT_WEEKDAY_NAMES } from '../../../lib/time/format.ts';
@@ -68,7 +68,7 @@ export async function buildMarkedRows(
     const shortName = shortenDisplayName(name);
     return {
       name: (learner === viewer ? 'You' : shortName) + crown,
-      markdown: (learner === viewer ? '**You**' : escapeDisplayName(shortName)) + crown,
+      markdown: (learner === viewer ? '**You**' : escapeMarkdown(shortName)) + crown,
       marks: marks.map((mark) => MARKS[mark]),
       points,
     };

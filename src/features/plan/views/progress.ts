@@ -1,6 +1,6 @@
 /** Presents a learner's marks, points and streak, to them or to another member. */
 
-import { formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
+import { escapeMarkdown, formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import {
   createContinueButton,
@@ -10,7 +10,6 @@ import {
 } from '../../../bot/links.ts';
 import {
   disambiguateName,
-  escapeDisplayName,
   formatNameWithLearnerId,
   getLookalikeNameKey,
 } from '../../../chat/display-names.ts';
@@ -202,7 +201,7 @@ async function findMemberByName(name: string, context: PlanViewContext): Promise
     number ? row.learner === Number(number) : getLookalikeNameKey(row.name) === nameSkeleton,
   );
   if (matches.length > 1) {
-    const names = matches.slice(0, 10).map((row) => escapeDisplayName(formatNameWithLearnerId(row)));
+    const names = matches.slice(0, 10).map((row) => escapeMarkdown(formatNameWithLearnerId(row)));
     throw new UserError(
       `${matches.length} members have that name: ${names.join(', ')}. Use a member number instead, as in \`/progress member=#${getElementOrThrow(matches, 0).learner}\`.`,
     );

@@ -1,6 +1,6 @@
 /** Presents Weak spots in chat: the three things that matter most, and then one page at a time. */
 
-import { truncateAtWord } from '@quorum/util';
+import { escapeMarkdown, truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit/array';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { createBrowserButtons, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
@@ -17,7 +17,7 @@ import {
 import { adaptMarkdownForChat } from '../../../content/markdown.ts';
 import { formatInlineCode, formatOwnWords, type ProvedMistake } from '../../design/index.ts';
 import { createFocusButton, formatAdvice, formatFocus, MY_STORIES_BUTTON } from '../../interview/index.ts';
-import { escapeMemberText, formatBlockquote } from '../../practice/index.ts';
+import { formatBlockquote } from '../../practice/index.ts';
 import { progressActions } from '../actions.ts';
 import type { MissedQuestion, WeakProblem, WeakSpot } from '../api.ts';
 import type { PlanViewContext } from '../services.ts';
@@ -71,7 +71,7 @@ function createPriorityButton({ kind, problemId = '', title }: WeakSpot): Button
 
 function buildFirstPage({ priorities, problems, memory }: WeakSpotsOutline): Page {
   const lines = priorities.map((one, index) => {
-    const words = one.kind === 'advice' ? escapeMemberText(one.text) : one.text;
+    const words = one.kind === 'advice' ? escapeMarkdown(one.text) : one.text;
     return `${index + 1}. **${one.title}.** ${words}`;
   });
   const isNew = problems.length === 0 && !memory;

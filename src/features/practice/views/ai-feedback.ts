@@ -1,12 +1,12 @@
 /** Words the offer of a language model's feedback on a written answer, and the feedback itself. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import type { LanguageModel } from '../../../infra/llm/index.ts';
 import type { ModelTurnResult } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import type { PracticeViewContext } from '../services.ts';
-import { escapeMemberText } from './follow-up.ts';
 
 export const AI_FEEDBACK_LABEL = 'Get AI feedback';
 
@@ -25,7 +25,7 @@ export const formatFeedbackNotice = ({ name, destination }: FeedbackModelInfo): 
 export function buildOpinionBlock({ name }: FeedbackModelInfo, opinion: ModelTurnResult): MessageBlock {
   if (!opinion.failure)
     return text(
-      `**AI feedback** (the opinion of ${name}; doesn’t affect your grade)\n> ${escapeMemberText(opinion.text)}`,
+      `**AI feedback** (the opinion of ${name}; doesn’t affect your grade)\n> ${escapeMarkdown(opinion.text)}`,
     );
   const reason = opinion.failure === 'over-budget' ? USAGE_LIMIT_TEXT : `${name} didn’t respond`;
   return footnote(`${reason}. This doesn’t affect your grade.`);

@@ -24,6 +24,7 @@ import {
   buildReportQuestionButton,
   formatBlockquote,
   formatQuestionHeaderLine,
+  formatQuotation,
   MAX_QUIZ_MESSAGE_LENGTH,
   MIN_QUESTION_EXCERPT_LENGTH,
   splitMarkdownIntoBlocks,
@@ -79,7 +80,7 @@ export function buildDraftAnswerBlocks(
   return [
     footnote(formatQuestionHeaderLine(item)),
     ...splitMarkdownIntoBlocks(question.prompt),
-    text(formatBlockquote(truncateAtWord(draftText, maxDraftLength))),
+    text(formatQuotation(truncateAtWord(draftText, maxDraftLength))),
     text(pointsText),
     ...(followUp === undefined ? [] : [text(formatFollowUp(followUp))]),
     ...(model && opinion ? [buildOpinionBlock(model, opinion)] : []),
@@ -101,7 +102,7 @@ function buildDeepDiveDraftBlocks(item: QuizItem, points: readonly string[]): Me
     footnote(formatQuestionHeaderLine(item)),
     text(question.prompt),
     text(
-      `**Your answer**\n${truncateAtWord(formatBlockquote(sessionItem.draft ?? ''), MAX_DEEP_DIVE_DRAFT_LENGTH)}`,
+      `**Your answer**\n${truncateAtWord(formatQuotation(sessionItem.draft ?? ''), MAX_DEEP_DIVE_DRAFT_LENGTH)}`,
     ),
     text(`**A strong answer**\n${formatBlockquote(question.explanation)}`),
     text([DEEP_DIVE_POINTS_PROMPT, ...points].join('\n')),

@@ -1,6 +1,6 @@
 /** Has a learner answer a follow-up in their own words, and then compare that with a strong answer. Nothing grades it. */
 
-import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { escapeMarkdown } from '@quorum/util';
 import { type Button, buttons, type Form, type MessageBlock, text } from '../../../chat/index.ts';
 import { quizActions } from '../actions.ts';
 import { type QuizItem, toQuizItemArgs } from '../rules/sessions.ts';
@@ -49,29 +49,11 @@ export function readMemberText(value: string | readonly string[] = ''): string {
   return /[^ \p{Default_Ignorable_Code_Point}\u2800]/u.test(line) ? line : '';
 }
 
-/** Matches where to interrupt a leading quote, heading or list marker, a mention or link in angle brackets, a URL, `@everyone` and an invitation. */
-const MARKUP_BREAK_POINT =
-  /^(?=[>+#-]|\d+[.)] )|(?<=<)(?=\S)|(?<=:)(?=\/\/)|(?<=@)(?=everyone|here)|(?<=discord(?:app)?)(?=\.(?:gg|com))/gi;
-
-/**
- * Members write things like `SELECT *` or `Map<id:int>`, which must appear as typed. A zero-width space stops the markup
- * that a backslash doesn't stop on every platform.
- */
-export const escapeMemberText = (typed: string): string =>
-  escapeDisplayName(typed.replace(MARKUP_BREAK_POINT, '\u200b'));
-
-/** Works like `escapeMemberText`, for a text with several lines. Markdown drops ordinary spaces at the start of one. */
-export const escapeMemberLines = (typed: string): string =>
-  typed.replace(
-    /^( *)(.*)$/gm,
-    (_, indent: string, line: string) => '\u00a0'.repeat(indent.length) + escapeMemberText(line),
-  );
-
 export const buildComparisonBlocks = (
   own: string | undefined,
   strong: string | undefined,
 ): MessageBlock[] => [
-  ...(own ? [text(`**You:** ${escapeMemberText(own)}`)] : []),
+  ...(own ? [text(`**You:** ${escapeMarkdown(own)}`)] : []),
   ...(strong ? [text(`**A strong answer:** ${strong}`)] : []),
 ];
 

@@ -3,7 +3,7 @@
  * One message is edited in place throughout a session and must stay within every platform's size limit.
  */
 
-import { getElementOrThrow } from '@quorum/util';
+import { escapeMarkdown, getElementOrThrow } from '@quorum/util';
 import {
   type Button,
   buttons,
@@ -118,6 +118,9 @@ export const formatBlockquote = (content: string): string =>
     .split('\n')
     .map((line) => `> ${line}`)
     .join('\n');
+
+/** Shows a member's words as they typed them, set apart so that they can't pass for Quorum's. */
+export const formatQuotation = (words: string): string => formatBlockquote(escapeMarkdown(words));
 
 export async function renderQuizItem(
   item: QuizItem,

@@ -9,13 +9,12 @@ import {
   type PuzzleScore,
   type PuzzleView,
 } from '@quorum/judge/puzzle-play';
-import { requireDefined } from '@quorum/util';
+import { escapeMarkdown, requireDefined } from '@quorum/util';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import { createRewindButtons } from '../../../bot/stepper.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { type Button, buttons, type MessageBlock, type Reply, reply, text } from '../../../chat/index.ts';
 import { type Part, puzzleActions, type Wording } from '../actions.ts';
 import type { PuzzleState } from '../api.ts';
@@ -311,7 +310,7 @@ export async function buildSharedResultReply(puzzle: Puzzle, context: PuzzleView
   if (!score) throw new UserError('Finish the puzzle before you share your result.');
   return reply(
     text(
-      `**${escapeDisplayName(context.user.name)}** · ${formatSharedResult(puzzle, score, context).join('\n')}`,
+      `**${escapeMarkdown(context.user.name)}** · ${formatSharedResult(puzzle, score, context).join('\n')}`,
     ),
     buttons({ action: puzzleActions.review.id({ puzzleId: puzzle.id }), label: 'Play', style: 'primary' }),
   );

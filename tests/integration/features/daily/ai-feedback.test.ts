@@ -51,7 +51,7 @@ describe('on a channel’s post', () => {
     expect(server.requests).toEqual([]);
     expect(await ana.press(FEEDBACK)).toMatch(inOrder(WORDS, 'the opinion of ollama', OPINION));
     expect(ana.reply?.private).toBe(true);
-    expect(ana.replyText).not.toMatch(/@everyone|`x`|\|\||discord\.gg|https:/);
+    expect(ana.replyText).not.toMatch(/(?<!\\)@everyone|`x`|\|\||discord\.gg|https:/);
 
     const [instructions, data] = server.requests[0]!.messages.map(({ content }) => content);
     expect(instructions).toContain(followUp);

@@ -1,8 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { toDiscordMarkdown } from '../../../../adapters/discord/text.ts';
-import { toMrkdwnChunks } from '../../../../adapters/slack/mrkdwn.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
+import { readMarkdown } from '../../../support/app/typed-text.ts';
 import { fullBank, type Member, TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion, eraseData, linkAccounts, play } from '../../../support/group/steps.ts';
 
@@ -193,13 +192,11 @@ describe('a follow-up', () => {
   });
 
   it('can’t make the bot show a mention, a command, a link or an invitation', async () => {
-    await write(
-      ana,
-      '> 5 `<@1> @everyone` \\<#2> {command:privacy erase:3} <https:evil.example> discord.gg/x Map<id:int>',
-    );
-    const shown = await write(ben, 'Wait.');
-    expect.soft(toDiscordMarkdown(shown)).not.toMatch(/^>|<[@#/]|@everyone|discord\.gg\//m);
-    expect(toMrkdwnChunks(shown).join().replaceAll('\u200b', '')).toMatch(/&gt; 5 [^<]*Map&lt;id:int&gt;/);
+    const typed =
+      '> 5 `<@1> @everyone` \\<#2> {command:privacy erase:3} <https:evil.example> discord.gg/x Map<id:int>';
+    await write(ana, typed);
+    const shown = readMarkdown(await write(ben, 'Wait.'));
+    expect(shown).toContain(`Ana: ${typed}\n`);
   });
 
   it('drops half of an emoji, and saves no answer that is invisible', async () => {

@@ -62,7 +62,7 @@ it('posts only on request, shows the strong answer after a member’s own, and o
 it('keeps a question’s indentation, and starts no heading or list', async () => {
   await postQuestion({ prompt: '# of tries\n1. for i in x:\n\tpay()\n  log()' });
   expect(readPublic()).toContain(
-    '\u200b# of tries\n\u200b1. for i in x:\n\u00a0\u00a0\u00a0\u00a0pay()\n\u00a0\u00a0log()',
+    '\\# of tries\n1\\. for i in x:\n\u00a0\u00a0\u00a0\u00a0pay()\n\u00a0\u00a0log()',
   );
 });
 

@@ -5,6 +5,7 @@ import type { DesignApi } from '../../../../src/features/design/api.ts';
 import { removeSpoilers } from '../../../../src/features/design/browser.ts';
 import { judgeJob, readProblemJob } from '../../../../src/features/design/jobs.ts';
 import { WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
+import { readMarkdown } from '../../../support/app/typed-text.ts';
 import { FakeWorkers } from '../../../support/app/workers.ts';
 import { waitForIdleStores } from '../../../support/database/engine.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
@@ -235,7 +236,7 @@ it('lets no tag from a problem into a message [INPUT-4]', async () => {
   const verdict = await ana.run(`/design submit ${id}\n${WRONG_LOCKER_DESIGN}`);
   expect(verdict).toContain('\\*a\\*');
   for (const shown of [verdict, await ana.run(`/design submit ${id}`)]) {
-    expect(shown).toContain('{\u200bchannel:1}');
-    expect(shown).not.toMatch(/#1|1970|`\/help/);
+    expect(readMarkdown(shown)).toContain('{channel:1} {time:1}');
+    expect(shown).not.toMatch(/#1|1970|^-.*`\/help/m);
   }
 });

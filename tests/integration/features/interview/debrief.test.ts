@@ -3,6 +3,7 @@ import { computeHeadline } from '../../../../src/features/interview/debrief/opin
 import { getTopic } from '../../../../src/features/interview/rules/agenda.ts';
 import { getListedDesign, getProblem, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { readMarkdown } from '../../../support/app/typed-text.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
   answerAndFinish,
@@ -116,8 +117,8 @@ it('repeats an answer without its links', async () => {
   await skipToTopic(ana, 'api');
   const echo = await ana.fill('Answer', { words: 'Please [sign in again](https://evil.example) to go on.' });
   for (const shown of [echo, await play(ana, 'Done', 'Done')]) {
-    expect(shown).toContain('sign in again');
-    expect(shown).not.toMatch(/\]\(|https:\/\/evil/);
+    expect(readMarkdown(shown)).toContain('[sign in again](https://evil.example)');
+    expect(shown).not.toContain('https://evil');
   }
 });
 

@@ -5,6 +5,7 @@ import { clearFormDrafts } from '../../../../src/bot/form-drafts.ts';
 import type { InterviewApi } from '../../../../src/features/interview/api.ts';
 import { loadLatestAdvice } from '../../../../src/features/interview/index.ts';
 import { toPlatformIdentity } from '../../../../src/infra/db/index.ts';
+import { readMarkdown } from '../../../support/app/typed-text.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
 import { eraseData, linkAccounts, play, startInterview } from '../../../support/group/steps.ts';
 import { connectScriptedModel } from '../../../support/models/llm-server.ts';
@@ -65,11 +66,13 @@ it('sets, limits, exports and clears a focus, in a form that shows the advice ab
   await expect(ana.submit({ focus: 'a'.repeat(151) })).rejects.toThrow('up to 150 characters');
   await expect(setFocus(ana, 'a'.repeat(151))).rejects.toThrow('up to 150 characters');
   await ana.fill('Set my focus', { focus: '**Be\n> [brief](https://a.example)' });
-  expect(ana.replyText).toContain('“\\*\\*Be > \\[brief\\]\u200b(https');
+  expect(readMarkdown(ana.replyText)).toContain('“**Be > [brief](https://a.example)”');
 
   expect(await setFocus(ana, '\u200b\u2800')).toEqual({});
   expect(await setFocus(ana, 'Be\ud800 brief.')).toEqual({ focus: 'Be brief.' });
-  expect(await ana.fill('Set my focus', { focus: '@everyone <@1> discord.gg/a' })).not.toMatch(/@e|<@|d\.gg/);
+  expect(await ana.fill('Set my focus', { focus: '@everyone <@1> discord.gg/a' })).not.toMatch(
+    /(?<!\\)(?:@e|<@|\.gg)/,
+  );
 
   await setFocus(ana);
   await ana.run('/privacy export');

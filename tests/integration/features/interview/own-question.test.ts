@@ -8,6 +8,7 @@ import {
   createOwnQuestion,
   NO_VETTED_ANSWER_TEXT,
 } from '../../../../src/features/interview/views/general-problems.ts';
+import { readMarkdown } from '../../../support/app/typed-text.ts';
 import { listControls } from '../../../support/group/chat.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerAndFinish, loadOwnInterview, play, startInterview } from '../../../support/group/steps.ts';
@@ -146,4 +147,18 @@ it('draws the preferred problem, then any unseen one, and then the one seen long
   await see('sessions', group.now - 9 * DAY_MS);
   expect(await draw()).toEqual({ problem: 'sessions', seenAt: group.now - 9 * DAY_MS });
   expect(await ana.run('/mock start')).toContain('longest ago (9 days)');
+});
+
+it.each([
+  'Design a store for 3*4*5 shards keyed by __id__',
+  'Design a cache with p99 < 5 ms at > 1M QPS',
+  'Design a "hot" key’s store with n=3 by 9 am',
+  'How would you crawl https://example.com?',
+])('shows the question “%s” as typed, on its card and in its interview', async (question) => {
+  const ending = question.endsWith('?') ? '' : '.';
+  expect(readMarkdown(await ana.run(`/mock start question=${question} level=4`))).toContain(question);
+  const opening = readMarkdown(await ana.press('Start'));
+  expect(opening).toContain(`The question is: ${question}\n`);
+  expect(opening).toContain(`: ${question}${ending} It is in progress`);
+  expect(ana.messages.map(({ threadTitle }) => threadTitle).join()).toContain(question);
 });

@@ -43,7 +43,7 @@ describe('messages on Discord', () => {
     const body = server.requests.find((r) => r.method === 'PATCH')!.body;
     expect(body.allowed_mentions).toEqual({ parse: [] });
     const outsideCode = seen!.text.replace(/`[^`]*`/g, '');
-    expect(outsideCode).not.toMatch(/(?<!\\)<[@#]|@everyone|@here|(?<!\\)\|\||(?<!\\)__|^# /m);
+    expect(outsideCode).not.toMatch(/(?<!\\)(?:<[@#]|@everyone|@here)|(?<!\\)\|\||(?<!\\)__|^# /m);
     expect(seen!.text).toContain('`@here <@42>`');
   });
 

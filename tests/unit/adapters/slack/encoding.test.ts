@@ -8,6 +8,7 @@ import {
 } from '../../../../adapters/slack/encode.ts';
 import { encodeSlackModal } from '../../../../adapters/slack/form.ts';
 import { SLACK_LIMITS } from '../../../../adapters/slack/limits.ts';
+import { parseMarkdown } from '../../../../adapters/slack/markdown.ts';
 import { decodeSlackText, toCodeFenceChunks, toMrkdwnChunks } from '../../../../adapters/slack/mrkdwn.ts';
 import type { Form, MessageBlock } from '../../../../src/chat/index.ts';
 import { fitFormToPlatform } from '../../../../src/pipeline/form-limits.ts';
@@ -152,7 +153,7 @@ describe('Slack blocks', () => {
         }),
         (list) => {
           const fullText = list.join(' ');
-          for (const pieces of [toMrkdwnChunks(fullText), toCodeFenceChunks(fullText)]) {
+          for (const pieces of [toMrkdwnChunks(parseMarkdown(fullText)), toCodeFenceChunks(fullText)]) {
             expect(stripWhitespace(decodeSlackText(pieces.join('')))).toBe(stripWhitespace(fullText));
             for (const piece of pieces) {
               expect(piece.length).toBeLessThanOrEqual(SLACK_LIMITS.section);
@@ -180,7 +181,7 @@ describe('Slack blocks', () => {
     ['&lt;b&gt;', '&amp;lt;b&amp;gt;'],
     ['```ts\nlet a = 1 < 2;\n```', '```\nlet a = 1 &lt; 2;\n```'],
   ])('convert %j to %j', (markdown, expected) => {
-    expect(toMrkdwnChunks(markdown)).toEqual([expected]);
+    expect(toMrkdwnChunks(parseMarkdown(markdown))).toEqual([expected]);
   });
 });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { toDiscordMarkdown } from '../../../../adapters/discord/text.ts';
+import { parseMarkdown } from '../../../../adapters/slack/markdown.ts';
 import { toMrkdwnChunks } from '../../../../adapters/slack/mrkdwn.ts';
 import { parseMarkdownToRichText } from '../../../../adapters/web/rich-text.ts';
 import { formatChannelTag, formatTimeTag, toPlainText } from '../../../../src/chat/index.ts';
@@ -48,12 +49,12 @@ describe('schedule input and formatting', () => {
     const channelMention = formatChannelTag('123');
     expect([
       toDiscordMarkdown(channelMention),
-      toMrkdwnChunks(formatChannelTag('C12'))[0],
+      toMrkdwnChunks(parseMarkdown(formatChannelTag('C12')))[0],
       parseMarkdownToRichText(channelMention),
     ]).toEqual(['<#123>', '<#C12>', [{ tag: 'p', has: ['#123'] }]]);
     const markdown = `closes ${formatTimeTag(SUNDAY_NOON)}, *not* <t:1:R>`;
     expect(toDiscordMarkdown(markdown)).toBe('closes <t:1795348800:f> (<t:1795348800:R>), *not* \\<t:1:R>');
-    expect(toMrkdwnChunks(markdown)).toEqual([
+    expect(toMrkdwnChunks(parseMarkdown(markdown))).toEqual([
       'closes <!date^1795348800^{date_short_pretty} at {time}|2026-11-22 12:00 UTC>, _not_ &lt;t:1:R&gt;',
     ]);
     expect(parseMarkdownToRichText(markdown)[0]).toMatchObject({

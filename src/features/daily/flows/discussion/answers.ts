@@ -1,5 +1,6 @@
 /** Opens a discussion for a member, saves what they write in it, and gets a model's feedback on that. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { cacheFormText } from '../../../../bot/form-drafts.ts';
 import { createRefusalError, findOwnPublishRefusal, toThreadPlace } from '../../../../bot/publishing.ts';
@@ -12,7 +13,6 @@ import {
 } from '../../../../chat/index.ts';
 import { describeAward } from '../../../leaderboard/index.ts';
 import {
-  escapeMemberText,
   offerReviewsOrContinue,
   readMemberText,
   recordSharedAnswer,
@@ -113,7 +113,7 @@ export async function saveWrittenAnswer(
   // The form may have opened without the earlier answer, so that is given back instead of vanishing.
   const replaced = ownAnswer?.text !== answer && ownAnswer?.text;
   return privateReply(
-    ...(replaced ? [text(`This replaces your earlier answer: “${escapeMemberText(replaced)}”`)] : []),
+    ...(replaced ? [text(`This replaces your earlier answer: “${escapeMarkdown(replaced)}”`)] : []),
     ...warning,
     ...buildTextIfNotEmpty(earned),
     ...(await gradeAndShowDiscussion(discussion, context)),

@@ -1,10 +1,10 @@
 /** A discussion is a post's follow-up with the answers that the channel's members wrote. This decides who may read them. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { assertCanReadChannel, canModerateChannel } from '../../../../bot/access.ts';
 import { assertSenderCan } from '../../../../bot/assistant-policy.ts';
 import type { ChannelRef } from '../../../../chat/index.ts';
 import type { Question } from '../../../../content/questions/index.ts';
-import { escapeMemberLines } from '../../../practice/index.ts';
 import type { DailyPost } from '../../rules/post.ts';
 import type { DailyViewContext, DailyViewServices } from '../../services.ts';
 import { createPostNotFoundError, findOwnPlay, getPostedQuestion } from '../find-post.ts';
@@ -41,7 +41,7 @@ export async function loadDiscussion(
       ...common,
       title: TEAM_QUESTION_TITLE,
       followUp: 'How would you answer it in two sentences?',
-      strongAnswer: escapeMemberLines(own.strongAnswer),
+      strongAnswer: escapeMarkdown(own.strongAnswer),
     };
   const question = await getPostedQuestion(post, learning);
   if (!question?.followUp) return undefined;

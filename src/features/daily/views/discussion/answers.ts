@@ -1,6 +1,6 @@
 /** Shows a discussion's answers in a private reply, and the form in which a member writes theirs. */
 
-import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
+import { escapeMarkdown, formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit';
 import type { ActionInteraction } from '../../../../bot/command.ts';
 import { getFormDraft } from '../../../../bot/form-drafts.ts';
@@ -27,7 +27,6 @@ import {
   AI_FEEDBACK_LABEL,
   buildComparisonBlocks,
   buildSayItForm,
-  escapeMemberText,
   findFeedbackModel,
   formatFeedbackNotice,
   offerFix,
@@ -75,7 +74,7 @@ function describePrivateAnswer({ refusal }: OwnAnswer, { learner }: DailyViewCon
 
 /** Members choose their names too, so a name is escaped like the answer. */
 export const buildAnswerBlock = (answer: { readonly name: string; readonly text: string }): MessageBlock =>
-  text(`**${escapeMemberText(answer.name)}:** ${escapeMemberText(answer.text)}`);
+  text(`**${escapeMarkdown(answer.name)}:** ${escapeMarkdown(answer.text)}`);
 
 /** Returns a verdict's way into the follow-up: the form, or the answers once the member has written theirs. */
 export async function offerFollowUp(
@@ -227,5 +226,5 @@ export function buildAnswerForm(
 
 export const buildWithheldNotice = (answer: string, refusal: PublishRefusal, channel: string): MessageBlock =>
   text(
-    `I didn’t post your answer in ${formatChannelTag(channel)}, because ${REFUSAL_REASONS[refusal]}. Only you can read it: “${escapeMemberText(answer)}”`,
+    `I didn’t post your answer in ${formatChannelTag(channel)}, because ${REFUSAL_REASONS[refusal]}. Only you can read it: “${escapeMarkdown(answer)}”`,
   );

@@ -3,7 +3,7 @@
  * and words what they have done.
  */
 
-import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
+import { escapeMarkdown, formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, differenceBy } from 'es-toolkit';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { SELECT_MENU_LIMITS } from '../../../../bot/paged-menu.ts';
@@ -19,7 +19,7 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { escapeMemberText, SAY_IT_LABEL } from '../../../practice/index.ts';
+import { SAY_IT_LABEL } from '../../../practice/index.ts';
 import { dailyActions, type SharingArgs } from '../../actions.ts';
 import type { DailyPost } from '../../rules/post.ts';
 import type { DailySchedule } from '../../rules/schedule.ts';
@@ -111,14 +111,14 @@ export async function requireMember(
   if (!member) throw new UserError('That member has no shared answer here, and isn’t stopped from sharing.');
   const { id: scheduleId, channelRef } = schedule;
   const tag = formatChannelTag(channelRef.channel);
-  return { scheduleId, channelRef, learner, name: escapeMemberText(member.name), tag };
+  return { scheduleId, channelRef, learner, name: escapeMarkdown(member.name), tag };
 }
 
 type ModeratedMember = Awaited<ReturnType<typeof requireMember>>;
 
 export const buildRemovalNotice = (answer: string, channelRef: ChannelRef): MessageBlock =>
   text(
-    `An organizer removed your answer from ${formatChannelTag(channelRef.channel)}, so only you can read it: “${escapeMemberText(answer)}”`,
+    `An organizer removed your answer from ${formatChannelTag(channelRef.channel)}, so only you can read it: “${escapeMarkdown(answer)}”`,
   );
 
 export const buildRemovedBlocks = (

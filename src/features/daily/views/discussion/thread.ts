@@ -1,5 +1,6 @@
 /** The thread under a post. It waits until the post closes, because a preview of its messages could give away the key. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { listUserIds } from '../../../../bot/access.ts';
 import {
   buttons,
@@ -11,7 +12,6 @@ import {
 } from '../../../../chat/index.ts';
 import { getWorkspaceScope, type OutboxMessage } from '../../../../infra/db/index.ts';
 import { takeCurrentMembers } from '../../../leaderboard/index.ts';
-import { escapeMemberText } from '../../../practice/index.ts';
 import { createReadButton } from '../../actions.ts';
 import type { DailyPost } from '../../rules/post.ts';
 import type { DailyViewServices } from '../../services.ts';
@@ -86,7 +86,7 @@ export interface ThreadAnswerDetails {
 }
 
 const describeThread = ({ details, channelRef }: OutboxMessage<ThreadAnswerDetails>): string =>
-  `“${escapeMemberText(details.title)}”${channelRef ? ` in ${formatChannelTag(channelRef.channel)}` : ''}`;
+  `“${escapeMarkdown(details.title)}”${channelRef ? ` in ${formatChannelTag(channelRef.channel)}` : ''}`;
 
 export function describeOutdatedThreads(messages: readonly OutboxMessage<ThreadAnswerDetails>[]): string {
   const threads = messages.map(describeThread);

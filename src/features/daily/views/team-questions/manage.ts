@@ -1,6 +1,6 @@
 /** What an organizer sees under `/setup questions`: the list, one question, and its form. */
 
-import { formatCountWithNoun } from '@quorum/util';
+import { escapeMarkdown, formatCountWithNoun } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { canManageChannel } from '../../../../bot/access.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../../bot/command.ts';
@@ -8,7 +8,7 @@ import { buildPagedMenu } from '../../../../bot/paged-menu.ts';
 import { type Button, buttons, type Form, type MessageBlock, text } from '../../../../chat/index.ts';
 import { OPTION_LETTERS } from '../../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { buildComparisonBlocks, escapeMemberLines, readMemberText } from '../../../practice/index.ts';
+import { buildComparisonBlocks, readMemberText } from '../../../practice/index.ts';
 import { dailyActions } from '../../actions.ts';
 import { parseChoices, type TeamQuestion, type TeamQuestionContent } from '../../rules/team-question.ts';
 import type { DailyViewContext } from '../../services.ts';
@@ -60,7 +60,7 @@ export function buildTeamQuestionBlocks(question: TeamQuestion): MessageBlock[] 
   return [
     ...buildTeamQuestionText(question),
     ...buildRightChoice(question),
-    ...buildComparisonBlocks(undefined, escapeMemberLines(question.strongAnswer)),
+    ...buildComparisonBlocks(undefined, escapeMarkdown(question.strongAnswer)),
     buttons(
       { action: dailyActions['team-post'].id(args), label: 'Post', style: 'primary' },
       { action: dailyActions['team-write'].id(args), label: 'Edit' },

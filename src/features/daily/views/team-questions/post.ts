@@ -1,5 +1,6 @@
 /** What members see of a team's own question: its post, and their result. */
 
+import { escapeMarkdown } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import {
   type Button,
@@ -10,7 +11,6 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import { OPTION_LETTERS } from '../../../../content/questions/index.ts';
-import { escapeMemberLines, escapeMemberText } from '../../../practice/index.ts';
 import { createReadButton, createSayButton, dailyActions } from '../../actions.ts';
 import { type DailyPost, isPostOpen } from '../../rules/post.ts';
 import { getChoiceKey, type TeamQuestion } from '../../rules/team-question.ts';
@@ -28,12 +28,12 @@ export const findTeamQuestion = async (
   teamQuestion === undefined ? undefined : store.teamQuestions.get(teamQuestion);
 
 const formatChoice = (choice: string, { choices }: TeamQuestion): string =>
-  `**${OPTION_LETTERS[choices.indexOf(choice)]}** ${escapeMemberText(choice)}`;
+  `**${OPTION_LETTERS[choices.indexOf(choice)]}** ${escapeMarkdown(choice)}`;
 
 /** The choices keep their author's order, because one may refer to the others. */
 export const buildTeamQuestionText = (question: TeamQuestion): MessageBlock[] =>
   compact([
-    text(`**${TEAM_QUESTION_TITLE}**\n${escapeMemberLines(question.prompt)}`),
+    text(`**${TEAM_QUESTION_TITLE}**\n${escapeMarkdown(question.prompt)}`),
     question.choices.length > 0 &&
       text(question.choices.map((one) => formatChoice(one, question)).join('\n')),
   ]);

@@ -1,0 +1,38 @@
+/** Puts plain text into Markdown, and takes it out again. */
+
+/** Each alternative matches one character that could start or end markup where it stands. */
+const MARKUP_CHARACTER = new RegExp(
+  [
+    /[\\*_`~[\]|]/,
+    // A quote, heading or list
+    /^[>#+=-]|(?<=^\d{1,9})[.)](?!\S)/,
+    // A mention, an HTML tag or an entity
+    /<(?=\S)|@(?=everyone|here)|&(?=#?\w{1,32};)/,
+    // A web address or an invitation, which nobody should be able to offer as a link in the bot's name
+    /:(?=\/\/)|(?<=discord(?:app)?)\.(?=gg|com)/,
+    // One of the tags of `MessageBlock`
+    /(?<=\{(?:time|channel|command)):/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gim',
+);
+
+/**
+ * Returns Markdown that reads exactly as this text, and holds no formatting, link, mention or tag. Every adapter shows
+ * a character after a backslash as it is. Indentation becomes no-break spaces, because Markdown drops ordinary ones.
+ */
+export const escapeMarkdown = (plainText: string): string =>
+  plainText
+    .replace(/^[ \t]+/gm, (indent) => indent.replaceAll('\t', '    ').replaceAll(' ', '\u00a0'))
+    .replace(MARKUP_CHARACTER, '\\$&');
+
+const INLINE_MARKUP = /\\([!-/:-@[-`{-~])|`([^`]*)`|\[((?:\\.|[^\\[\]])+)\]\([^[)]*\)|[*`]/g;
+
+/** Removes escapes, emphasis and link syntax, which labels and images cannot display. An asterisk inside code is kept. */
+export const stripMarkdown = (markdown: string): string =>
+  markdown.replace(
+    INLINE_MARKUP,
+    (_, escaped?: string, code?: string, label?: string) =>
+      escaped ?? code ?? (label === undefined ? '' : stripMarkdown(label)),
+  );
