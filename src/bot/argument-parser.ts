@@ -1,4 +1,4 @@
-import { findClosestMatch, formatThousands, getElementOrThrow } from '@quorum/util';
+import { findClosestMatch, formatThousands, getElementOrThrow, readSetting } from '@quorum/util';
 import { takeWhile } from 'es-toolkit/array';
 import { omit } from 'es-toolkit/object';
 import * as z from 'zod';
@@ -337,8 +337,9 @@ export function validateCommandOptions(
   const value = values[option.name];
   if (value === undefined)
     throw new UserError(`Missing option \`${option.name}\`: ${toClause(option.summary)}.${example}`);
+  const isUnread = typeof value === 'string' && (option.type === 'integer' || option.type === 'number');
   throw new UserError(
-    `${option.name} must be ${describeAcceptedValues(option, issue)}, but you entered \`${String(value).slice(0, 40)}\`.${formatSuggestion(option, value)}${example}`,
+    `${isUnread ? readSetting(value).problem : ''}${option.name} must be ${describeAcceptedValues(option, issue)}, but you entered \`${String(value).slice(0, 40)}\`.${formatSuggestion(option, value)}${example}`,
   );
 }
 
@@ -349,12 +350,8 @@ export function coerceOptionValue(typed: string, option: CommandOptionSpec): unk
     if (/^(on|true|yes|1)$/i.test(value)) return true;
     if (/^(off|false|no|0)$/i.test(value)) return false;
   }
-  if (
-    (option.type === 'integer' || option.type === 'number') &&
-    value.trim() !== '' &&
-    Number.isFinite(Number(value))
-  )
-    return Number(value);
+  if (option.type === 'integer' || option.type === 'number')
+    return readSetting(value, { isWhole: option.type === 'integer' }).value ?? value;
   return value;
 }
 

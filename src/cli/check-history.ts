@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { type Command, Option } from '@commander-js/extra-typings';
 import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
+import { readSetting } from '@quorum/util';
 import {
   checkHistory,
   HISTORY_FILE_FORMAT_HELP,
@@ -89,10 +90,10 @@ export function configureCliCommand(command: Command): void {
 }
 
 function parseShrinkTime(text: string): number {
-  const seconds = Number(/^(\d*\.?\d+)s?$/.exec(text)?.[1]);
-  if (seconds <= MAX_SHRINK_SECONDS) return seconds;
+  const { value, problem } = readSetting(text, { unit: 's', min: 0, max: MAX_SHRINK_SECONDS });
+  if (value !== undefined) return value;
   throw new UsageError(
-    `--shrink-time must be a number of seconds from 0 to ${MAX_SHRINK_SECONDS}; got \`${text.slice(0, 40)}\`.`,
+    `${problem}--shrink-time must be a number of seconds from 0 to ${MAX_SHRINK_SECONDS}; got \`${text.slice(0, 40)}\`.`,
   );
 }
 

@@ -3,7 +3,7 @@ import { writeFileSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { capitalize, InvalidInputError, parseChoice } from '@quorum/util';
+import { capitalize, InvalidInputError, parseChoice, readSetting } from '@quorum/util';
 import { expandHomePath } from '../../bin/home-path.mjs';
 import { ConfigError } from '../lib/config-error.ts';
 import { UnreadableTextError } from '../lib/decode-text.ts';
@@ -81,9 +81,11 @@ function describeParseError(command: CommandUnknownOpts, { code, message }: Comm
 
 /** @throws UsageError unless `text` is an integer from `min` to `max`, inclusive. */
 export function parseInteger(text: string, name: string, min: number, max: number): number {
-  const value = text.trim() === '' ? Number.NaN : Number(text);
-  if (Number.isInteger(value) && value >= min && value <= max) return value;
-  throw new UsageError(`${name} must be a whole number from ${min} to ${max}; got \`${text.slice(0, 40)}\`.`);
+  const { value, problem } = readSetting(text, { min, max, isWhole: true });
+  if (value !== undefined) return value;
+  throw new UsageError(
+    `${problem}${name} must be a whole number from ${min} to ${max}; got \`${text.slice(0, 40)}\`.`,
+  );
 }
 
 /** @example command.addOption(createIntegerOption('--runs <n>', 'number of runs', 1, 1000)) */

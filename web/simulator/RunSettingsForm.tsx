@@ -1,7 +1,15 @@
 import type { RunConfig, ScenarioDescription } from '@quorum/sim';
-import { capitalize } from '@quorum/util';
+import { capitalize, readSetting } from '@quorum/util';
 import { Dices } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
+
+/** A setting can have no spaces, but those of a number are part of its meaning, as in `1 1/2`. */
+function toSetting(text: string, definition: ScenarioDescription['params'][string] | undefined): string {
+  if (definition?.type !== 'int' && definition?.type !== 'number') return text.replaceAll(' ', '');
+  return String(
+    readSetting(text, { ...definition, isWhole: definition.type === 'int' }).value ?? text.trim(),
+  );
+}
 
 interface RunSettingsFormProps {
   readonly scenario: ScenarioDescription;
@@ -60,7 +68,7 @@ export function RunSettingsForm({ scenario, config, settings, onChange }: RunSet
       {Object.entries(settings).map(([name, value]) => {
         const definition = scenario.params[name];
         const onCommit = (text: string) =>
-          onChange({ ...config, settings: { ...config.settings, [name]: text.replaceAll(' ', '') } });
+          onChange({ ...config, settings: { ...config.settings, [name]: toSetting(text, definition) } });
         return definition && <ParamField key={name} {...{ name, definition, value, onCommit }} />;
       })}
       <button

@@ -131,8 +131,13 @@ describe('a kill', () => {
 });
 
 describe('bad input', () => {
-  it.each(['', 'lots', '0', '-3', '101x', '1e2', 'Infinity'])('is refused as the traffic: %j', (text) =>
-    expect(() => parseTraffic(text)).toThrow('from 1x to 100x'),
+  it.each(['', 'lots', '0', '-3', '101x', '1e3', '10 servers', 'Infinity'])(
+    'is refused as the traffic: %j',
+    (text) => expect(() => parseTraffic(text)).toThrow('from 1x to 100x'),
+  );
+
+  it.each(['2.5', '2,5x', 'x2.5', '2.5 times', 'two and a half times'])('does not include %j', (text) =>
+    expect(parseTraffic(text)).toBe(2.5),
   );
 
   it('is refused with what would be accepted', () => {

@@ -1,4 +1,4 @@
-import { findClosestMatch, InvalidInputError } from '@quorum/util';
+import { findClosestMatch, InvalidInputError, readSetting } from '@quorum/util';
 import { parseDistribution } from './random.ts';
 import type { Actor, PlannedFault, Scenario } from './scenario.ts';
 import { type Cast, resolveNodeName } from './vocabulary.ts';
@@ -55,8 +55,8 @@ function parseFault(text: string, cast: Cast): PlannedFault {
   if (first < 0 || first === last) reject('the format is name:target:time');
   const name = text.slice(0, first);
   const argument = text.slice(first + 1, last);
-  const at = Number(text.slice(last + 1));
-  if (!(text.slice(last + 1).trim() !== '' && at >= 0 && at <= 1e9))
+  const at =
+    readSetting(text.slice(last + 1), { unit: 'ms', min: 0, max: 1e9 }).value ??
     reject('the time must be a non-negative number of milliseconds');
   const parseNodes = (list: string) => {
     const ids = list
@@ -67,11 +67,9 @@ function parseFault(text: string, cast: Cast): PlannedFault {
     for (const id of ids) assertNodeExists(id, scenario, actors);
     return ids;
   };
-  const parseRate = (text: string) => {
-    const value = Number(text);
-    if (text.trim() === '' || !(value >= 0 && value <= 1)) reject('the rate must be a number from 0 to 1');
-    return value;
-  };
+  const parseRate = (text: string) =>
+    readSetting(text, { unit: 'share', min: 0, max: 1 }).value ??
+    reject('the rate must be a number from 0 to 1');
   const parseDelay = () => {
     const atSign = argument.indexOf('@');
     const [distribution, nodeList] =
@@ -103,7 +101,7 @@ function parseFault(text: string, cast: Cast): PlannedFault {
       return { at, fault: name, rate: parseRate(argument) };
     case 'reorder': {
       const [share = '', by = ''] = argument.split('x');
-      const byMs = Number(by);
+      const byMs = readSetting(by, { unit: 'ms' }).value ?? 0;
       if (!(byMs > 0 && byMs <= 1e6)) reject('reorder takes a rate and a delay in ms, such as 0.3x20');
       return { at, fault: 'reorder', rate: parseRate(share), byMs };
     }

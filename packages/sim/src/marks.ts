@@ -1,6 +1,6 @@
 /** Finds the events that a diagram numbers, so that a lesson can explain a run step by step. */
 
-import { getUnitSeconds, InvalidInputError } from '@quorum/util';
+import { InvalidInputError, readQuantity } from '@quorum/util';
 import type { SimulationRun } from './scenario.ts';
 import { formatVirtualTime, TraceNarrator } from './summary.ts';
 
@@ -35,9 +35,9 @@ export function resolveMarks(run: SimulationRun, marks: readonly string[]): Reso
 }
 
 function resolveTimeMark(run: SimulationRun, mark: string): ResolvedMark | undefined {
-  const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(ms|s|min|h)$/.exec(normalize(mark)) ?? [];
-  if (unit === undefined) return undefined;
-  const atUs = Math.round(Number(amount) * getUnitSeconds(unit) * 1e6);
+  const time = readQuantity(mark, { hasDecimalPoint: true, hasOwnNounsOnly: true });
+  if (time.status !== 'ok' || time.unit !== 's' || !/^\s*\d/.test(mark)) return undefined;
+  const atUs = Math.round(time.value * 1e6);
   if (atUs > run.durationUs)
     throw new InvalidInputError(
       `The mark \`${mark}\` is after the end of the run, which lasts ${formatVirtualTime(run.durationUs)}.`,

@@ -4,6 +4,7 @@ import {
   getElementOrThrow,
   InvalidInputError,
   joinWithOr,
+  readSetting,
   truncate,
 } from '@quorum/util';
 import { type KeyDistribution, parseKeyDistribution } from './keys.ts';
@@ -73,18 +74,12 @@ function parseInRange(
   options: { min: number; max: number; unit?: string },
   mustBeInteger: boolean,
 ): number {
-  const value = text.trim() === '' ? Number.NaN : Number(text);
-  if (
-    Number.isFinite(value) &&
-    value >= options.min &&
-    value <= options.max &&
-    (!mustBeInteger || Number.isInteger(value))
-  )
-    return value;
+  const { value, problem } = readSetting(text, { ...options, isWhole: mustBeInteger });
+  if (value !== undefined) return value;
   const kind = mustBeInteger ? 'a whole number' : 'a number';
   const unit = options.unit ? ` ${options.unit}` : '';
   throw new InvalidInputError(
-    `${name} must be ${kind} from ${options.min} to ${options.max}${unit}; got \`${truncate(text, 40)}\`.`,
+    `${problem}${name} must be ${kind} from ${options.min} to ${options.max}${unit}; got \`${truncate(text, 40)}\`.`,
   );
 }
 

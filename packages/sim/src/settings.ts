@@ -1,15 +1,9 @@
 /** Reads settings as people write them, and tells which ones differ between two runs. */
 
+import { readSetting } from '@quorum/util';
+import type { ParamDefinition } from './params.ts';
 import { listRunSettings, stringifyRunSettings } from './run-config.ts';
 import type { RunConfig, Scenario } from './scenario.ts';
-
-/** For each unit of a parameter, how many of them a suffix stands for. */
-const SUFFIX_FACTORS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
-  ms: { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000 },
-  s: { ms: 0.001, s: 1, m: 60, min: 60, h: 3600 },
-  share: { '%': 0.01 },
-  '%': { '%': 1 },
-};
 
 /**
  * Rewrites `R=2`, `visibility=60s` and `loss=10%` with each parameter's own name and unit. Anything else stays as it was
@@ -24,21 +18,25 @@ export function normalizeSettings(
     Object.entries(settings).map(([typed, value]) => {
       const name = names.find((one) => one.toLowerCase() === typed.toLowerCase()) ?? typed;
       // A scenario without a `duration` parameter still accepts one, in ms.
-      const unit = params[name]?.unit ?? (name === 'duration' ? 'ms' : '');
-      return [name, convertToUnit(value, unit)];
+      const param =
+        params[name] ?? (name === 'duration' ? ({ type: 'number', unit: 'ms' } as const) : undefined);
+      return [name, param ? convertToUnit(value, param) : value];
     }),
   );
 }
 
 /** Converts a number, or each argument of a distribution such as `uniform:1s:2s`. */
-const convertToUnit = (value: string, unit: string): string =>
-  value.replace(
-    /(?<=^|:)(\d+(?:\.\d+)?) ?(ms|s|m|min|h|%)(?=$|[:+])/g,
-    (text, amount: string, suffix: string) => {
-      const factor = SUFFIX_FACTORS[unit]?.[suffix];
-      return factor === undefined ? text : String(Number((Number(amount) * factor).toPrecision(12)));
-    },
-  );
+function convertToUnit(
+  value: string,
+  param: Pick<ParamDefinition<unknown>, 'type' | 'unit' | 'min' | 'max'>,
+): string {
+  const { type, unit } = param;
+  const convert = (text: string, range: object) => String(readSetting(text, range).value ?? text);
+  if (type === 'int' || type === 'number') return convert(value, { ...param, isWhole: type === 'int' });
+  return unit
+    ? value.replace(/(?<=^|:)\d[\d.]* ?[\p{L}%][\p{L}\d]*(?=$|[:+])/gu, (text) => convert(text, { unit }))
+    : value;
+}
 
 /** Adds the unit to a duration, as in `60s` for 60000 ms. The result can be typed again. */
 export function formatSettingValue({ params }: Scenario, name: string, value = ''): string {

@@ -12,21 +12,28 @@ export const HOUR_MS = SECONDS_PER_HOUR * 1000;
 export const DAY_MS = SECONDS_PER_DAY * 1000;
 export const WEEK_MS = 7 * DAY_MS;
 
-/** Each parser chooses the names that it accepts, because `m` is a minute in `30m` but a million in `30m users`. */
+/** The first name of each unit is its full one. */
 const TIME_UNITS = [
-  { seconds: 1e-9, names: ['nanosecond', 'ns'] },
-  { seconds: 1e-6, names: ['microsecond', 'usec', 'us', 'µs', 'μs'] },
+  { seconds: 1e-9, names: ['nanosecond', 'nsec', 'ns'] },
+  { seconds: 1e-6, names: ['microsecond', 'micros', 'usec', 'us', 'µs', 'μs'] },
   { seconds: 1e-3, names: ['millisecond', 'millis', 'msec', 'ms'] },
   { seconds: 1, names: ['second', 'sec', 's'] },
-  { seconds: 60, names: ['minute', 'min', 'm'] },
+  { seconds: 60, names: ['minute', 'min', 'mn', 'm'] },
   { seconds: SECONDS_PER_HOUR, names: ['hour', 'hr', 'h', 'hourly'] },
   { seconds: SECONDS_PER_DAY, names: ['day', 'd', 'daily'] },
-  { seconds: 7 * SECONDS_PER_DAY, names: ['week', 'wk', 'weekly'] },
-  { seconds: 30 * SECONDS_PER_DAY, names: ['month', 'mon', 'mo', 'monthly'] },
-  { seconds: 365 * SECONDS_PER_DAY, names: ['year', 'yr', 'y', 'yearly', 'annually'] },
+  { seconds: 7 * SECONDS_PER_DAY, names: ['week', 'wk', 'w', 'weekly'] },
+  { seconds: 14 * SECONDS_PER_DAY, names: ['fortnight'] },
+  { seconds: 30 * SECONDS_PER_DAY, names: ['month', 'mon', 'mth', 'mo', 'monthly'] },
+  { seconds: 365 * SECONDS_PER_DAY, names: ['year', 'yr', 'y', 'annum', 'yearly', 'annually'] },
 ];
 
 const findUnit = (name: string) => TIME_UNITS.find(({ names }) => names.includes(name));
+
+/** Returns the length and the full name of a unit, given a lowercase name in the singular or plural. */
+export function findTimeUnit(name: string): { readonly seconds: number; readonly name: string } | undefined {
+  const unit = findUnit(name) ?? findUnit(name.replace(/s$/, ''));
+  return unit && { seconds: unit.seconds, name: unit.names[0] ?? name };
+}
 
 /**
  * Returns the seconds in a unit of time.
@@ -35,7 +42,7 @@ const findUnit = (name: string) => TIME_UNITS.find(({ names }) => names.includes
  * @throws Error if no unit has that name.
  */
 export const getUnitSeconds = (name: string): number =>
-  requireDefined(findUnit(name) ?? findUnit(name.replace(/s$/, '')), 'the unit of time').seconds;
+  requireDefined(findTimeUnit(name), 'the unit of time').seconds;
 
 /**
  * Returns the seconds in each unit of a space-separated list, in the list's order.

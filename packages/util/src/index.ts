@@ -43,6 +43,10 @@ export {
   formatRequestRate,
   formatRoundedCount,
 } from './quantities.ts';
+export { normalizeNumerals } from './quantity/numbers.ts';
+export { readLeadingNumber, readQuantity } from './quantity/read.ts';
+export { describeReadings, formatQuantity, type QuantityOptions } from './quantity/result.ts';
+export { readSetting } from './quantity/setting.ts';
 export {
   capitalize,
   computeEditDistance,

@@ -7,12 +7,12 @@
 
 import type { GeneratedQuestion, ScenarioRegistry } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
-import { parseExpectedNumericAnswer } from '../../lib/units.ts';
 import { formatQuestionGeneratorId, QUESTION_GENERATOR_ID_PREFIX } from '../generator-id.ts';
 import { ESTIMATION_DRILLS, ESTIMATION_LESSON_ID, generateEstimationQuestion } from './estimation.ts';
 import type { QuestionLevel } from './kind.ts';
 import type { SingleChoiceQuestion } from './kinds/choice.ts';
 import type { NumericQuestion } from './kinds/number.ts';
+import { parseExpectedNumericAnswer } from './numeric-key.ts';
 
 export type RunBasedQuestion = SingleChoiceQuestion | NumericQuestion;
 

@@ -21,12 +21,13 @@ export {
 } from './generated.ts';
 export { createWorkerQuestionGenerator } from './jobs.ts';
 export { type AnswerOutcome, type FeedbackLine, OPTION_LETTERS } from './kind.ts';
-export { type NumericQuestion, numericQuestionHandler, PLAIN_NUMBER_FIELD } from './kinds/number.ts';
+export { type NumericQuestion, PLAIN_NUMBER_FIELD } from './kinds/number.ts';
 export { hasMadeEnoughPoints } from './kinds/text.ts';
 export { SYNONYM_GLOSSARY } from './matching/glossary.ts';
 export { createTypoCorrector, isOneEditAway } from './matching/mend.ts';
 export { countWords, splitSentences } from './matching/sentences.ts';
 export { getWordStem, tokenizeWords } from './matching/text.ts';
+export { formatAsUnderstood, readNumericAnswer } from './numeric-answer.ts';
 export {
   ANSWER_OPTIONS_CHANGED_MESSAGE,
   computeOptionListHash,

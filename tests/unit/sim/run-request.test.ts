@@ -69,6 +69,10 @@ it.each([
   ['sqs', 'visibility', '2m', { visibility: '120000' }],
   ['raft', 'loss', '7%', { loss: '0.07' }],
   ['raft', 'duration', '1.1s', { duration: '1100' }],
+  ['sqs', 'visibility', '1m30s', { visibility: '90000' }],
+  ['raft', 'loss', '0,5%', { loss: '0.005' }],
+  ['raft', 'nodes', 'five', { nodes: '5' }],
+  ['lambda', 'arrivals', 'poisson:2k', { arrivals: 'poisson:2000' }],
   ['raft', 'nodes', '3s', { nodes: '3s' }],
 ])('reads %s %s=%s', (id, name, value, expected) => {
   const { runConfig } = resolveRunRequest(scenarios.get(id), { settings: { [name]: value } });

@@ -1,6 +1,6 @@
 /** Parses values, durations and conditions. */
 
-import { pickTimeUnits } from '@quorum/util';
+import { readQuantity } from '@quorum/util';
 import { FULL_HASH_LENGTH } from './ids.ts';
 import { isInCase } from './lines.ts';
 import { flattenExpression } from './queries.ts';
@@ -26,28 +26,37 @@ import {
   type Index,
 } from './syntax.ts';
 import type { TokenReader } from './token-reader.ts';
-import { findWord, markAsSql } from './tokens.ts';
+import { FILE_FORMAT, findWord, isQuoted, joinTokens, markAsSql } from './tokens.ts';
 
-const SECONDS_PER_UNIT = pickTimeUnits('ms s min h days');
-const SECONDS_PER_SPELLED_UNIT = new Map(
-  Object.entries(pickTimeUnits('sec second min minute hour d day week month year')),
-);
+/** The units that errors and completions suggest. Any other spelling of a duration is read too. */
+const SUGGESTED_UNITS = ['ms', 's', 'min', 'h', 'days'];
 
-/** Returns the seconds in the unit that comes next, if one does. */
-function acceptUnit(reader: TokenReader): number | undefined {
-  const word = reader.peek()?.value ?? '';
-  const spelled = SECONDS_PER_SPELLED_UNIT.get(word.replace(/s$/, ''));
-  if (spelled && reader.accept(word)) return spelled;
-  return Object.entries(SECONDS_PER_UNIT).find(([unit]) => reader.accept(unit))?.[1];
+/** Reads a duration such as `8 min`, `30m` or `1 h 30 min`, in seconds, if one comes next. */
+function acceptDuration(reader: TokenReader, isOptional: boolean): number | undefined {
+  let seconds: number | undefined;
+  const start = reader.position;
+  while (reader.peek()?.kind === 'number') {
+    const unit = reader.peek(1);
+    if (unit?.kind !== 'word' || isQuoted(unit)) break;
+    // In `select 1 m`, the letter is an alias.
+    if (isOptional && /^ [mwy]$/i.test(unit.source)) break;
+    const text = joinTokens(reader.line.tokens.slice(start, reader.position + 2)).toLowerCase();
+    const duration = readQuantity(text, { unit: 's', ...FILE_FORMAT });
+    if (duration.status !== 'ok') break;
+    reader.acceptNumber();
+    reader.skip(1);
+    seconds = duration.value;
+  }
+  return seconds;
 }
 
 /** Reads a duration such as `8 min`, in seconds. */
 export function readDuration(reader: TokenReader): number {
-  const interval = acceptInterval(reader);
-  if (interval) return interval;
-  const count = reader.acceptNumber() ?? reader.failUnexpected();
-  const seconds = count * (acceptUnit(reader) ?? reader.failUnexpected());
-  return seconds >= 0.001 ? seconds : reader.fail('A duration must be at least 1 ms.');
+  const seconds = acceptInterval(reader) ?? acceptDuration(reader, false);
+  if (seconds !== undefined)
+    return seconds >= 0.001 ? seconds : reader.fail('A duration must be at least 1 ms.');
+  if (reader.acceptNumber() !== undefined) reader.acceptOneOf(SUGGESTED_UNITS);
+  return reader.failUnexpected();
 }
 
 export function readCount(reader: TokenReader): number {
@@ -268,15 +277,20 @@ function readPlainTerm(reader: TokenReader): Expression {
   const sign = reader.isAt('-') && reader.accept('-') ? -1 : 1;
   if (sign === -1 && (reader.isAt('(') || (reader.peek()?.kind ?? 'symbol').match(/name|word/)))
     return invertSign(readTerm(reader));
-  const number = reader.acceptNumber();
+  const first = reader.peek();
+  const seconds = acceptDuration(reader, true);
+  const number = seconds ?? reader.acceptNumber();
   if (number !== undefined) {
-    reader.offer(...Object.keys(SECONDS_PER_UNIT));
-    const unit = reader.peek()?.kind === 'word' ? acceptUnit(reader) : undefined;
-    const isDecimal = Number.isInteger(number) && reader.peek(-1)?.source.includes('.');
+    if (seconds === undefined) {
+      reader.offer(...SUGGESTED_UNITS);
+      // The word is no unit, but an error or a completion should suggest the ones that it may be meant as.
+      if (reader.peek()?.kind === 'word') reader.acceptOneOf(SUGGESTED_UNITS);
+    }
+    const isDecimal = seconds === undefined && Number.isInteger(number) && first?.source.includes('.');
     return {
       kind: 'literal',
-      value: sign * number * (unit ?? 1),
-      isDuration: unit !== undefined,
+      value: sign * number,
+      isDuration: seconds !== undefined,
       ...(isDecimal && { isDecimal }),
     };
   }

@@ -158,6 +158,10 @@ export class TokenReader {
 
   skipSql(count: number): void {
     markAsSql(this.peek());
+    this.skip(count);
+  }
+
+  skip(count: number): void {
     this.position += count - 1;
     this.#advance();
   }

@@ -27,6 +27,9 @@ export const COMMENT = /(?:#|--|\/\/).*/;
 export const TOKEN =
   /(?<comment>#|--|\/\/).*|\/\*(?<unclosed>(?!.*\*\/).*)|\/\*(?<aside>.*?)\*\/|(?<![\w)'’:])[:@](?<name>[a-z_]\w*)|`(?<identifier>\w+)`|(?<word>[a-z_]\w*(?:-[a-z]\w*)*)|(?<number>\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?)|['"‘“](?<string>[^'"’”]*)['"’”]|(?<symbol>[<>!=]=|<>|->|::|\|\||\S)/giu;
 
+/** How a design or a problem writes a quantity: with a decimal point, and with its unit and no other word. */
+export const FILE_FORMAT = { hasDecimalPoint: true, hasOwnNounsOnly: true, isUnitRequired: true } as const;
+
 /** This also bounds how deeply the parser recurses. */
 export const MAX_TOKENS_PER_LINE = 250;
 

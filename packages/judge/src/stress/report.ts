@@ -1,5 +1,12 @@
 /** What a stress test is asked and what it answers, as data and in words. The field names appear in the JSON output. */
-import { capitalize, formatDuration, formatRequestRate, InvalidInputError, joinWithAnd } from '@quorum/util';
+import {
+  capitalize,
+  formatDuration,
+  formatRequestRate,
+  InvalidInputError,
+  joinWithAnd,
+  readSetting,
+} from '@quorum/util';
 import { describeUtilization } from '../explain/report.ts';
 import { formatBill, formatUtilization } from '../units/rounding.ts';
 import { type ComponentUsage, MAX_TRAFFIC, type TestName } from '../verdict/index.ts';
@@ -87,16 +94,16 @@ export const FLOW_STATUS_LABELS: Readonly<Record<FlowStatus, string>> = {
  * @throws InvalidInputError if it isn't a number from 1 to `MAX_TRAFFIC`.
  */
 export function parseTraffic(text: string): number {
-  const traffic = Number(/^\s*(\d+(?:\.\d+)?)\s?[x×]?\s*$/i.exec(text)?.[1]);
-  assertTrafficInRange(traffic);
+  const { value: traffic = Number.NaN, problem } = readSetting(text, { unit: 'x', min: 1, max: MAX_TRAFFIC });
+  assertTrafficInRange(traffic, problem);
   return traffic;
 }
 
 /** @throws InvalidInputError unless the traffic is from 1 to `MAX_TRAFFIC`. */
-export function assertTrafficInRange(traffic: number): void {
+export function assertTrafficInRange(traffic: number, problem = ''): void {
   if (!(traffic >= 1 && traffic <= MAX_TRAFFIC))
     throw new InvalidInputError(
-      `The traffic must be a multiple of the problem’s peak from 1x to ${MAX_TRAFFIC}x, such as 10x.`,
+      `${problem}The traffic must be a multiple of the problem’s peak from 1x to ${MAX_TRAFFIC}x, such as 10x.`,
     );
 }
 

@@ -3,16 +3,11 @@
  * in the same unit.
  */
 
-import { capitalize, getElementOrThrow } from '@quorum/util';
-import {
-  convertQuantity,
-  type ExpectedNumericAnswer,
-  formatNumericInputExample,
-  parseExpectedNumericAnswer,
-  parseQuantityInterpretations,
-} from '../../../lib/units.ts';
+import { escapeMarkdown } from '@quorum/util';
 import { ContentFileError } from '../../body.ts';
 import { CORRECT_SCORE, INCORRECT_SCORE, type QuestionBase, type WrittenQuestionHandler } from '../kind.ts';
+import { formatAsUnderstood, readNumericAnswer } from '../numeric-answer.ts';
+import { type ExpectedNumericAnswer, parseExpectedNumericAnswer } from '../numeric-key.ts';
 
 const MAX_ANSWER_LENGTH = 60;
 
@@ -71,57 +66,42 @@ export const numericQuestionHandler: WrittenQuestionHandler<NumericQuestion, Num
           hint: `Enter a number, such as ${formatNumericInputExample(answer)}. The unit is optional.`,
         }
       : PLAIN_NUMBER_FIELD,
-  /**
-   * A number without a unit uses the expected unit. If the input is ambiguous, as `2,160` is, the correct
-   * reading wins, because the question is not about digit separators.
-   */
+  /** A number without a unit uses the expected unit. */
   parseInput({ answer, prompt }, input) {
     if (input.trim().length > MAX_ANSWER_LENGTH)
       return `An answer can have up to ${MAX_ANSWER_LENGTH} characters. Enter a single number, such as ${formatNumericInputExample(answer)}.`;
-    try {
-      const quantities = parseQuantityInterpretations(input, formatNumericInputExample(answer));
-      const values = quantities.flatMap((quantity) => {
-        const { value, unit } = quantity;
-        const converted =
-          convertQuantity(quantity, answer.unit) ??
-          convertQuantity({ value, unit: dropAskedPeriod(unit, prompt) }, answer.unit) ??
-          convertQuantity({ value, unit: addAskedPeriod(unit, answer.unit) }, answer.unit);
-        // A bare 0.25 may mean 25%.
-        if (unit === '') return converted === undefined || Math.abs(value) > 1 ? [value] : [value, converted];
-        return converted === undefined ? [] : [converted];
-      });
-      if (values.length === 0)
-        return `The unit \`${getElementOrThrow(quantities, 0).unit.slice(0, 20)}\` doesn’t fit this question. Enter your answer ${answer.unit ? `in ${answer.unit}` : 'as a plain number'}.`;
-      const value = values.find((v) => isWithinTolerance(answer, v)) ?? getElementOrThrow(values, 0);
-      return { kind: 'number', value, rawText: input.trim() };
-    } catch (error) {
-      return `${capitalize((error as Error).message)}.`;
-    }
+    const options = { unit: answer.unit, question: prompt, totalOver: findAskedPeriod(prompt) };
+    const reading = readNumericAnswer(input, options, (value) => isWithinTolerance(answer, value));
+    if ('value' in reading) return { kind: 'number', value: reading.value, rawText: input.trim() };
+    const advice = {
+      text: `Enter a single number, such as ${formatNumericInputExample(answer)}.`,
+      unit: `Enter your answer ${answer.unit ? `in ${answer.unit}` : 'as a plain number'}.`,
+      readings: 'Answer again with one of these.',
+    };
+    return `${reading.problem} ${advice[reading.cause]}`;
   },
   score: ({ answer }, { value }) => (isWithinTolerance(answer, value) ? CORRECT_SCORE : INCORRECT_SCORE),
   remapParts: (_question, response) => response,
   formatSolution: ({ answer }) => ({ right: [`The answer is ${formatExpectedAnswer(answer)}.`], wrong: [] }),
   getFeedback({ answer }, response) {
-    const isWrong = response !== undefined && !isWithinTolerance(answer, response.value);
+    const given = response ? formatAsUnderstood(response.rawText, response.value, answer.unit) : '';
+    const isWorthShowing =
+      response && (given !== response.rawText || !isWithinTolerance(answer, response.value));
     return [
-      ...(isWrong ? [`You answered ${response.rawText.slice(0, 60)}.`] : []),
+      ...(isWorthShowing ? [`You answered ${escapeMarkdown(given)}.`] : []),
       `The answer is ${formatExpectedAnswer(answer)}.`,
     ].map((text) => ({ text, isEssential: true }));
   },
   formatFlashcardBack: ({ answer }) => [formatExpectedAnswer(answer)],
 };
 
-/** `PB/year` means `PB` if the prompt's last sentence asks for the total of one year. */
-function dropAskedPeriod(unit: string, prompt: string): string {
-  const period = /\b(?:a|one|each|per) (day|week|month|year)\b[^.]*$/.exec(prompt)?.[1];
-  return period ? unit.replace(new RegExp(`\\s*(?:/|per )\\s*${period}$`, 'i'), '') : unit;
-}
+/** Returns an example in the expected unit that does not give away the answer. */
+const formatNumericInputExample = ({ value, unit }: ExpectedNumericAnswer): string =>
+  `${value === 12 ? 40 : 12} ${unit}`.trim();
 
-/** `rows` means `rows per second` if that is the answer's rate. A longer unit may name a period of its own. */
-function addAskedPeriod(unit: string, answerUnit: string): string {
-  const period = /^k?[rqt]ps$/i.test(answerUnit) ? 's' : /(?:\/|\bper )\s*(\w+)$/.exec(answerUnit)?.[1];
-  return period && /^\p{L}+$/u.test(unit) ? `${unit}/${period}` : unit;
-}
+/** `PB/year` means `PB` if the prompt's last sentence asks for the total of one year. */
+const findAskedPeriod = (prompt: string): string | undefined =>
+  /\b(?:a|one|each|per) (second|minute|hour|day|week|month|year)\b[^.]*$/.exec(prompt)?.[1];
 
 function isWithinTolerance({ value, tolerance }: ExpectedNumericAnswer, actual: number): boolean {
   // Floating-point rounding must not reject an answer that is exactly on the boundary.

@@ -1,8 +1,8 @@
 /** A person's text as words with their places in it, so that whatever is found can be shown as it was written. */
 
+import { readLeadingNumber } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { stemmer } from 'stemmer';
-import { normalizeNumerals, parseLeadingNumber } from '../../../lib/numerals.ts';
 
 export interface WordToken {
   /** places in the text, `to` is behind the last character */
@@ -96,7 +96,6 @@ function numberAt(text: string, from: number): { to: number; values: readonly nu
   const rest = text.slice(from, from + 40);
   const written = (/^\d/.test(rest) ? NUMBER : SPELT).exec(rest)?.[0].trimEnd();
   if (written === undefined) return undefined;
-  const read = parseLeadingNumber(normalizeNumerals(written));
-  if (read === undefined || read.values.length === 0) return undefined;
-  return { to: from + written.length - read.remainingText.length, values: read.values };
+  const read = readLeadingNumber(written);
+  return read && { to: from + written.length - read.rest.length, values: read.values };
 }

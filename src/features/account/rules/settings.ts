@@ -1,5 +1,6 @@
 /** Parses the settings that a user types. */
 
+import { readSetting } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
@@ -101,10 +102,12 @@ function parseDayEndMinute(input: string, { timezone }: Learner): number | null 
 
 function parseReviewLimit(input: string): number | null {
   if (/^(usual|default)$/i.test(input.trim())) return null;
-  const limit = OFF_KEYWORD_PATTERN.test(input.trim()) ? DAILY_REVIEW_LIMITS.max : Number(input);
-  if (Number.isInteger(limit) && limit >= 1 && limit <= DAILY_REVIEW_LIMITS.max) return limit;
+  if (OFF_KEYWORD_PATTERN.test(input.trim())) return DAILY_REVIEW_LIMITS.max;
+  const range = { unit: 'reviews per day', min: 1, max: DAILY_REVIEW_LIMITS.max, isWhole: true };
+  const { value, problem } = readSetting(input, range);
+  if (value !== undefined) return value;
   throw new UserError(
-    `The limit must be a whole number from 1 to ${DAILY_REVIEW_LIMITS.max}, or \`default\` for ${DAILY_REVIEW_LIMITS.standard}.`,
+    `${problem}The limit must be a whole number from 1 to ${DAILY_REVIEW_LIMITS.max}, or \`default\` for ${DAILY_REVIEW_LIMITS.standard}.`,
   );
 }
 

@@ -96,7 +96,8 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
           .string()
           .max(20)
           .optional()
-          .describe('How long a question stays open, such as 8h (default: until the next question)'),
+          .describe('How long a question stays open, such as 8h (default: until the next question)')
+          .meta({ takesFollowingWords: true }),
         rising: z.boolean().optional().describe('Start easy on Monday and get harder through the week'),
         runs: z.coerce
           .number()

@@ -1,6 +1,6 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
-import { getUnitSeconds, MINUTE_MS, WEEK_MS } from '@quorum/util';
+import { MINUTE_MS, readSetting, WEEK_MS } from '@quorum/util';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { addDays, getIsoWeekday, localTimeToEpochMs } from '../../../lib/time/index.ts';
 import { isScheduledOn, type PostingDays } from '../../season/index.ts';
@@ -100,10 +100,9 @@ export function parseLevelRange(input: string): readonly [number, number] | stri
 export function parseAnswerWindow(input: string): { readonly minutes?: number } | string {
   const normalized = input.trim().toLowerCase();
   if (/^(next|next post|none)?$/.test(normalized)) return {};
-  const match = /^(\d{1,5})\s*(m|min|minutes?|h|hours?|d|days?)?$/.exec(normalized);
-  const minutesPerUnit = getUnitSeconds(match?.[2] ?? 'min') / 60;
-  const minutes = Number(match?.[1]) * minutesPerUnit;
-  if (match === null || minutes < 5 || minutes > 7 * 1440)
-    return `\`${input.trim().slice(0, 20)}\` is not a valid duration. Enter 5 minutes to 7 days, such as \`30m\`, \`8h\` or \`2d\`, or use \`next\` to keep it open until the next question.`;
-  return { minutes };
+  const range = { unit: 'minutes', min: 5, max: 7 * 1440 };
+  const { value: minutes, problem } = readSetting(input, range);
+  if (minutes === undefined)
+    return `\`${input.trim().slice(0, 20)}\` is not a valid duration. ${problem}Enter 5 minutes to 7 days, such as \`30m\`, \`8h\` or \`2d\`, or use \`next\` to keep it open until the next question.`;
+  return { minutes: Math.round(minutes) };
 }

@@ -1,14 +1,14 @@
 /** Grades a figure that was entered in its own field. Prose is never searched, because a number in it may be about anything. */
 
-import { InvalidInputError, splitIntoLowercaseWords } from '@quorum/util';
+import { InvalidInputError } from '@quorum/util';
+import { clamp } from 'es-toolkit';
 import {
   type ExpectedEstimate,
   evaluateFormula,
   type Problem,
   type QuantityUnit,
 } from '../../../content/problems/index.ts';
-import { type NumericQuestion, numericQuestionHandler } from '../../../content/questions/index.ts';
-import { parseQuantity } from '../../../lib/units.ts';
+import { formatAsUnderstood, readNumericAnswer } from '../../../content/questions/index.ts';
 
 /** An estimate may be off by this share of the worked figure. */
 export const ESTIMATE_TOLERANCE = 0.5;
@@ -21,41 +21,34 @@ export function describeFigureFormat(unit: QuantityUnit): string {
   return `Enter one number${suffix}. Words such as thousand and million work.`;
 }
 
-/** The grader takes a bare size as bytes and ignores an unknown word after a count, either of which could misread it. */
-function hasClearUnit(input: string, { unit, name, question }: ExpectedEstimate): boolean {
-  const entered = parseQuantity(input).unit;
-  if (unit.startsWith('bytes')) return entered !== '';
-  // In “40m per second,” the grader would take the letter for what is being counted.
-  if (unit.startsWith('per')) return !/^(?:[bgmt]|mm|[mt]n|[bm]ln|[bm]ill?)\b/i.test(entered);
-  if (unit !== 'count' && unit !== 'dollars') return true;
-  const known = splitIntoLowercaseWords(`${name} ${question} ${unit}`);
-  return splitIntoLowercaseWords(entered).every((word) => known.includes(word));
+export interface GradedFigure {
+  readonly isRight: boolean;
+  /** The entry, with what it was understood as if that isn't plain to see. */
+  readonly shown: string;
 }
 
+const SIZE_UNITS = ['bytes', 'KB', 'MB', 'GB', 'TB', 'PB', 'EB'];
+
 /** @throws InvalidInputError that says what is accepted, unless `entry` is one number in a unit that fits. */
-export function isFigureRight(entry: string, estimate: ExpectedEstimate, problem: Problem): boolean {
-  // The facts say “a day,” so candidates do too, but the grader knows only “per day.”
-  const input = entry.replace(/ (?:an?|each|every) (second|minute|hour|day|month|year)\b/i, ' per $1');
-  const { name, formula, unit, calculation } = estimate;
-  const value = evaluateFormula(formula, problem.factSheet.figures);
-  const createQuestion = (tolerance: number): NumericQuestion => ({
-    kind: 'number',
-    id: name,
-    topic: 'estimation',
-    level: problem.level,
-    // The grader takes the period from a name such as “storage per year,” so both TB and TB per year fit.
-    prompt: name,
-    answer: { value, unit: unit === 'bytes per day' ? 'bytes' : unit, tolerance, written: calculation },
-    explanation: calculation,
-    sources: [],
-    expectations: [],
-    file: `content/problems/${problem.id}/rubric.yaml`,
-  });
-  // The grader prefers whichever reading is right, and would take 15,000 for 15. With no limit, it takes the likeliest.
-  const response = numericQuestionHandler.parseInput(createQuestion(Number.POSITIVE_INFINITY), input);
-  if (typeof response === 'string' || !hasClearUnit(input, estimate))
+export function gradeFigure(entry: string, estimate: ExpectedEstimate, problem: Problem): GradedFigure {
+  const { name, question, formula, unit } = estimate;
+  const worked = evaluateFormula(formula, problem.factSheet.figures);
+  const isRight = (value: number) => Math.abs(value - worked) <= worked * (ESTIMATE_TOLERANCE + 1e-9);
+  const isSize = unit.startsWith('bytes');
+  const options = {
+    unit,
+    question: `${name}. ${question}`,
+    // For a name such as “storage per year,” both TB and TB per year fit.
+    totalOver: /\bper (day|week|month|year)\b/.exec(name)?.[1],
+    isUnitRequired: isSize,
+  };
+  const reading = readNumericAnswer(entry, options, isRight);
+  if ('problem' in reading)
     throw new InvalidInputError(
-      `I can’t read your figure for the ${name}, so I saved nothing. ${describeFigureFormat(unit)}`,
+      `I can’t read your figure for the ${name}, so I saved nothing. ${reading.problem} ${describeFigureFormat(unit)}`,
     );
-  return numericQuestionHandler.score(createQuestion(value * ESTIMATE_TOLERANCE), response).score === 1;
+  const { value } = reading;
+  const power = isSize ? clamp(Math.floor(Math.log10(value || 1) / 3) || 0, 0, SIZE_UNITS.length - 1) : 0;
+  const shownUnit = unit === 'count' ? '' : unit.replace('bytes', SIZE_UNITS[power] ?? 'bytes');
+  return { isRight: isRight(value), shown: formatAsUnderstood(entry, value / 1000 ** power, shownUnit) };
 }

@@ -2,7 +2,7 @@
 
 import { capitalize, escapeMarkdown } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { ESTIMATE_TOLERANCE, isFigureRight } from '../parsing/figures.ts';
+import { ESTIMATE_TOLERANCE, gradeFigure } from '../parsing/figures.ts';
 import { listEstimates } from './agenda.ts';
 import {
   type EstimateResult,
@@ -42,11 +42,8 @@ export function checkEstimates(
   if (!canEnterFigures(before, problem)) return askNextTopic(before, problem, now);
   const figures = listEstimates(problem).map((estimate, index) => {
     const entry = entries[index]?.trim() ?? '';
-    return {
-      ...estimate,
-      entry: cleanQuote(entry),
-      isRight: entry !== '' && isFigureRight(entry, estimate, problem),
-    };
+    const { isRight = false, shown = '' } = entry === '' ? {} : gradeFigure(entry, estimate, problem);
+    return { ...estimate, entry: cleanQuote(entry), shown: cleanQuote(shown), isRight };
   });
   const entered = figures.filter(({ entry }) => entry !== '');
   const estimates = entered.map(
@@ -61,8 +58,8 @@ export function checkEstimates(
     { answer: answer.join('\n').trim() },
   );
   const lines = figures.map(
-    ({ name, calculation, entry, isRight }) =>
-      `${capitalize(name)}: ${calculation}${entry && ` ${isRight ? '✓' : '✗'} You entered ${escapeMarkdown(entry)}.`}`,
+    ({ name, calculation, shown, isRight }) =>
+      `${capitalize(name)}: ${calculation}${shown && ` ${isRight ? '✓' : '✗'} You entered ${escapeMarkdown(shown)}.`}`,
   );
   const worked = `**Worked figures**\n${formatList(lines)}`;
   return prependEffects(

@@ -1,5 +1,7 @@
 /** A learner's goal: the interview date, the target level and the hours per week. */
 
+import { readSetting } from '@quorum/util';
+import { round } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
@@ -29,10 +31,10 @@ export const isInLastWeek = (day: string, interviewDate: string): boolean =>
 
 /** @throws UserError unless the input is a number of hours within `HOURS_PER_WEEK`. */
 export function parseHoursPerWeek(input: string): number {
-  const hours = Number(/^(\d+(?:\.\d{1,2})?) ?(?:h|hrs?|hours?)?$/i.exec(input.trim())?.[1]);
-  if (hours >= HOURS_PER_WEEK.min && hours <= HOURS_PER_WEEK.max) return hours;
+  const { value: hours, problem } = readSetting(input, { unit: 'hours per week', ...HOURS_PER_WEEK });
+  if (hours !== undefined) return round(hours, 2);
   throw new UserError(
-    `I can’t plan for ${quoteInput(input)} hours per week. Enter a number from ${HOURS_PER_WEEK.min} to ${HOURS_PER_WEEK.max}, such as \`${DEFAULT_GOAL.hoursPerWeek}\`.`,
+    `I can’t plan for ${quoteInput(input)} hours per week. ${problem}Enter a number from ${HOURS_PER_WEEK.min} to ${HOURS_PER_WEEK.max}, such as \`${DEFAULT_GOAL.hoursPerWeek}\`.`,
   );
 }
 

@@ -1,7 +1,8 @@
 /** The grammar of a date that is counted from today. */
+
+import { normalizeNumerals } from '@quorum/util';
 import { range } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
-import { normalizeNumerals } from '../../numerals.ts';
 import { addDays, getIsoWeekday } from '../index.ts';
 import { listCalendarDates } from './calendar-date.ts';
 import { findMonth, findWeekday } from './calendar-names.ts';

@@ -1,5 +1,5 @@
 /** Reads a time of day. */
-import { normalizeNumerals } from '../../numerals.ts';
+import { normalizeNumerals } from '@quorum/util';
 import { formatTimeOfDay } from '../format.ts';
 import { type Reading, readPhrase } from './reading.ts';
 

@@ -83,7 +83,7 @@ it('posts the board once a week without a season, unless nobody is on it', async
 it('shows a closing time only if it comes before the next post', async () => {
   await group.advance({ days: 1 });
   expect(read(-1)).toContain('Play privately\n');
-  await mia.run('/daily post close=8h');
+  await mia.run('/daily post close=8 hours');
   await group.advance({ days: 1 });
   expect(read(-1)).toContain('Play privately · closes 2027-03-02 17:00');
 });

@@ -519,7 +519,7 @@ describe('following a plan', () => {
   });
 
   it('keeps the goal and the skips when accounts are linked, exports them and erases them', async () => {
-    const user = await submitGoal({ hours: '7.5' });
+    const user = await submitGoal({ hours: '7,5 hrs/week' });
     const other = createUser('discord');
     await user.callEndpoint('plan/skip', { key: 'lesson_caching' });
     await other.callEndpoint('plan/skip', { key: 'problem_chat' });

@@ -68,3 +68,23 @@ it('is answered through a form in quizzes and daily questions, without showing t
     new RegExp(`(The answer is \\*\\*|You answered )${fields.number}`),
   );
 });
+
+it('tells bits from bytes in a quiz, and records nothing until the unit is clear', async () => {
+  const all = generators.all.filter(({ id }) => id.endsWith('estimation/bandwidth'));
+  const group = await openSampleGroup({ generators: { ...generators, all, filter: () => all } });
+  const ana = group.join('Ana');
+  const ask = async () => {
+    const prompt = await ana.run('/quiz estimation level=2 from=runs count=1');
+    const [, rate = '', kilobytes] = /sends ([\d,]+) images per second, and each is (\d+) KB/.exec(prompt)!;
+    return (Number(rate.replace(',', '')) * Number(kilobytes)) / 1e6;
+  };
+  const gigabytes = await ask();
+  expect(await ana.fill('Answer', { number: `${gigabytes} gb/s` })).toContain(
+    `could mean ${gigabytes} gigabits per second or ${gigabytes} gigabytes per second`,
+  );
+  expect(await ana.fill('Answer', { number: `${gigabytes} zorks` })).toContain('understand `zorks`');
+  const reply = await ana.fill('Answer', { number: `${gigabytes} GBps` });
+  expect(reply).toContain('**Correct');
+  expect(reply).toContain(`You answered ${gigabytes} GBps (${gigabytes * 8} Gbps).`);
+  expect(await ana.fill('Answer', { number: `${(await ask()) * 8} Gb/sec` })).toContain('**Correct');
+});

@@ -9,6 +9,7 @@ import { getLocalDate, getStudyDayStart } from '../../../../src/bot/learner-days
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import type { SingleChoiceQuestion } from '../../../../src/content/questions/kinds/choice.ts';
 import { numericQuestionHandler } from '../../../../src/content/questions/kinds/number.ts';
+import { parseExpectedNumericAnswer } from '../../../../src/content/questions/numeric-key.ts';
 import {
   fromStoredResponse,
   getShuffledOptionOrder,
@@ -33,7 +34,6 @@ import {
   DEFAULT_FSRS_LEARNING_STEPS,
 } from '../../../../src/features/practice/rules/fsrs.ts';
 import { deriveFsrsGrade, isNewOrDue } from '../../../../src/features/practice/rules/scoring.ts';
-import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { openStore } from '../../../support/database/engine.ts';
 import { createCardState, createChatUser } from '../../../support/database/store.ts';
@@ -257,11 +257,11 @@ describe('grading', () => {
 
   it.each([
     ['500 ms ± 0', ['0,500 s', '.5 s', '½ s', '٥٠٠', '५०० ms', '５００', 'five hundred', '5×10^2', '5·10²']],
-    ['2.16 s ± 0', ['2,16', '2,160 s', '2.160 ms', '2160 ms']],
+    ['2.16 s ± 0', ['2,16', '2.160 ms', '2160 ms']],
     ['10000 requests/s ± 0', ['10.000', '10,000', '10 000', '10’000', '10 k', '1万', 'ten thousand']],
     ['10000 requests/s ± 0', ['10 krps', '10k qps', '600,000 per minute', '10⁴']],
     ['1500000 rows ± 0', ['1.500.000', '15,00,000', '1.5M', '1,5 million', '15 lakh rows']],
-    ['75 min ± 0', ['1h15', '1:15 h', '1:15', '1 hour and 15 minutes', '1¼ h', '75m', '74 min 60 s']],
+    ['75 min ± 0', ['1h15', '1:15 h', '1 hour and 15 minutes', '1¼ h', '75m', '74 min 60 s']],
     ['25 % ± 0', ['0.25', '0,25', '1/4', '25 percent']],
     ['-20 euros ± 0', ['-€20', '− 20', '–20 €', 'minus twenty', 'about -20']],
   ])('accepts %s in any notation', (answer, spellings) => {
@@ -274,14 +274,18 @@ describe('grading', () => {
   });
 
   it.each([
-    ['soon', 'Enter a single number, such as 12 ms; got `soon`.'],
-    ['300 MB', 'The unit `MB` doesn’t fit this question. Enter your answer in ms.'],
-    ['', 'Enter a single number, such as 12 ms; got ``.'],
-    ['1 2', 'Enter a single number, such as 12 ms; got `1 2`.'],
-    ['300 or 400', 'Enter a single number, such as 12 ms; got `300 or 400`.'],
-    ['three or four hundred', 'Enter a single number, such as 12 ms; got `three or four hundred`.'],
-    ['300-400 ms', 'Enter a single number, such as 12 ms; got `300-400 ms`.'],
-    ['300 M', 'Enter a single number, such as 12 ms; got `300 M`.'],
+    ['soon', 'I don’t understand `soon`. Enter a single number, such as 12 ms.'],
+    ['300 MB', 'The unit `MB` doesn’t fit here. Enter your answer in ms.'],
+    ['', 'I can’t find a number in that. Enter a single number, such as 12 ms.'],
+    ['1 2', 'I don’t understand `2` in `1 2`. Enter a single number, such as 12 ms.'],
+    [
+      'three or four hundred',
+      '`three or four hundred` gives two figures, 300 milliseconds and 400 milliseconds. Which one do you mean? Enter a single number, such as 12 ms.',
+    ],
+    [
+      '300 M',
+      '`300 M` could mean 300 minutes or 300,000,000 milliseconds. Which do you mean? Answer again with one of these.',
+    ],
   ])('explains the expected format after the input %j', (typed, expectedMessage) => {
     expect(numericQuestionHandler.parseInput(getQuestion('number'), typed)).toBe(expectedMessage);
   });

@@ -65,7 +65,7 @@ describe('/quiz', () => {
     expect(user.replyText).toMatch(/\*\*Correct\.\*\* {2}\+2 points/);
     await user.press('Next');
     await user.fill('Answer', { number: 'a while' });
-    expect(user.replyText).toMatch(inOrder('12 ms', '`a while`'));
+    expect(user.replyText).toMatch(inOrder('`while`', '12 ms'));
     await user.fill('Answer', { number: '0.3 s' });
     expect(user.replyText).toMatch(/\*\*Correct\.\*\* {2}\+2 points/);
     await user.press('Next');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { generateEstimationQuestion } from '../../../../src/content/questions/estimation.ts';
-import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
+import { parseExpectedNumericAnswer } from '../../../../src/content/questions/numeric-key.ts';
 
 /** Each formula takes the numbers in the order in which the prompt gives them. */
 const FORMULAS: Record<string, (a: number, b: number, c: number, d: number) => number> = {

@@ -33,6 +33,8 @@ describe('schedule input and formatting', () => {
     [parseLevelRange, '2-4', [2, 4]],
     [parseLevelRange, '3', [3, 3]],
     [parseAnswerWindow, '8h', { minutes: 480 }],
+    [parseAnswerWindow, '1h30m', { minutes: 90 }],
+    [parseAnswerWindow, 'half a day', { minutes: 720 }],
     [parseAnswerWindow, 'next', {}],
   ] as const)('%o parses %s', (parseInput, input, expected) => {
     expect((parseInput as (input: string) => unknown)(input)).toEqual(expected);
@@ -40,6 +42,7 @@ describe('schedule input and formatting', () => {
 
   it.each([
     [parseLevelRange, '4-2', /not a valid level/],
+    [parseAnswerWindow, '8:30', /could mean 8.5 hours or 8.5 minutes/],
     [parseAnswerWindow, '1m', /not a valid duration/],
   ] as const)('%o rejects %s', (parseInput, input, expectedError) => {
     expect((parseInput as (input: string) => unknown)(input)).toMatch(expectedError);

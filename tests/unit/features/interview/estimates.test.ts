@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { evaluateFormula, getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { isFigureRight } from '../../../../src/features/interview/parsing/figures.ts';
+import { gradeFigure } from '../../../../src/features/interview/parsing/figures.ts';
 import { listEstimates } from '../../../../src/features/interview/rules/agenda.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 
 function check(id: string, name: string, input: string): boolean {
   const problem = getProblem(id);
-  return isFigureRight(input, listEstimates(problem).find((one) => one.name === name)!, problem);
+  return gradeFigure(input, listEstimates(problem).find((one) => one.name === name)!, problem).isRight;
 }
 
 it.each(getProblemCatalog().problems)(
@@ -19,7 +19,7 @@ it.each(getProblemCatalog().problems)(
       const value = evaluateFormula(formula, problem.factSheet.figures);
       const inputs = [1, 100, 0.01].map((factor) => `${(value * factor).toFixed(2)} ${unit}`);
       expect(
-        inputs.map((input) => isFigureRight(input, estimate, problem)),
+        inputs.map((input) => gradeFigure(input, estimate, problem).isRight),
         name,
       ).toEqual([true, false, false]);
       expect(name.length).toBeLessThanOrEqual(45);
@@ -39,6 +39,9 @@ it.each([
   ['chat', 'storage per day', '400 GB a day', true],
   ['chat', 'average message rate', '23k messages a second', true],
   ['chat', 'average message rate', '23,000 an hour', false],
+  ['chat', 'average message rate', '23,000 per month', false],
+  ['chat', 'average message rate', '23,000 M per second', false],
+  ['chat', 'average message rate', '2 B messages per day', true],
   ['dropbox', 'total file storage', '1 EB', true],
   ['notifications', 'SMS cost per day', '$30,000 per day', true],
 ])('grades %s, %s: %s', (id, name, input, isRight) => {
@@ -46,11 +49,9 @@ it.each([
 });
 
 it.each([
-  ['average message rate', '23,000 per month'],
   ['average message rate', '230 or 23,000'],
-  ['average message rate', '23,000 M per second'],
-  ['average message rate', '23,000 mn/s'],
-  ['average message rate', '2 B messages per day'],
+  ['average message rate', '23,000 per shard'],
+  ['storage per day', '400 Gb'],
   ['storage per day', '400'],
   ['storage per day', '400 GB per year'],
   ['number of connection servers', '100 zillion'],

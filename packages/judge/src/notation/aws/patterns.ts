@@ -1,5 +1,5 @@
 /** Compiles the patterns of `spellings.ts`, and reads the values that they capture. */
-import { getUnitSeconds } from '@quorum/util';
+import { readLeadingNumber, readQuantity } from '@quorum/util';
 import { memoize } from 'es-toolkit';
 
 /** Each can use those below it. A time without a unit is in seconds, as in the APIs of AWS. */
@@ -32,11 +32,11 @@ const compileStart = memoize(
 export const matchStart = (words: string, text: string): RegExpExecArray | null =>
   compileStart(words).exec(text);
 
-export const toCount = (text: string): number => Number.parseFloat(text.replaceAll(',', ''));
+export const toCount = (text: string): number => readLeadingNumber(text)?.values[0] ?? Number.NaN;
 
 export function toSeconds(time: string): number {
-  const unit = /ms|[smhd]/.exec(time.toLowerCase())?.[0] ?? 's';
-  return toCount(time) * getUnitSeconds(unit === 'm' ? 'min' : unit);
+  const duration = readQuantity(time.toLowerCase().replace('_', ' '), { unit: 's', hasDecimalPoint: true });
+  return duration.status === 'ok' ? duration.value : Number.NaN;
 }
 
 export const listNames = (text: string): string[] => text.toLowerCase().match(/[\w-]+/g) ?? [];

@@ -20,7 +20,6 @@ const DEFAULT_FOLLOWED_RUNS = 2;
 const MAX_FOLLOWED_RUNS = 5;
 const MAX_EXTRA_ROWS = 200;
 const CLOCK_PERIODS = pickTimeUnits('second minute hour day');
-const BYTES_PER_UNIT = { bytes: 1, kb: 1e3, mb: 1e6, gb: 1e9 };
 
 /**
  * Reads options up to the end of a declaration, and merges what each returns into `body`.
@@ -100,12 +99,14 @@ function readCountOfField(reader: ProblemReader): Record<string, number> {
 }
 
 function acceptFieldFigure(reader: ProblemReader, { shares }: Bodies['field']) {
+  const bytes = reader.isAt('values', 2) ? undefined : reader.acceptQuantity('bytes');
+  if (bytes !== undefined) return { bytes };
   const figure = reader.acceptFigure();
   if (figure === undefined) return undefined;
   if (reader.accept('values') || reader.acceptSql('value'))
     return { distinct: Math.ceil(figure), ...(reader.accept('in') && { days: reader.readDays() }) };
-  const unit = reader.acceptKey(BYTES_PER_UNIT);
-  if (unit) return { bytes: figure * unit };
+  // These were read above, and are tried again so that an error suggests them.
+  reader.acceptOneOf(['bytes', 'kb', 'mb', 'gb']);
   const share = reader.readShare(figure);
   reader.expect('are');
   return { shares: { ...shares, [String(reader.readValue())]: share } };
@@ -370,11 +371,7 @@ function readLoad(reader: ProblemReader) {
         return { has: { ...has, [field]: { ...has?.[field], ...readCountOfField(reader) } } };
       },
       'followed for': () => ({ withinSeconds: reader.readSeconds() }),
-      'the region sends at most'() {
-        const maxEgressGbps = reader.readFigure(1);
-        reader.expect('gbps');
-        return { maxEgressGbps };
-      },
+      'the region sends at most': () => ({ maxEgressGbps: reader.readQuantity('Gbps', 1e15, ['gbps']) }),
       'ranges cover': () => ({ rangeShare: reader.readShare() }),
       'spikes to'() {
         const factor = reader.readFigure(1, 1000);
@@ -444,9 +441,7 @@ const DECLARATIONS: Record<string, (reader: ProblemReader) => Parsed> = {
     return createSetting('party' in fault ? `outage of ${fault.party}` : fault.kind, { faults: [fault] });
   },
   budget(reader) {
-    reader.expect('$');
-    const monthlyBudget = reader.readFigure();
-    reader.expect('per month');
+    const monthlyBudget = reader.readQuantity('dollars per month', 1e15, ['per month']);
     return createSetting('budget', { monthlyBudget });
   },
   peak(reader) {

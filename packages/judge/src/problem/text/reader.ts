@@ -1,10 +1,16 @@
 /** Splits a problem's text into declarations, and reads the names, sentences and figures that they are made of. */
 
-import { formatRoundedCount, formatTruncatedInlineCode, pickTimeUnits, SECONDS_PER_DAY } from '@quorum/util';
-import { uniqWith } from 'es-toolkit';
+import {
+  formatRoundedCount,
+  formatTruncatedInlineCode,
+  readLeadingNumber,
+  readQuantity,
+  SECONDS_PER_DAY,
+} from '@quorum/util';
+import { takeWhile, uniqWith } from 'es-toolkit';
 import { readDuration } from '../../notation/expressions.ts';
 import { type Slot, TokenReader } from '../../notation/token-reader.ts';
-import type { Token } from '../../notation/tokens.ts';
+import { FILE_FORMAT, joinTokens, type Token } from '../../notation/tokens.ts';
 import type { Value } from '../history.ts';
 import { CLIENT_SUFFIX } from '../history.ts';
 import { START_TIME } from '../specification.ts';
@@ -25,8 +31,13 @@ const MAX_YEARS = 10;
 const MAX_DEPTH = 12;
 const MAX_EXPANDED_TOKENS = 1000;
 
-const MULTIPLIERS = { thousand: 1e3, k: 1e3, million: 1e6, billion: 1e9, trillion: 1e12 };
-const SECONDS_PER_PERIOD = pickTimeUnits('s second min minute h hour day');
+/** Enough for `1 234 567,5 million requests per day`. */
+const MAX_QUANTITY_TOKENS = 12;
+
+/** The units that a problem's figures are kept in, each with the unit that a text of its kind is read in by default. */
+const BASE_UNITS = { 'per second': '/s', bytes: 'B', Gbps: 'B/s', 'dollars per month': 'USD/s' };
+type QuantityUnit = keyof typeof BASE_UNITS;
+const COUNTED_IN_RATES = 'requests, reqs, calls, queries, reads, writes, messages, events';
 
 /** What each `let` so far stands for, and how many tokens that would be if it were written out. */
 type Formulas = Map<string, { readonly expression: Expression; readonly size: number }>;
@@ -198,14 +209,58 @@ export class ProblemReader extends TokenReader {
       );
   }
 
-  /** Reads a positive figure, such as `1,200` or `1.8 billion`. */
+  /**
+   * Lists the texts that a quantity here could span, shortest first. A comma ends it, unless it is between digits, and
+   * so does a sentence.
+   */
+  #listSpans(): { text: string; length: number }[] {
+    const tokens = takeWhile(
+      this.line.tokens.slice(this.position, this.position + MAX_QUANTITY_TOKENS),
+      ({ kind, value, source }, index, all) =>
+        value === ','
+          ? source === ',' && /^\d/.test(all[index + 1]?.source ?? '') && all[index - 1]?.kind === 'number'
+          : kind !== 'sentence' && kind !== 'string' && !/^[()]$/.test(value),
+    );
+    return tokens.map((_, index) => ({ text: joinTokens(tokens.slice(0, index + 1)), length: index + 1 }));
+  }
+
+  /** Reads a positive figure, such as `1,200`, `2M` or `1.8 billion`. */
   acceptFigure(): number | undefined {
     const { at } = this;
-    const digits = this.acceptToken('number', 'a number')?.replaceAll(',', '');
-    if (digits === undefined) return undefined;
-    const figure = Number((Number(digits) * (this.acceptKey(MULTIPLIERS) ?? 1)).toPrecision(15));
-    if (figure >= 1e-6 && figure <= MAX_FIGURE) return figure;
+    const spans = this.peek()?.kind === 'number' ? this.#listSpans() : [];
+    const whole = spans.at(-1)?.text ?? '';
+    const { values: [figure = Number.NaN] = [], rest = '' } = readLeadingNumber(whole) ?? {};
+    const span = spans.find(({ text }) => text + rest === whole);
+    if (spans.length === 0) return this.acceptNumber();
+    if (span && figure >= 1e-6 && figure <= MAX_FIGURE) {
+      this.skip(span.length);
+      return figure;
+    }
     throw new ProblemTextError('A figure must be between 0.000001 and 1,000 trillion.', at);
+  }
+
+  /** Reads a quantity up to the end of its unit, if one of this kind comes next, and returns it in `unit`. */
+  acceptQuantity(unit: QuantityUnit, most = MAX_FIGURE): number | undefined {
+    const { at } = this;
+    if (!/^[\d$~]/.test(this.peek()?.value ?? '')) return undefined;
+    const options = { ...FILE_FORMAT, isUnitRequired: false, question: COUNTED_IN_RATES };
+    for (const { text: written, length } of this.#listSpans()) {
+      // The size of a field is in bytes, however it is capitalized.
+      const text = unit === 'bytes' ? written.replace(/(?<=[KMG])b$/, 'B') : written;
+      const typed = readQuantity(text, options);
+      if (typed.status === 'unreadable') continue;
+      const readings = typed.status === 'ok' ? [typed] : typed.readings;
+      if (!readings.some((one) => one.unit === BASE_UNITS[unit])) continue;
+      const quantity = readQuantity(text, { ...options, unit });
+      if (quantity.status !== 'ok') throw new ProblemTextError(quantity.message, at);
+      this.skip(length);
+      if (quantity.value > 0 && quantity.value <= most) return quantity.value;
+      throw new ProblemTextError(
+        `This figure must be above 0 and at most ${formatRoundedCount(most)} ${unit}.`,
+        at,
+      );
+    }
+    return undefined;
   }
 
   readFigure(least = 0, most = MAX_FIGURE): number {
@@ -223,11 +278,24 @@ export class ProblemReader extends TokenReader {
     return Number((percent / 100).toPrecision(12));
   }
 
-  /** Reads a rate such as `500/s` or `2 million per day`, and returns it per second. */
+  /** Reads a rate such as `500/s`, `2000 rps` or `2 million per day`, and returns it per second. */
   readRate(): number {
-    const count = this.readFigure(0, 1e10);
-    if (!this.acceptOneOf(['/', 'per'])) this.failUnexpected();
-    return count / (this.acceptKey(SECONDS_PER_PERIOD) ?? this.failUnexpected());
+    return this.readQuantity(
+      'per second',
+      1e10,
+      ['/', 'per'],
+      ['s', 'second', 'min', 'minute', 'h', 'hour', 'day'],
+    );
+  }
+
+  /** @param usualWords The choices at each place after the figure, which an error suggests. */
+  readQuantity(unit: QuantityUnit, most: number, ...usualWords: string[][]): number {
+    const value = this.acceptQuantity(unit, most);
+    if (value !== undefined) return value;
+    if (unit.startsWith('dollars')) this.expect('$');
+    this.readFigure();
+    for (const words of usualWords) if (!this.acceptOneOf(words)) break;
+    return this.failUnexpected();
   }
 
   readSeconds(): number {
