@@ -27,7 +27,7 @@ export const DISCORD_LIMITS = {
    * The size of one file on a server without boosts. See
    * https://docs.discord.com/developers/reference#uploading-files.
    */
-  fileBytes: 10 * 1024 * 1024,
+  fileBytes: 20 * 1024 * 1024,
   /** https://docs.discord.com/developers/resources/message#attachment-object */
   altText: 1024,
   nonce: 25,

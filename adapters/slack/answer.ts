@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AppLogger, PostedMessage } from '../../src/chat/adapter.ts';
 import { type AckMode, footnote, type MessageBlock, type Reply, text } from '../../src/chat/index.ts';
+import { GROUP_CONVERSATION_MESSAGE } from '../../src/chat/platforms.ts';
 import { sendOrSimplify } from '../../src/chat/refusal.ts';
 import { getCurrentWorkClaim } from '../../src/chat/request-context.ts';
 import {
@@ -282,9 +283,9 @@ export function createSlackResponder(services: {
         { channel: channelRef.channel, code },
         'missing permission to post; replying privately instead',
       );
-      const reason = channelRef.isDirect
-        ? FOREIGN_CONVERSATION_ERROR
-        : describeSlackError(error, botIdentity.name);
+      let reason = describeSlackError(error, botIdentity.name);
+      if (channelRef.isDirect) reason = FOREIGN_CONVERSATION_ERROR;
+      if (channelRef.isBotAbsent) reason = GROUP_CONVERSATION_MESSAGE;
       await sendPrivately(
         delivery,
         { ...reply, blocks: [text(`${reason} Only you can see this reply:`), ...reply.blocks] },
@@ -383,7 +384,7 @@ const replyHasFiles = ({ blocks, thread }: Reply) =>
 export const POSSIBLE_DUPLICATE_NOTICE =
   'I was interrupted, so you may see this message twice. It only counts once.';
 const IMAGE_RETRY_DELAY_MS = 1500;
-/** These errors mean that the bot cannot post any message in the channel. */
+/** These errors mean that the bot cannot post in the channel. The messenger has already tried without any images. */
 const CANNOT_POST_ERRORS =
   /^(?:not_in_channel|channel_not_found|is_archived|restricted_action|posting_to_channel_denied)/;
 /** These errors mean that the message can no longer be edited, so a new one is posted instead. */

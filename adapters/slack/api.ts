@@ -2,6 +2,7 @@ import { type Logger, LogLevel, webApi } from '@slack/bolt';
 import type { AppLogger } from '../../src/chat/adapter.ts';
 import { assertLeaseHeld } from '../../src/chat/lease.ts';
 import { recordMeasurement } from '../../src/chat/metrics.ts';
+import { GROUP_CONVERSATION_MESSAGE } from '../../src/chat/platforms.ts';
 import { retry } from '../../src/lib/retry.ts';
 import type { SlackRateLimiter } from './rate-limiter.ts';
 
@@ -183,6 +184,13 @@ export const isSlackImageUnavailable = (error: unknown): boolean =>
     error.data.error === 'invalid_blocks' &&
     JSON.stringify(error.data).includes('slack file'));
 
+/**
+ * Whether a channel refused a message only for its files or images, and would take it without them. See
+ * https://docs.slack.dev/reference/methods/chat.postMessage#errors.
+ */
+export const areSlackFilesDenied = (error: unknown): boolean =>
+  getSlackErrorCode(error) === 'posting_to_channel_denied';
+
 /** Explains to the user why a Slack call failed and how to fix it. */
 export function describeSlackError(error: unknown, botName: string): string {
   if (REJECTED_TOKEN_ERRORS.has(getSlackErrorCode(error) ?? ''))
@@ -195,15 +203,19 @@ export function describeSlackError(error: unknown, botName: string): string {
       return `I can't see this channel. It may be private or deleted. ${formatInviteHint(botName)}`;
     case 'is_archived':
       return "This channel is archived, so I can't post in it.";
-    case 'missing_scope':
-      return formatMissingScopeError(getErrorField(error, 'needed') ?? 'unknown');
+    case 'missing_scope': {
+      const scope = getErrorField(error, 'needed') ?? 'unknown';
+      // A group conversation can be started with the bot in it, but the manifest has no scope to read one.
+      return scope.startsWith('mpim:') ? GROUP_CONVERSATION_MESSAGE : formatMissingScopeError(scope);
+    }
     case 'restricted_action':
     case 'restricted_action_read_only_channel':
     case 'restricted_action_thread_only_channel':
     case 'restricted_action_non_threadable_channel':
     case 'restricted_action_thread_locked':
-    case 'posting_to_channel_denied':
       return "This channel's settings don't allow me to post.";
+    case 'posting_to_channel_denied':
+      return "This channel doesn't allow files or images.";
     case undefined:
       return 'Slack could not be reached.';
     default:

@@ -4,6 +4,7 @@ import type { webApi } from '@slack/bolt';
 import * as z from 'zod';
 import type { ChannelAccess, ListeningLimit, WriteRefusal } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser } from '../../src/chat/index.ts';
+import { GROUP_CONVERSATION_MESSAGE } from '../../src/chat/platforms.ts';
 import { shareLookup } from '../../src/chat/shared-lookups.ts';
 import {
   describeSlackError,
@@ -27,6 +28,7 @@ export async function findListeningLimit(
   client: SlackWebClient,
   me: SlackBotIdentity,
 ): Promise<ListeningLimit | undefined> {
+  if (channelRef.isBotAbsent) return { reason: GROUP_CONVERSATION_MESSAGE };
   if (channelRef.isDirect)
     return me.missingScopes.includes('im:history')
       ? { reason: formatMissingScopeError('im:history') }

@@ -68,6 +68,15 @@ const createChannelRef = (workspaceId: string, channel: string, thread?: string)
 });
 
 /**
+ * A group direct message can have an ID like a channel's, and is `channel_not_found` to a bot outside it, so only its
+ * name tells it apart. An app can't be added to one (https://github.com/slackapi/java-slack-sdk/issues/1511).
+ */
+const isGroupConversation = (name: string | undefined): boolean => name?.startsWith('mpdm-') === true;
+
+const markAbsence = (channelRef: ChannelRef, isBotAbsent: boolean | undefined): ChannelRef =>
+  isBotAbsent ? { ...channelRef, isBotAbsent } : channelRef;
+
+/**
  * Decodes text such as `/quorum simulate raft`. The first word is the command and the rest is its arguments.
  * `/quorum` alone shows help.
  */
@@ -79,7 +88,10 @@ export function decodeSlashCommand(body: SlashCommand): DecodedSlackPayload {
       kind: 'command',
       // A redelivery has the same trigger id, and each newly typed command has a different one.
       id: `command:${body.trigger_id}`,
-      channelRef: createChannelRef(body.team_id, body.channel_id),
+      channelRef: markAbsence(
+        createChannelRef(body.team_id, body.channel_id),
+        isGroupConversation(body.channel_name),
+      ),
       user: createUser({ workspaceId: body.team_id, userId: body.user_id, name: body.user_name }),
       name: first.replace(/^\//, '').toLowerCase() || 'help',
       argumentText: rest,
@@ -238,10 +250,13 @@ export function decodeBlockAction(body: BlockAction, workspaceId: string): Decod
     channelRef: isOnAppHome
       ? { ...createChannelRef(workspaceId, body.user.id), isDirect: true }
       : // A thread's root message names itself as the thread, but it belongs to the channel.
-        createChannelRef(
-          workspaceId,
-          channel,
-          typeof thread === 'string' && thread !== message ? thread : undefined,
+        markAbsence(
+          createChannelRef(
+            workspaceId,
+            channel,
+            typeof thread === 'string' && thread !== message ? thread : undefined,
+          ),
+          isGroupConversation(body.channel?.name),
         ),
     user: createUser({ workspaceId, userId: body.user.id, name: body.user.username ?? body.user.name }),
     ...(typeof message === 'string' && { message }),
@@ -288,6 +303,7 @@ function getMultiSelectValues(body: BlockAction, block: string, action: string):
 interface SlackModalOrigin {
   readonly channel: string;
   readonly thread?: string;
+  readonly isBotAbsent?: boolean;
   readonly message?: string;
   readonly responseUrl?: string;
   readonly ephemeral?: boolean;
@@ -298,6 +314,7 @@ export function serializeModalMetadata({ event, surface }: DecodedSlackPayload):
   const origin: SlackModalOrigin = {
     channel: event.channelRef.channel,
     ...(event.channelRef.thread !== undefined && { thread: event.channelRef.thread }),
+    ...(event.channelRef.isBotAbsent && { isBotAbsent: true }),
     ...(surface.message !== undefined && { message: surface.message }),
     ...(surface.responseUrl !== undefined && { responseUrl: surface.responseUrl }),
     ...(surface.ephemeral && { ephemeral: true }),
@@ -331,7 +348,10 @@ export function decodeViewSubmission(
     .flatMap((block) => Object.values(block))
     .flatMap((value) => value.selected_users ?? [])
     .map((user) => ({ id: user, name: user }));
-  const channelRef = createChannelRef(workspaceId, origin.channel, origin.thread);
+  const channelRef = markAbsence(
+    createChannelRef(workspaceId, origin.channel, origin.thread),
+    origin.isBotAbsent,
+  );
   return {
     event: {
       kind: 'submit',

@@ -8,9 +8,11 @@ import {
   ThreadNotFoundError,
 } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
+import { GROUP_CONVERSATION_MESSAGE } from '../../src/chat/platforms.ts';
 import { describeMissingFile, sendOrSimplify } from '../../src/chat/refusal.ts';
 import { retry } from '../../src/lib/retry.ts';
 import {
+  areSlackFilesDenied,
   describeSlackError,
   FOREIGN_CONVERSATION_ERROR,
   formatMissingScopeError,
@@ -169,7 +171,7 @@ export function createSlackMessenger(services: {
 
   /**
    * Sends a reply's messages. A message whose images Slack rejects is retried, and finally sent with alt text
-   * instead, in which case `hasInlineImages` is false.
+   * instead, in which case `shouldShareImages` is true. A channel that takes no images gets only their alt text.
    *
    * @param send `part` is the message's index, or a name for the overflow of a simplified one.
    * @param shown Files to use instead of new uploads, unless Slack rejects them.
@@ -179,11 +181,12 @@ export function createSlackMessenger(services: {
     send: (message: SlackMessage, part: number | string) => Promise<T>,
     shown?: ShownImages,
     policy = SLACK_REFUSAL_POLICY,
-  ): Promise<{ sent: T[]; hasInlineImages: boolean }> => {
+  ): Promise<{ sent: T[]; shouldShareImages: boolean }> => {
     const compose = async (reused?: ShownImages) =>
       packBlocksIntoSlackMessages(encode(blocks, await uploadImages(blocks, reused)));
     const sent: T[] = [];
     let hasInlineImages = true;
+    let shouldShareImages = false;
     let all = await compose(shown);
     const sendNext = async (attempt: number) => {
       const rejectedMessage = attempt > 1 && all[sent.length];
@@ -201,15 +204,19 @@ export function createSlackMessenger(services: {
       try {
         await retry(sendNext, { delayMs: IMAGE_RETRY_DELAYS_MS, shouldRetry });
       } catch (error) {
-        if (!shouldRetry(error)) throw error;
+        const hasImage = all[sent.length]?.blocks.some(({ type }) => type === 'image');
+        shouldShareImages = shouldRetry(error);
+        if (!shouldShareImages && !(hasImage && areSlackFilesDenied(error))) throw error;
         log.warn(
           toSlackErrorLogFields(error),
-          'Slack rejected an inline image; sharing it in the thread instead',
+          shouldShareImages
+            ? 'Slack rejected an inline image; sharing it in the thread instead'
+            : 'the channel takes no images; showing their alt text instead',
         );
         hasInlineImages = false;
         all = all.map(replaceImagesWithAltText);
       }
-    return { sent, hasInlineImages };
+    return { sent, shouldShareImages };
   };
 
   const shareFiles = async (
@@ -252,7 +259,7 @@ export function createSlackMessenger(services: {
   };
 
   const post: SlackMessenger['post'] = async (channelRef, reply, target) => {
-    const { sent, hasInlineImages } = await sendAll(reply.blocks, async (message, i) => {
+    const { sent, shouldShareImages } = await sendAll(reply.blocks, async (message, i) => {
       await target?.beforeSend?.();
       return postMessage(
         channelRef,
@@ -271,7 +278,7 @@ export function createSlackMessenger(services: {
     if (!firstSent) throw new Error('The reply produced no Slack message.');
     const { channel, ts } = firstSent;
     const threadTs = channelRef.thread ?? ts;
-    await shareFiles(reply.blocks, { ...channelRef, channel, thread: threadTs }, !hasInlineImages, target);
+    await shareFiles(reply.blocks, { ...channelRef, channel, thread: threadTs }, shouldShareImages, target);
     if (reply.thread) await openThread({ ...channelRef, channel }, threadTs, reply.thread, target);
     return { channelRef: { ...channelRef, channel }, messageId: ts };
   };
@@ -285,14 +292,14 @@ export function createSlackMessenger(services: {
       await target?.beforeSend?.();
       return update.send(message);
     };
-    const { sent, hasInlineImages } = await sendAll(
+    const { sent, shouldShareImages } = await sendAll(
       reply.blocks,
       send,
       update.shownImages,
       SLACK_EDIT_REFUSAL_POLICY,
     );
     const threadTs = channelRef.thread ?? sent[0] ?? posted.messageId;
-    await shareFiles(reply.blocks, { ...channelRef, thread: threadTs }, !hasInlineImages, target);
+    await shareFiles(reply.blocks, { ...channelRef, thread: threadTs }, shouldShareImages, target);
     if (reply.thread) await openThread(channelRef, threadTs, reply.thread, target);
   };
 
@@ -345,6 +352,7 @@ export function createSlackMessenger(services: {
       postActions.forceFetch(`${posted.channelRef.channel} ${posted.messageId}`, { context: posted }),
     async checkCanPost(channelRef) {
       if (botIdentity.missingScopes.includes('chat:write')) return formatMissingScopeError('chat:write');
+      if (channelRef.isBotAbsent) return GROUP_CONVERSATION_MESSAGE;
       if (deletedThreads.has(getThreadKey(channelRef))) return THREAD_NOT_FOUND_MESSAGE;
       if (channelRef.isDirect)
         return (await isForeignConversation(channelRef.channel, client))

@@ -6,7 +6,7 @@
 import type { Messenger } from '../chat/adapter.ts';
 import { isGuest } from '../chat/guest-sessions.ts';
 import { type ChannelRef, type ChatUser, type MessageBlock, type Platform, text } from '../chat/index.ts';
-import { PLATFORM_TRAITS } from '../chat/platforms.ts';
+import { GROUP_CONVERSATION_MESSAGE, PLATFORM_TRAITS } from '../chat/platforms.ts';
 import {
   getWorkspaceScope,
   type LearnerRepository,
@@ -18,6 +18,12 @@ import { type AuthorizationPolicy, PermissionError, type RequestContext, UserErr
 import type { ReadOnly } from './read-only.ts';
 
 type AccessContext = Pick<RequestContext, 'user' | 'channelRef'>;
+
+/** @throws UserError if the request comes from a conversation that the bot can never be added to. */
+export function assertBotCanJoin({ platform, isBotAbsent }: ChannelRef): void {
+  if (isBotAbsent && PLATFORM_TRAITS[platform].isAbsentOnlyFromGroupChats)
+    throw new UserError(GROUP_CONVERSATION_MESSAGE);
+}
 
 export const isSameChannel = (one: ChannelRef, other: ChannelRef): boolean =>
   getWorkspaceScope(one) === getWorkspaceScope(other) && one.channel === other.channel;

@@ -3,6 +3,8 @@
 import { formatFileHint } from './attachments.ts';
 import type { FormField, Platform } from './index.ts';
 
+export const GROUP_CONVERSATION_MESSAGE = 'I can’t join a group conversation. Use a channel instead.';
+
 interface PlatformTraits {
   readonly name: string;
   /** Rewrites a command such as `/quiz` into the form that users type on this platform. */
@@ -42,6 +44,8 @@ interface PlatformTraits {
   readonly lacksPrivateImages?: true;
   /** True if a reply can't be public where the bot may not post by itself. */
   readonly needsAccessToReply?: true;
+  /** True if the bot is absent (`ChannelRef.isBotAbsent`) only from group conversations, to which nobody can add it. */
+  readonly isAbsentOnlyFromGroupChats?: true;
   /** True if a message with no control to hide its deduplication key in shows the key, until an edit removes it. */
   readonly showsDedupeKey?: true;
   /** The most characters that a form's text field can hold. */
@@ -98,6 +102,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
     hasPrivateProgress: true,
     lacksPrivateImages: true,
     needsAccessToReply: true,
+    isAbsentOnlyFromGroupChats: true,
     maxFieldLength: 3000,
     truncatesLongFields: true,
     formatCommand: (command) => command.replace(/^\//, '/quorum '),

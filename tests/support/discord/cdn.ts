@@ -8,7 +8,7 @@ import type { FakeDiscordState } from './state.ts';
 /** Models file uploads from Discord's client and downloads from its CDN. */
 
 /** The upload limit without a paid plan, which an interaction reports as `attachment_size_limit`. */
-const MAX_DISCORD_UPLOAD_BYTES = 10_485_760;
+const MAX_DISCORD_UPLOAD_BYTES = 20_971_520;
 /** How long a signed URL stays valid. Discord does not document the real value. */
 const URL_LIFETIME_SECONDS = 24 * 3600;
 

@@ -196,7 +196,7 @@ export function checkMessageNotEmpty(message: {
 }
 
 /** https://docs.discord.com/developers/reference#uploading-files */
-const MAX_FILE_BYTES = 10 * 1024 * 1024;
+const MAX_FILE_BYTES = 20 * 1024 * 1024;
 
 /** @throws DiscordRejectionError if a file is too large. */
 export function checkFileSizes(files: readonly File[]): void {

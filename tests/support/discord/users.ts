@@ -107,7 +107,7 @@ export function createDiscordTestUser(
       locale: 'en-GB',
       app_permissions: String(world.permissions(world.bot.id, channel)),
       entitlements: [],
-      attachment_size_limit: 10_485_760,
+      attachment_size_limit: 20_971_520,
       authorizing_integration_owners: world.canReceive(world.bot.id, channel)
         ? { '0': channel.guild ?? '0' }
         : { '1': user.id },

@@ -36,9 +36,11 @@ export function getRequiredScope(
 ): string | undefined {
   if (spec.noScope || spec.bot.length === 0) return undefined;
   if (spec.bot.length === 1) return spec.bot[0];
-  const kind =
-    world.channels.get(String(args.channel))?.kind ?? (method === 'conversations.open' ? 'im' : 'public');
-  const prefix = { public: 'channels:', private: 'groups:', im: 'im:' }[kind];
+  const channel = world.channels.get(String(args.channel));
+  // To a bot that isn't in it, a group direct message doesn't exist: https://github.com/slackapi/java-slack-sdk/issues/1260
+  const isHidden = channel?.kind === 'mpim' && !channel.members.has(world.bot.user);
+  const kind = (isHidden ? undefined : channel?.kind) ?? (method === 'conversations.open' ? 'im' : 'public');
+  const prefix = { public: 'channels:', private: 'groups:', im: 'im:', mpim: 'mpim:' }[kind];
   return spec.bot.find((scope) => scope.startsWith(prefix));
 }
 
@@ -132,6 +134,11 @@ function requireChannel(call: SlackApiCall, method: string, name = call.text('ch
   return channel;
 }
 
+function refuseDeniedImages({ deniesFiles }: FakeSlackChannel, blocks: readonly SlackJson[]): void {
+  if (deniesFiles && blocks.some(({ type }) => type === 'image'))
+    throw new SlackRejectionError('posting_to_channel_denied');
+}
+
 function parseMetadata(call: SlackApiCall): SlackJson | undefined {
   const metadata = call.json('metadata') as SlackJson | undefined;
   if (metadata === undefined) return undefined;
@@ -194,6 +201,7 @@ export const SLACK_API_METHODS: Readonly<Record<string, (call: SlackApiCall) => 
     if (thread !== '' && !world.message(channel.id, thread))
       throw new SlackRejectionError('thread_not_found');
     const blocks = checkSlackMessage(world, call.arg('text'), call.json('blocks'), 'message');
+    refuseDeniedImages(channel, blocks);
     const metadata = parseMetadata(call);
     const message = world.add({
       channel: channel.id,
@@ -233,6 +241,7 @@ export const SLACK_API_METHODS: Readonly<Record<string, (call: SlackApiCall) => 
     if (!message || message.only !== undefined) throw new SlackRejectionError('message_not_found');
     if (!message.byBot) throw new SlackRejectionError('cant_update_message');
     const blocks = checkSlackMessage(world, call.arg('text'), call.json('blocks'), 'message');
+    refuseDeniedImages(channel, blocks);
     const metadata = parseMetadata(call) ?? message.metadata;
     world.change(message, { text: call.text('text'), blocks, metadata });
     return {
@@ -346,6 +355,7 @@ export const SLACK_API_METHODS: Readonly<Record<string, (call: SlackApiCall) => 
     });
     const shared = call.text('channel_id');
     const channel = shared === '' ? undefined : requireChannel(call, 'files.completeUploadExternal', shared);
+    if (channel?.deniesFiles) throw new SlackRejectionError('posting_to_channel_denied');
     const thread = call.text('thread_ts');
     for (const { file, title } of uploads) {
       file.title = title ?? file.name;

@@ -18,13 +18,15 @@ export interface FakeSlackUser {
 export interface FakeSlackChannel {
   readonly id: string;
   readonly name: string;
-  readonly kind: 'public' | 'private' | 'im';
+  readonly kind: 'public' | 'private' | 'im' | 'mpim';
   readonly archived: boolean;
   readonly members: Set<string>;
   readonly creator: string;
   /** Whether only administrators may post in the channel, and whether only they may reply in its threads. */
   isPostingRestricted?: boolean;
   areThreadsRestricted?: boolean;
+  /** Whether the channel takes no files or images. See https://docs.slack.dev/reference/methods/chat.postMessage#errors. */
+  deniesFiles?: boolean;
   /** Whether a reply to a deleted message is posted in the channel, instead of being refused. Slack has been seen to do both. */
   postsOrphanedReplies?: boolean;
 }
@@ -175,6 +177,23 @@ export class FakeSlackWorkspace implements FakeSlackInstallation {
       archived: false,
       members: new Set([a.id, b.id]),
       creator: a.id,
+    };
+    this.channels.set(channel.id, channel);
+    return channel;
+  }
+
+  /**
+   * Creates a group direct message without the bot. Its ID can look like a channel's
+   * (https://github.com/sweatco/archie-hq/pull/223), so only its name tells it apart.
+   */
+  createGroupDm(...users: [FakeSlackUser, ...FakeSlackUser[]]): FakeSlackChannel {
+    const channel: FakeSlackChannel = {
+      id: generateSlackId('C'),
+      name: `mpdm-${users.map(({ name }) => name.toLowerCase()).join('--')}-1`,
+      kind: 'mpim',
+      archived: false,
+      members: new Set(users.map(({ id }) => id)),
+      creator: users[0].id,
     };
     this.channels.set(channel.id, channel);
     return channel;

@@ -27,7 +27,7 @@ const encodeUtf8 = (content: string) => new TextEncoder().encode(content);
 
 /** The number of rows to serialize (a few milliseconds of work) before yielding to the event loop. */
 const ROWS_PER_CHUNK = 500;
-/** The largest file that every platform accepts. Discord's limit is 10 MiB. */
+/** A larger export is compressed, which keeps it well under Discord's limit of 20 MiB. */
 const MAX_FILE_BYTES = 8 * 2 ** 20;
 
 /** Serializes a value as JSON in chunks, with one row per line. */

@@ -1,6 +1,6 @@
 /** An organizer's buttons and forms for a schedule, and the policies that say who may change one. */
 
-import { canManageChannel } from '../../../bot/access.ts';
+import { assertBotCanJoin, canManageChannel } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { integerArg } from '../../../bot/action-id.ts';
 import {
@@ -111,6 +111,7 @@ const startScheduleHandler: ActionHandler<DailyServices, unknown> = {
   policy: {
     audienceDescription: 'channel managers',
     check(interaction, context) {
+      assertBotCanJoin(context.channelRef);
       if (context.channelRef.isDirect || context.channelRef.isBotAbsent)
         throw new UserError(
           'Use `/setup` in your group’s channel, in a server or workspace that has added me.',
@@ -165,6 +166,7 @@ async function handleScheduleForm(interaction: ScheduleInteraction, context: Dai
 }
 
 export function assertBotIsMember({ channelRef }: DailyContext): void {
+  assertBotCanJoin(channelRef);
   if (channelRef.isBotAbsent)
     throw new UserError(
       'I can’t post a question of the day here until a server manager adds me to this server. To get a personal daily question, use `/settings daily=09:00`.',

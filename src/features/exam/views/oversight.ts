@@ -23,7 +23,7 @@ export const isUnmanagedPlace = ({
   isBotAbsent,
 }: ChannelRef): boolean =>
   PLATFORM_TRAITS[platform].isSingleUser === true ||
-  isBotAbsent === true ||
+  (isBotAbsent === true && !PLATFORM_TRAITS[platform].isAbsentOnlyFromGroupChats) ||
   (isDirect === true && (platform === 'discord' || workspaceId === channel));
 
 export async function canManageAttempt(attempt: ExamAttempt, context: ExamViewContext): Promise<boolean> {

@@ -2,7 +2,7 @@
 
 import { joinWithAnd } from '@quorum/util';
 import { partition } from 'es-toolkit';
-import { buildThreadWarning } from '../../../bot/access.ts';
+import { assertBotCanJoin, buildThreadWarning } from '../../../bot/access.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import {
   type ChannelRef,
@@ -105,6 +105,7 @@ export async function openLobby(
   }: Partial<Pick<Lobby, 'interviewers' | 'dedupeKey'> & { candidate: Learner; preferredId: string }> = {},
 ): Promise<Reply> {
   const { store, learner, channelRef, eventKey, now } = context;
+  assertBotCanJoin(channelRef);
   await assertThreadIsFree(candidate.id, context);
   await assertCanShowSetup(choices, channelRef, context);
   if (

@@ -1,7 +1,7 @@
 /** Reads the options of `/mock start`. Typed without their names, they arrive by position, so any can hold a mention. */
 
 import { escapeMarkdown } from '@quorum/util';
-import { canBeNotified } from '../../../bot/access.ts';
+import { assertBotCanJoin, canBeNotified } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
 import { findProblemByName, INTERVIEW_LEVELS, type InterviewLevel } from '../../../content/problems/index.ts';
 import { requirePrinciple } from '../flows/start-behavioral.ts';
@@ -157,6 +157,7 @@ export async function resolveNamedPeople(
   const { channelRef, messenger, store, learner, now } = context;
   const names = [...new Set(splitPeople(input))];
   if (names.length === 0) return [];
+  assertBotCanJoin(channelRef);
   if (channelRef.isDirect || channelRef.isBotAbsent)
     throw new UserError('To practice with others, start the interview in a channel that I’ve been added to.');
   if (names.length > maxCount)

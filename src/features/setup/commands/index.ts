@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { adminsOnlyPolicy } from '../../../bot/access.ts';
+import { adminsOnlyPolicy, assertBotCanJoin } from '../../../bot/access.ts';
 import { type Command, defineCommand, PermissionError, UserError } from '../../../bot/command.ts';
 import { createCommandButton, createSubcommandButton } from '../../../bot/command-buttons.ts';
 import { buttons, privateReply, reply, text } from '../../../chat/index.ts';
@@ -49,6 +49,7 @@ const setupCommand: Command<SetupServices> = defineCommand({
     check({ manage }, context) {
       const { user, channelRef } = context;
       if (manage === 'exam') return adminsOnlyPolicy.check(undefined, context);
+      assertBotCanJoin(channelRef);
       if (channelRef.isDirect || channelRef.isBotAbsent)
         throw new UserError(
           'Run this command in your group’s channel, in a server or workspace that has added me. For a daily question of your own, use `/settings`.',

@@ -1,5 +1,5 @@
 import { webApi } from '@slack/bolt';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { createBoltLogger, createSlackApiClients } from '../../../../adapters/slack/api.ts';
 import { encodeSlackBlocks, simplifySlackMessage } from '../../../../adapters/slack/encode.ts';
 import { createSlackRateLimiters } from '../../../../adapters/slack/rate-limiter.ts';
@@ -7,6 +7,7 @@ import { toSlackErrorLogFields } from '../../../../adapters/slack/refusal.ts';
 import { buttons, privateReply, reply, table, text } from '../../../../src/chat/index.ts';
 import { redactLogFields } from '../../../../src/infra/ops/redact.ts';
 import { containsText } from '../../../support/runner/wait.ts';
+import { MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { createImageBlock, createScriptedSlackBot } from '../../../support/slack/scripted-bot.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
 
@@ -141,4 +142,64 @@ it('logs the refused field and code without its value', () => {
   const logged = redactLogFields(toSlackErrorLogFields(error), []);
   expect(logged).toMatchObject({ code: 'invalid_blocks', fields: ['/blocks/1/rows'] });
   expect(JSON.stringify(logged)).not.toContain('canary');
+});
+
+describe('a channel that takes no files or images', () => {
+  const channelRef = {
+    platform: 'slack',
+    workspaceId: 'T0QUORUM01',
+    channel: MAIN_SLACK_CHANNEL_ID,
+  } as const;
+  const illustrate = (words: string) =>
+    reply(text(words), createImageBlock('two leaders'), ...buildRanking('12'));
+
+  async function setUpChannel(replies = {}) {
+    const parts = await setUp(replies);
+    const { world } = parts.chat.server;
+    world.processing = [0, 0];
+    return { ...parts, channel: world.channels.get(MAIN_SLACK_CHANNEL_ID)! };
+  }
+
+  it('gets the same public reply and scheduled post, with alt text in each picture’s place', async () => {
+    const { chat, channel, ana, ben } = await setUpChannel({ open: illustrate('A reply') });
+    channel.deniesFiles = true;
+    await chat.adapter.post(channelRef, illustrate('A post'));
+    await ana.command('/open');
+    expect(await ben.waitForMessages(containsText('A reply'))).toMatchObject(
+      ['A post', 'A reply'].map((words) => ({
+        text: expect.stringContaining(`${words}\ntwo leaders`),
+        private: false,
+        images: [],
+        buttons: ['Next'],
+      })),
+    );
+    expect(chat.server.world.messages.at(-1)?.blocks.map(({ type }) => type)).toContain('table');
+  });
+
+  it('gets an edit of a message whose picture is older than the rule', async () => {
+    const { chat, channel, ben } = await setUpChannel();
+    const posted = await chat.adapter.post(channelRef, illustrate('Before'));
+    channel.deniesFiles = true;
+    await chat.adapter.edit(posted, illustrate('After'));
+    expect(await ben.waitForMessages(containsText('After\ntwo leaders'))).toMatchObject([{ images: [] }]);
+  });
+
+  it('hears why a file is missing', async () => {
+    const { chat, channel, ben } = await setUpChannel();
+    channel.deniesFiles = true;
+    const file = { kind: 'file', name: 'notes.txt', bytes: Buffer.from('notes') } as const;
+    await chat.adapter.post(channelRef, reply(text('Your notes'), file));
+    const seen = await ben.waitForMessages(containsText('couldn’t attach'));
+    expect(seen.at(-1)?.text).toContain("This channel doesn't allow files or images.");
+  });
+});
+
+it('answers privately in a group direct message, without asking to be invited', async () => {
+  const { chat, ana, ben } = await setUp();
+  const { id } = chat.server.world.createGroupDm(ana.user, ben.user, chat.person('Cy').user);
+  await ana.command('/open', { channel: id });
+  const [message] = await ana.waitForMessages(containsText('Only you'));
+  expect(message?.text).toMatch(
+    /^I can’t join a group conversation\. Use a channel instead\. Only you can see this reply:/,
+  );
 });

@@ -704,6 +704,24 @@ it('opens no interview where it can’t post on Slack, and says so at once', asy
   await waitForChange(ada, OPENING, () => ada.command(START, { channel: server.world.im(ada.user.id).id }));
 });
 
+it('points from a group direct message on Slack to a channel, without asking to be invited', async () => {
+  const { server, group, person, getId } = await startOnSlack();
+  const [ada, admin] = [person('Ada'), person('Admin')];
+  const channel = server.world.createGroupDm(ada.user, admin.user, person('Bo').user).id;
+  for (const [user, line] of [
+    [ada, '/mock start'],
+    [ada, `${START} with=${getId('Bo')}`],
+    [ada, '/setup'],
+    [admin, '/setup'],
+    [admin, '/daily post at=09:00'],
+  ] as const) {
+    const refusal = await waitForChange(user, /channel/, () => user.command(line, { channel }));
+    expect(refusal.text).toContain('I can’t join a group conversation. Use a channel instead.');
+    expect(refusal.text).not.toContain('/invite');
+  }
+  expect(await group.store.lobbies.listUnfinished()).toEqual([]);
+});
+
 it('says what a card can’t do where Discord lets it only reply', async () => {
   const { server, person } = await startOnDiscord();
   server.deny(PermissionFlagsBits.SendMessages);

@@ -27,6 +27,21 @@ describe('messages on Discord', () => {
     expect(ben.countLoadingMessages()).toBe(0);
   });
 
+  it('carry a file of 20 MiB, and name that limit in the place of a larger one', async () => {
+    const createFile = (name: string, size: number): MessageBlock => ({
+      kind: 'file',
+      name,
+      bytes: new Uint8Array(size),
+    });
+    const { ana } = await setUpDiscordTest({
+      handle: () => reply(createFile('fits.txt', 20 * 2 ** 20), createFile('over.txt', 21 * 2 ** 20)),
+    });
+    await ana.command('/ask for files');
+    const [seen] = await ana.waitForMessages(containsText('over.txt'));
+    expect(seen?.text).toContain("over.txt is 21.0 MB, which is over Discord's 20.0 MB limit.");
+    expect(seen?.text).not.toContain('fits.txt is');
+  });
+
   it('render malicious text literally and ping nobody [IDENT-4]', async () => {
     const { server, ana } = await setUpDiscordTest({
       handle: () =>
