@@ -1,7 +1,9 @@
-import type { RunConfig, ScenarioDescription } from '@quorum/sim';
+import { createInvalidSeedError, type RunConfig, type ScenarioDescription } from '@quorum/sim';
 import { capitalize, readSetting } from '@quorum/util';
 import { Dices } from 'lucide-react';
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { InlineCode } from '../components/InlineCode.tsx';
+import { runInWorker } from './worker-client.ts';
 
 /** A setting can have no spaces, but those of a number are part of its meaning, as in `1 1/2`. */
 function toSetting(text: string, definition: ScenarioDescription['params'][string] | undefined): string {
@@ -19,19 +21,67 @@ interface RunSettingsFormProps {
   onChange(config: RunConfig): void;
 }
 
-/** The controls for the seed, the variant and the parameters. Each change reruns the simulation. */
+/** A value that no run can have. It stays in its field, so that it can be corrected. */
+interface Refusal {
+  readonly name: string;
+  readonly text: string;
+  readonly reason: string;
+}
+
+/**
+ * The controls for the seed, the variant and the parameters. Each change reruns the simulation, unless it is refused,
+ * which leaves the run and its address as they were.
+ */
 export function RunSettingsForm({ scenario, config, settings, onChange }: RunSettingsFormProps) {
   const mutant = config.mutant === undefined ? undefined : scenario.mutants[config.mutant];
+  const [refusal, setRefusal] = useState<Refusal>();
+  const lifetime = useRef(new AbortController());
+  // biome-ignore lint/correctness/useExhaustiveDependencies: A refusal is about the run that was shown.
+  useEffect(() => setRefusal(undefined), [config]);
+  useEffect(() => {
+    const controller = new AbortController();
+    lifetime.current = controller;
+    return () => controller.abort();
+  }, []);
+
+  const getRefusal = (name: string) => (refusal?.name === name ? refusal : undefined);
+  const refuse = (name: string, text: string, reason: string, current: string) =>
+    setRefusal({ name, text, reason: text.trim() ? reason : `Enter a value, such as ${current}.` });
+  const accept = (changed: RunConfig) => {
+    setRefusal(undefined);
+    onChange(changed);
+  };
+  const changeSeed = (text: string) => {
+    const { value: seed, problem } = readSetting(text, {
+      min: 0,
+      max: Number.MAX_SAFE_INTEGER,
+      isWhole: true,
+    });
+    if (seed !== undefined) accept({ ...config, seed });
+    else refuse('seed', text, `${problem}${createInvalidSeedError(text).message}`, String(config.seed));
+  };
+  const changeParam = async (name: string, text: string, current: string) => {
+    const changed = {
+      ...config,
+      settings: { ...config.settings, [name]: toSetting(text, scenario.params[name]) },
+    };
+    const { signal } = lifetime.current;
+    const response = await runInWorker({ ...changed, isCheckOnly: true }, signal);
+    if (signal.aborted) return;
+    if (response?.error) refuse(name, text, response.error, current);
+    else accept(changed);
+  };
+
   return (
     <>
-      <Field label="Seed" hint="The same seed always gives the same run.">
+      <Field label="Seed" hint="The same seed always gives the same run." error={getRefusal('seed')?.reason}>
         {(props) => (
           <>
             <TextInput
               {...props}
               inputMode="numeric"
-              value={String(config.seed)}
-              onCommit={(text) => onChange({ ...config, seed: Number(text) })}
+              value={getRefusal('seed')?.text ?? String(config.seed)}
+              onCommit={changeSeed}
             />
             <button
               type="button"
@@ -67,9 +117,12 @@ export function RunSettingsForm({ scenario, config, settings, onChange }: RunSet
       )}
       {Object.entries(settings).map(([name, value]) => {
         const definition = scenario.params[name];
-        const onCommit = (text: string) =>
-          onChange({ ...config, settings: { ...config.settings, [name]: toSetting(text, definition) } });
-        return definition && <ParamField key={name} {...{ name, definition, value, onCommit }} />;
+        const onCommit = (text: string) => void changeParam(name, text, value);
+        return (
+          definition && (
+            <ParamField key={name} {...{ name, definition, value, onCommit }} refusal={getRefusal(name)} />
+          )
+        );
       })}
       <button
         type="button"
@@ -85,22 +138,32 @@ export function RunSettingsForm({ scenario, config, settings, onChange }: RunSet
 interface SettingControlProps {
   readonly id: string;
   readonly 'aria-describedby': string;
+  readonly 'aria-invalid': boolean;
 }
 
 function Field({
   label,
   hint,
+  error,
   children,
 }: {
   label: string;
   hint: string;
+  error?: string | undefined;
   children(props: SettingControlProps): ReactNode;
 }) {
   const id = useId();
   return (
     <div className="setting">
       <label htmlFor={id}>{label}</label>
-      <div>{children({ id, 'aria-describedby': `${id}-hint` })}</div>
+      <div>
+        {children({ id, 'aria-describedby': `${id}-error ${id}-hint`, 'aria-invalid': error !== undefined })}
+      </div>
+      {error && (
+        <p className="error-text" id={`${id}-error`} role="alert">
+          <InlineCode text={error} />
+        </p>
+      )}
       <p className="hint" id={`${id}-hint`}>
         {hint}
       </p>
@@ -151,8 +214,13 @@ function ParamField({
   name,
   definition,
   value,
+  refusal,
   onCommit,
-}: SettingValueProps & { name: string; definition: ScenarioDescription['params'][string] }) {
+}: SettingValueProps & {
+  name: string;
+  definition: ScenarioDescription['params'][string];
+  refusal: Refusal | undefined;
+}) {
   const { type, description, unit, min, max, choices } = definition;
   const [dragged, setDragged] = useState<string>();
   const hasRange = min !== undefined && max !== undefined;
@@ -166,7 +234,7 @@ function ParamField({
     setDragged(undefined);
   };
   return (
-    <Field label={unit && unit !== name ? `${name} (${unit})` : name} hint={hint}>
+    <Field label={unit && unit !== name ? `${name} (${unit})` : name} hint={hint} error={refusal?.reason}>
       {(props) =>
         choices ? (
           <select {...props} value={value} onChange={({ target }) => onCommit(target.value)}>
@@ -179,7 +247,7 @@ function ParamField({
             <TextInput
               {...props}
               inputMode={hasRange && min >= 0 ? 'decimal' : undefined}
-              value={dragged ?? value}
+              value={dragged ?? refusal?.text ?? value}
               onCommit={onCommit}
             />
             {hasRange && (max - min) / step <= MAX_SLIDER_STEPS && (

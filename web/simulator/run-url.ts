@@ -9,6 +9,8 @@ import type { RunSettings } from './worker-messages.ts';
 /** This leaves room for the 50 faults that a run can have. */
 const MAX_QUERY_LENGTH = 4000;
 
+const isSeed = (text: string): boolean => /^\d+$/.test(text) && Number.isSafeInteger(Number(text));
+
 /** It has either `request` or `error`. */
 export interface ParsedRunUrl {
   /** Pass it to `useSimulation`, which checks the preset, the parameters and the faults as chat does. */
@@ -28,7 +30,7 @@ export function parseRunUrl(scenario: string, search: string): ParsedRunUrl {
   const { preset, seed, t, contrast, show, ...settings } = Object.fromEntries(
     new URLSearchParams(search.replaceAll('+', '%2B')),
   );
-  if (seed !== undefined && !/^\d{1,16}$/.test(seed)) return { error: createInvalidSeedError(seed) };
+  if (seed !== undefined && !isSeed(seed)) return { error: createInvalidSeedError(seed) };
   if (t !== undefined && !/^\d{1,12}(\.\d+)?$/.test(t))
     return {
       error: new InvalidInputError(

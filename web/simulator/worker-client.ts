@@ -2,7 +2,13 @@
 import workerFileName from 'virtual:simulator-worker';
 import { createUnknownScenarioError } from '@quorum/sim';
 import { findCatalogEntry, SCENARIO_CATALOG } from './catalog.ts';
-import { LOADED_MESSAGE, RUN_TIME_LIMIT_MS, type RunRequest, type RunResponse } from './worker-messages.ts';
+import {
+  LOADED_MESSAGE,
+  RUN_TIME_LIMIT_MS,
+  type RunCheck,
+  type RunRequest,
+  type RunResponse,
+} from './worker-messages.ts';
 
 /** The part of the Trusted Types API that is needed here, which TypeScript's DOM library lacks. */
 declare const trustedTypes:
@@ -34,7 +40,10 @@ const failedScenarios = new Set<string>();
  * Runs a simulation after those that were requested earlier. It resolves to undefined if `signal` was aborted before
  * the run's turn, and to an empty response if the simulator could not be downloaded. It never rejects.
  */
-export function runInWorker(request: RunRequest, signal: AbortSignal): Promise<RunResponse | undefined> {
+export function runInWorker(
+  request: RunRequest | RunCheck,
+  signal: AbortSignal,
+): Promise<RunResponse | undefined> {
   if (!findCatalogEntry(request.scenario)) {
     const ids = SCENARIO_CATALOG.map(({ id }) => id);
     return Promise.resolve({ error: createUnknownScenarioError(request.scenario, ids).message });
@@ -50,7 +59,7 @@ function stopWorker(): void {
   worker = undefined;
 }
 
-function sendToWorker(request: RunRequest): Promise<RunResponse> {
+function sendToWorker(request: RunRequest | RunCheck): Promise<RunResponse> {
   return new Promise((resolve) => {
     if (failedScenarios.has(request.scenario) && navigator.onLine) {
       stopWorker();

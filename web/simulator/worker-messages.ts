@@ -18,6 +18,9 @@ export interface RunSettings {
 
 export type RunRequest = RunConfig | RunSettings;
 
+/** Asks only whether a run's settings are valid. The response has no `run`, and an `error` if they aren't. */
+export type RunCheck = RunConfig & { readonly isCheckOnly: true };
+
 export interface CompletedRun {
   /** Its `config` is the request with every default filled in. */
   readonly playback: Playback;

@@ -17,6 +17,7 @@ import {
   type CompletedRun,
   LOADED_MESSAGE,
   RUN_TIME_LIMIT_MS,
+  type RunCheck,
   type RunRequest,
   type RunResponse,
 } from './worker-messages.ts';
@@ -24,9 +25,11 @@ import {
 /** The page is blocked while it receives a playback. The recorder's own limits keep nearly every run far below this. */
 const MAX_PLAYBACK_CHARACTERS = 16_000_000;
 
-addEventListener('message', async ({ data }: MessageEvent<RunRequest>) => postMessage(await respond(data)));
+addEventListener('message', async ({ data }: MessageEvent<RunRequest | RunCheck>) =>
+  postMessage(await respond(data)),
+);
 
-async function respond(request: RunRequest): Promise<RunResponse> {
+async function respond(request: RunRequest | RunCheck): Promise<RunResponse> {
   // The bundler turns every file that matches this pattern into a chunk of its own.
   const module: { default: Scenario } | undefined = await import(
     `../../scenarios/${request.scenario}/scenario.ts`
@@ -35,6 +38,10 @@ async function respond(request: RunRequest): Promise<RunResponse> {
   postMessage(LOADED_MESSAGE);
   const scenario = describeScenario(module.default);
   try {
+    if ('isCheckOnly' in request) {
+      listEffectiveSettings(module.default, request);
+      return { scenario };
+    }
     return { scenario, run: runScenario(module.default, request) };
   } catch (error) {
     return { scenario, error: describeError(error) };

@@ -200,7 +200,9 @@ export function validateAndResolveRunConfig(
 }
 
 export const createInvalidSeedError = (seed: string): InvalidInputError =>
-  new InvalidInputError(`seed must be a whole number, 0 or greater; got \`${seed.slice(0, 20)}\`.`);
+  new InvalidInputError(
+    `seed must be ${Number(seed) > Number.MAX_SAFE_INTEGER ? `at most ${Number.MAX_SAFE_INTEGER}` : 'a whole number, 0 or greater'}; got \`${seed.slice(0, 20)}\`.`,
+  );
 
 /** Returns the value of each parameter that affects a run, as a user would type it. */
 export function listEffectiveSettings(scenario: Scenario, runConfig: RunConfig): Record<string, string> {

@@ -110,6 +110,41 @@ it('steps, plays, inspects a message and cuts a link by keyboard, without a requ
   await getButton('Link between n1 and n2').waitFor({ state: 'attached' });
 });
 
+it('refuses a bad value beside its field, and keeps the run and its address', async () => {
+  await inspectRun('/simulate/raft?preset=partition&inject=crash:n5:300&t=600');
+  await getButton('Parameters').click();
+  const [address, headline] = [page.url(), await readHeadline()];
+  const getField = (name: string) => page.getByRole('textbox', { name, exact: true });
+  for (const [name, text, reason] of [
+    ['nodes', 'abc', 'nodes must be a whole number'],
+    ['nodes', '', 'Enter a value, such as 5.'],
+    ['nodes', '3', 'n5'],
+    ['Seed', '', 'Enter a value, such as'],
+    ['Seed', '1.5', 'seed must be a whole number, 0 or greater; got 1.5.'],
+    ['Seed', '9'.repeat(17), 'seed must be at most 9007199254740991'],
+    ['Seed', 'abc', 'seed must be a whole number, 0 or greater; got abc.'],
+  ] as const) {
+    await getField(name).fill(text);
+    await getField(name).press('Enter');
+    await page
+      .locator('.setting', { has: getField(name) })
+      .getByRole('alert')
+      .getByText(reason)
+      .waitFor();
+    expect([await getField(name).inputValue(), page.url(), await readHeadline()]).toEqual([
+      text,
+      address,
+      headline,
+    ]);
+  }
+  expect(await auditView(page, 'simulator-refusal')).toEqual([]);
+
+  await getField('Seed').fill(' 12 ');
+  await getField('Seed').press('Enter');
+  await page.waitForURL(/seed=12&.*crash:n5/);
+  expect(await page.getByRole('alert').count()).toBe(0);
+});
+
 it('reruns with new parameters and posts the run to a channel', async () => {
   await inspectRun('/simulate/raft?preset=partition&t=600');
   await getButton('Parameters').click();
