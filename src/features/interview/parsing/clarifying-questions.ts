@@ -43,8 +43,16 @@ const WEIGHTS = {
     centralMeaning: 0,
   },
 } as const;
-/** Answering something that was not a question is worse than missing it, so a remark needs a closer match. */
-const MIN_REMARK_SCORE = 1.5;
+/**
+ * Two kinds of text need a closer match. Answering a remark, which was not a question, is worse than missing it. And
+ * there is no end to the features that someone can ask about, so the sheet often has their words but not their answer.
+ */
+const MIN_CLOSE_SCORE = 1.5;
+/** Matches a question about what someone can do, such as “Can a guest bring a pet?” */
+const FEATURE_QUESTION =
+  /(?:^|[,:] |\b(?:and|also|so) )(?:can|could|may) (?!(?:we|i|you|it|there)\b)|(?<!\b(?:we|i) (?:be )?)\b(?:able|allowed|possible) to\b/i;
+/** Words that are scattered over a fact's examples can add up to a good score, although no example says what was asked. */
+const MIN_EXAMPLE_COVERAGE = 0.24;
 /** A second fact is added if it scores nearly as well as the first. */
 const MAX_RUNNER_UP_GAP = 0.7;
 /** Keywords can't tell a paraphrase from a coincidence, so a weaker match is offered by its subject instead of being told. */
@@ -149,11 +157,15 @@ const normalize = (text: string): string =>
     .map(({ stem }) => stem)
     .join(' ');
 
-type RankedFact = FactTopic & { readonly score: number };
+type RankedFact = FactTopic & { readonly score: number; readonly isScattered: boolean };
 
 const rankFacts = (quote: string, { method, compare }: Comparison<FactTopic>): RankedFact[] =>
   compare(quote)
-    .map(({ topic, ...features }) => ({ ...topic, score: computeScore(features, WEIGHTS[method]) }))
+    .map(({ topic, ...features }) => ({
+      ...topic,
+      score: computeScore(features, WEIGHTS[method]),
+      isScattered: method === 'keywords' && features.exampleCoverage < MIN_EXAMPLE_COVERAGE,
+    }))
     .filter(({ score }) => score >= MIN_NEARBY_SCORE)
     .sort((a, b) => b.score - a.score);
 
@@ -163,8 +175,12 @@ function chooseFacts({ quote, isQuestion }: FactRequest, ranked: readonly Ranked
   // A question that the fact sheet lists word for word gets exactly the facts that list it.
   const wording = normalize(quote);
   const listing = ranked.filter(({ examples }) => examples.some((one) => normalize(one) === wording));
-  const minScore = Math.max(isQuestion ? 0 : MIN_REMARK_SCORE, best.score - MAX_RUNNER_UP_GAP);
-  const chosen = listing.length > 0 ? listing : ranked.filter(({ score }) => score >= minScore);
+  const needsCloseMatch = !isQuestion || FEATURE_QUESTION.test(quote);
+  const minScore = Math.max(needsCloseMatch ? MIN_CLOSE_SCORE : 0, best.score - MAX_RUNNER_UP_GAP);
+  const chosen =
+    listing.length > 0
+      ? listing
+      : ranked.filter(({ score, isScattered }) => score >= minScore && !isScattered);
   return chosen.slice(0, 2).flatMap(({ id }) => id ?? []);
 }
 

@@ -54,6 +54,12 @@ describe('findClarifyingQuestions', () => {
     ['chat', 'When someone joins a group do they see the old messages?', []],
     ['chat', 'Do we need to support different wallpapers?', []],
     ['rate-limiter', 'How much overhead can the limiter add to each call?', ['latency']],
+    ['hotel-booking', 'Can a guest change their dates?', []],
+    ['hotel-booking', 'do guests ever change their dates', []],
+    ['hotel-booking', 'Is it possible to change the dates?', []],
+    ['payments', 'Can a customer leave a tip?', []],
+    ['leaderboard', 'Can players buy extra lives?', []],
+    ['hotel-booking', 'Can a guest get a refund?', ['cancellation']],
     ['hotel-booking', 'Are the same rooms also listed on Expedia?', ['inventory-owner']],
   ])('tells no unrelated fact of %s for "%s"', (id, message, factIds) => {
     expect(findClarifyingQuestions(message, getProblem(id))).toMatchObject([{ factIds }]);
