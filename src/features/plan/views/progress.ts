@@ -1,6 +1,12 @@
 /** Presents a learner's marks, points and streak, to them or to another member. */
 
-import { escapeMarkdown, formatCountWithNoun, formatThousands, getElementOrThrow } from '@quorum/util';
+import {
+  escapeMarkdown,
+  formatCountWithNoun,
+  formatThousands,
+  formatTruncatedInlineCode,
+  getElementOrThrow,
+} from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import {
   createContinueButton,
@@ -182,11 +188,15 @@ export async function findMember(member: string, context: PlanViewContext): Prom
   // leaderboard.
   const board = { scope: getWorkspaceScope(context.channelRef) };
   if (other === undefined || other.hidden || (await store.leaderboards.sumPoints(board, other.id)) === 0)
-    throw new UserError(
-      'That member has no points here yet or keeps their progress private. Use `/leaderboard` to see who has points.',
-    );
+    throw new UserError(describeMissingMember(member.trim()));
   return other;
 }
+
+/** The answer depends only on what was typed, so that it doesn't reveal whether a private member exists. */
+const describeMissingMember = (typed: string): string =>
+  /^(?:<@.*>|#?\d+)$/.test(typed)
+    ? 'That member has no points here yet or keeps their progress private. Use `/leaderboard` to see who has points.'
+    : `No member has the name ${formatTruncatedInlineCode(typed.replace(/[\s`]+/g, ' '))} on this leaderboard. It leaves out anyone who has no points yet or keeps their progress private. Use \`/progress\` by itself, with a name from \`/leaderboard\`, or as \`/progress weak\` or \`/progress group\`.`;
 
 /**
  * Finds a member of this leaderboard by name or number.

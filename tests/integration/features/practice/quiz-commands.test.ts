@@ -310,6 +310,18 @@ describe('/progress', () => {
     await group.store.learners.setHidden((await ben.loadLearner()).id, true);
     await expect(user.run('/progress member=Ben')).rejects.toThrow(inOrder('private'));
   });
+
+  it('says that no member has a name, in the same words as for a private member', async () => {
+    const [user, ben] = [group.join('Ana'), group.join('Ben')];
+    await ben.run('/quiz consensus level=2');
+    await ben.press(findLetter(ben, 'One'));
+    await group.store.learners.setHidden((await ben.loadLearner()).id, true);
+    const refusal = await user.run('/progress details').catch(String);
+    expect(refusal).toMatch(
+      inOrder('No member has the name', 'details', '/progress weak', '/progress group'),
+    );
+    expect(await user.run('/progress Ben').catch(String)).toBe(refusal.replace('details', 'Ben'));
+  });
 });
 
 describe('a question that is withdrawn while it is on screen', () => {
