@@ -1,9 +1,9 @@
 /** Converts tool arguments into chat events. */
 import { randomUUID } from 'node:crypto';
-import * as z from 'zod';
 import type { Attachment } from '../../src/chat/attachments.ts';
 import type { ChannelRef, ChatEvent, ChatUser, Form } from '../../src/chat/index.ts';
 import { UserError } from '../../src/chat/user-error.ts';
+import { nameByPath, validateInput } from '../../src/lib/validation.ts';
 import { createFormSchema, type McpCommandTool, type McpUpload } from './register.ts';
 
 /** The conversation over stdio. Over HTTP, `McpConversation` replaces it and its user with the member's own. */
@@ -60,8 +60,8 @@ export function decodeMcpCommandLine({
 export function decodeMcpFormSubmission(form: Form | undefined, args: object, message?: string): ChatEvent {
   if (!form)
     throw new UserError("That form isn't open. Press its button, then submit the same fields again.");
-  const parsed = createFormSchema(form).safeParse(args);
-  if (!parsed.success) throw new UserError(`The form is still open.\n${z.prettifyError(parsed.error)}`);
+  const parsed = validateInput(createFormSchema(form), args, nameByPath);
+  if (parsed.problem !== undefined) throw new UserError(`The form is still open.\n${parsed.problem}`);
   const { values: fields, files } = separateFiles<string | string[]>(parsed.data);
   // Chat platforms submit an empty string for a blank text field, so do the same here.
   for (const { kind, name } of form.fields) if (kind === 'line' || kind === 'paragraph') fields[name] ??= '';

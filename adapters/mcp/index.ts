@@ -12,6 +12,7 @@ import { mapValues } from 'es-toolkit/object';
 import * as z from 'zod';
 import type { AppLogger, AssistantEndpointSpec, Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
+import { describeInvalidValue } from '../../src/lib/validation.ts';
 import { McpConversation, type ToolCallSignalAndProgress } from './answer.ts';
 import { OfferedControls } from './controls.ts';
 import { createMcpEventBase, decodeMcpCommandCall, decodeMcpCommandLine } from './decode.ts';
@@ -122,7 +123,9 @@ export function createServer(
 
 function registerPrompt(server: McpServer, prompt: NonNullable<AssistantEndpointSpec['prompt']>): void {
   const argsSchema = z.object(
-    mapValues(prompt.arguments, (summary) => z.string().max(100).optional().describe(summary)),
+    mapValues(prompt.arguments, (summary) =>
+      z.string().max(100, { error: describeInvalidValue }).optional().describe(summary),
+    ),
   );
   server.registerPrompt(
     prompt.name,

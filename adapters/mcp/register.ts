@@ -13,19 +13,11 @@ To have a design judged that the user described or drew, call design_brief and t
 When a result mentions a command such as /quiz, pass it to the command tool. Each result ends with the calls you can make next.
 Questions, puzzles, interviews, and exams are for the user. Show them, pass along the user's own answer unchanged, and never answer on their behalf.`;
 
-const strictObject = <S extends z.ZodRawShape>(shape: S) =>
-  z.strictObject(shape, {
-    error: (issue) =>
-      issue.code === 'unrecognized_keys'
-        ? `unknown argument ${issue.keys.join(', ')}; accepted: ${Object.keys(shape).join(', ') || 'none'}`
-        : undefined,
-  });
-
 /**
  * Files are passed by content and never by path, so that an assistant cannot use this server to reach files
  * it could not read itself.
  */
-const uploadSchema = strictObject({
+const uploadSchema = z.strictObject({
   name: z.string().describe('The file name, including its extension'),
   content: z.string(),
   encoding: z.enum(['utf8', 'base64']).default('utf8'),
@@ -69,7 +61,7 @@ function createInputSchema(options: readonly CommandOptionSpec[]): z.ZodObject {
     const value = createOptionSchema(option).describe(summary);
     shape[name] = required ? value : value.optional();
   }
-  return strictObject(shape);
+  return z.strictObject(shape);
 }
 
 function createOptionSchema({ type, choices, min, max }: CommandOptionSpec): z.ZodType {
@@ -101,14 +93,16 @@ export function createFormSchema({ fields }: Form): z.ZodObject {
         ? value
         : value.optional();
   }
-  return strictObject(shape);
+  return z.strictObject(shape);
 }
 
 function createFieldSchema(field: FormField): z.ZodType {
   const minLength = field.required ? 1 : 0;
   if (field.kind === 'file') return uploadSchema;
   if (field.kind === 'people')
-    return z.array(z.string()).max(0, 'there are no other users in this conversation');
+    return z
+      .array(z.string())
+      .max(0, 'must be empty, because there are no other users in this conversation.');
   if (!('options' in field))
     return z
       .string()
@@ -136,11 +130,11 @@ export const MCP_INTERACTION_TOOLS = {
 - Take an interview in which Quorum asks the questions: /mock start, and then the say tool.
 - Load-test the user’s design: /design stress payments 10x
 - Code a protocol: /exercise show raft, and then /exercise submit raft with the user’s file.`,
-    inputSchema: strictObject({
+    inputSchema: z.strictObject({
       line: z
         .string()
         .trim()
-        .regex(/^\/?\w/, 'must be a command such as /help')
+        .regex(/^\/?\w/, 'must be a command such as /help.')
         .max(MCP_LIMITS.textLength),
       file: uploadSchema.optional().describe('A file, for a command that takes one'),
     }),
@@ -148,7 +142,7 @@ export const MCP_INTERACTION_TOOLS = {
   press: {
     description:
       'Press a button, choose from a menu or submit a form. Copy the arguments from an earlier result’s Next list. Answers, moves and confirmations are the user’s to choose.',
-    inputSchema: strictObject({
+    inputSchema: z.strictObject({
       action: actionSchema,
       message: messageIdSchema,
       values: valuesSchema
@@ -162,11 +156,11 @@ export const MCP_INTERACTION_TOOLS = {
   say: {
     description:
       'Send the user’s own words: a question for Quorum’s lessons, such as "What is a fencing token?", or their turn in an interview that /mock start began.',
-    inputSchema: strictObject({ text: z.string().trim().min(1).max(MCP_LIMITS.textLength) }),
+    inputSchema: z.strictObject({ text: z.string().trim().min(1).max(MCP_LIMITS.textLength) }),
   },
   wait: {
     description: 'Get the result of a call that was still running, and any new messages from Quorum.',
-    inputSchema: strictObject({}),
+    inputSchema: z.strictObject({}),
     annotations: { readOnlyHint: true, openWorldHint: false },
   },
 };

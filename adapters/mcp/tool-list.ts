@@ -1,11 +1,15 @@
 /** Lists the tools with schemas that every model vendor supports, and validates their calls with the full ones. */
 import type { CallToolResult, McpServer, ServerContext, Tool } from '@modelcontextprotocol/server';
-import type * as z from 'zod';
+import * as z from 'zod';
+import { nameByPath, validateInput } from '../../src/lib/validation.ts';
 import { acceptLooseArguments, toPortableSchema } from './schemas.ts';
 
 export interface McpToolConfig<Input = z.ZodObject> extends Pick<Tool, 'description' | 'annotations'> {
   readonly inputSchema: Input;
 }
+
+/** The SDK would refuse arguments in the validator's own words, so it is told to accept any. */
+const anyArguments = z.looseObject({});
 
 /**
  * Returns the function with which every tool must be added to a server. The SDK lists each tool with the schema that
@@ -25,7 +29,13 @@ export function createToolAdder(server: McpServer) {
     config: McpToolConfig,
     run: (args: unknown, context: ServerContext) => Promise<CallToolResult>,
   ): void => {
-    server.registerTool(name, { inputSchema: acceptLooseArguments(config.inputSchema) }, run);
+    const schema = acceptLooseArguments(config.inputSchema);
+    server.registerTool(name, { inputSchema: anyArguments }, async (args, context) => {
+      const { data, problem } = validateInput(schema, args, nameByPath);
+      return problem === undefined
+        ? run(data, context)
+        : { isError: true, content: [{ type: 'text', text: problem }] };
+    });
     listed.set(name, config);
     // The SDK installs its own handler along with the first tool, and throws if there already is one.
     server.server.setRequestHandler('tools/list', listTools);

@@ -6,7 +6,7 @@ import { MAX_FORM_FIELD_LENGTH, MAX_FORM_FIELDS, MAX_MESSAGE_LENGTH, MAX_SELECT_
 import type { BrowserSettings } from './options.ts';
 import type { ClientEvent, WebAutocompleteQuery, WebChatMessage } from './wire.ts';
 
-const id = z.string().regex(/^[\w-]{8,64}$/);
+const id = z.string().regex(/^[\w-]{8,64}$/, 'must have 8 to 64 letters, digits, hyphens or underscores.');
 const channel = z.string().min(1).max(80);
 const thread = id.optional();
 const action = z.string().min(1).max(100);
@@ -38,7 +38,10 @@ export const clientEventSchema: z.ZodType<ClientEvent> = z.discriminatedUnion('k
     seal: z.string().max(200),
     fields: z
       .record(z.string().max(100), z.union([value, z.array(value).max(MAX_SELECT_VALUES)]))
-      .refine((fields) => Object.keys(fields).length <= MAX_FORM_FIELDS, `at most ${MAX_FORM_FIELDS} fields`),
+      .refine(
+        (fields) => Object.keys(fields).length <= MAX_FORM_FIELDS,
+        `A form can have up to ${MAX_FORM_FIELDS} fields.`,
+      ),
   }),
 ]);
 

@@ -6,6 +6,7 @@ import type { CommandOptionSpec, CommandSpec } from '../chat/adapter.ts';
 import { describeAcceptedFiles, type FileConstraints } from '../chat/attachments.ts';
 import { isIsoDate } from '../lib/time/index.ts';
 import { readTimeOfDay } from '../lib/time/read/time-of-day.ts';
+import { describeExpectedValue } from '../lib/validation.ts';
 import { type Command, type CommandInputSchema, UserError } from './command.ts';
 import { unwrapLeadingName, unwrapLeadingSpan } from './pasted-formatting.ts';
 
@@ -324,11 +325,11 @@ export function validateCommandOptions(
     if (!option) throw new UserError(describeUnknownOption(name, key, options));
     if (typeof value === 'string' && value.length > option.maxLength)
       throw new UserError(
-        `${key} can have up to ${formatThousands(option.maxLength)} characters, but you entered ${formatThousands(value.length)}.`,
+        `${key} can have up to ${formatThousands(option.maxLength)} characters, but you entered ${formatThousands(value.length)}. Please shorten it.`,
       );
     values[key] = typeof value === 'string' ? coerceOptionValue(value, option) : value;
   }
-  const parsed = input.safeParse(values);
+  const parsed = input.safeParse(values, { error: describeExpectedValue });
   if (parsed.success) return parsed.data;
   const issue = getElementOrThrow(parsed.error.issues, 0);
   const option = options.find((o) => o.name === issue.path[0]);

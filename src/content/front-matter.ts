@@ -3,6 +3,7 @@
 import { findClosestMatch, getElementOrThrow } from '@quorum/util';
 import { isMap, LineCounter, parseDocument } from 'yaml';
 import type * as z from 'zod';
+import { describeExpectedValue } from '../lib/validation.ts';
 import { ContentFileError } from './body.ts';
 
 export interface FrontMatter<T> {
@@ -54,7 +55,7 @@ function parseAndValidateYaml<Schema extends z.ZodObject>(yaml: string, file: st
     const range = (pair?.key as { range?: readonly [number, number, number] } | undefined)?.range;
     return range === undefined ? 2 : counter.linePos(range[0]).line + 1;
   };
-  const parsed = schema.safeParse(document.toJS() ?? {});
+  const parsed = schema.safeParse(document.toJS() ?? {}, { error: describeExpectedValue });
   if (parsed.success) return { data: parsed.data, getFieldLine };
   const { issues } = parsed.error;
   // A misspelled field is reported first, because it is often the reason why another field is missing.

@@ -5,6 +5,7 @@ import type * as z from 'zod';
 import { projectRoot } from '../infra/content-loader.ts';
 import { diskCache } from '../infra/disk-cache.ts';
 import { readTextFile } from '../lib/text-file.ts';
+import { describeExpectedValue } from '../lib/validation.ts';
 import { ContentFileError } from './body.ts';
 
 /**
@@ -36,14 +37,10 @@ export function parseYamlContent<Schema extends z.ZodType>(
   const [syntaxError] = document.errors;
   if (syntaxError) throw createError(syntaxError.pos[0], `this is not valid YAML: ${syntaxError.message}`);
   // The parser builds a quoted string one character at a time, and only a copy drops those fragments from memory.
-  const parsed = schema.safeParse(structuredClone(document.toJS()));
+  const parsed = schema.safeParse(structuredClone(document.toJS()), { error: describeExpectedValue });
   if (parsed.success) return parsed.data;
-  const { path, message, code } = getElementOrThrow(parsed.error.issues, 0);
+  const { path, message } = getElementOrThrow(parsed.error.issues, 0);
   // A missing value has no line of its own, so the closest value that contains it is reported.
   const node = path.map((_, i) => document.getIn(path.slice(0, i + 1), true)).findLast(isNode);
-  const isOwnMessage = code === 'custom' || /^[a-z0-9]/.test(message);
-  throw createError(
-    node?.range?.[0] ?? 0,
-    `${path.join('.') || 'the file'}: ${isOwnMessage ? 'must be ' : ''}${message}`,
-  );
+  throw createError(node?.range?.[0] ?? 0, `${path.join('.') || 'the file'}: must be ${message}`);
 }

@@ -8,6 +8,7 @@ import type { TraceEvent } from '@quorum/sim';
 import { createScenarioEventHelpers } from '@quorum/sim';
 import { getElementOrThrow, truncate } from '@quorum/util';
 import * as z from 'zod';
+import { describeExpectedValue } from '../lib/validation.ts';
 import { type SubmissionNodeAction, SubmittedProgramError } from './program.ts';
 
 /** The report that an exercise's brief defines. */
@@ -55,7 +56,7 @@ export function parseNodeReport(
   if (kind !== definition?.kind) return reject(`the kind ${JSON.stringify(truncate(kind, 40))} is unknown`);
   if (json.length > MAX_REPORT_LENGTH)
     return reject(`its data must be at most ${MAX_REPORT_LENGTH} characters of JSON`);
-  const { data, error } = definition.schema.safeParse(JSON.parse(json));
+  const { data, error } = definition.schema.safeParse(JSON.parse(json), { error: describeExpectedValue });
   if (!error) return data;
   const { path, message } = getElementOrThrow(error.issues, 0);
   const expectation = path.length > 0 ? `\`${String(path[0])}\` must be ${message}` : 'expected an object';

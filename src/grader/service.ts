@@ -1,6 +1,7 @@
 import type { AnyProtocol } from '@quorum/sim';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import type * as z from 'zod';
+import { describeExpectedValue } from '../lib/validation.ts';
 import { SubmittedProgramError } from './program.ts';
 
 /**
@@ -15,7 +16,7 @@ export function withMessageValidation<T extends AnyProtocol>(
   const handlers: AnyProtocol['onMessage'] = {};
   for (const [type, schema] of Object.entries(schemas))
     handlers[type] = (state, message, from, ctx) => {
-      const parsed = schema.safeParse(message);
+      const parsed = schema.safeParse(message, { error: describeExpectedValue });
       if (parsed.success) {
         const handler = requireDefined(protocol.onMessage[type], 'the message handler');
         return handler(state, { ...parsed.data, type }, from, ctx);
@@ -23,7 +24,7 @@ export function withMessageValidation<T extends AnyProtocol>(
       const { path, message: reason } = getElementOrThrow(parsed.error.issues, 0);
       const fields = [`type: '${type}'`, ...Object.keys(schema.shape)].join(', ');
       throw new SubmittedProgramError(
-        `${from} sent an invalid message to ${ctx.nodeId}: ${JSON.stringify(message).slice(0, 120)}. Expected { ${fields} }. Invalid field ${path.join('.')}: ${reason}.`,
+        `${from} sent an invalid message to ${ctx.nodeId}: ${JSON.stringify(message).slice(0, 120)}. Expected { ${fields} }. The field ${path.join('.')} must be ${reason}.`,
       );
     };
   return { ...protocol, onMessage: handlers };

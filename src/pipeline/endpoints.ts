@@ -1,7 +1,6 @@
 /** Runs the endpoints of the web app's JSON API. See `src/chat/endpoints.ts` for their types. */
 import { hash } from 'node:crypto';
 import { InvalidInputError } from '@quorum/util';
-import type * as z from 'zod';
 import {
   type Command,
   type CommandRegistry,
@@ -15,6 +14,7 @@ import { type ChatEvent, getAccountKey, getChatEventKey, toPlainText } from '../
 import { recordMeasurement } from '../chat/metrics.ts';
 import { runAsRequester, runWithCurrentChatEvent } from '../chat/request-context.ts';
 import { BusyError } from '../chat/user-error.ts';
+import { nameInWords, validateInput } from '../lib/validation.ts';
 import { createInFlightCounter } from './admission.ts';
 import type { createErasureTracker } from './erasure.ts';
 import { reportUnexpectedError } from './error-replies.ts';
@@ -42,7 +42,7 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
     const endpoint = request.endpoint.includes('/') ? command?.endpoints?.[request.endpoint] : undefined;
     if (!command || !endpoint)
       return { failure: 'unknown', message: 'Unknown endpoint. Please reload the page.' };
-    const parsed = endpoint.input.safeParse(request.input);
+    const parsed = validateInput(endpoint.input, request.input, nameInWords);
     const event: ChatEvent = {
       kind: 'command',
       name: command.name,
@@ -62,7 +62,7 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
 
     const user = getAccountKey(person);
     const run = async () => {
-      if (!parsed.success) throw new UserError(describeInvalidInput(parsed.error));
+      if (parsed.problem !== undefined) throw new UserError(parsed.problem);
       const context = {
         ...(await createContext(event, command)),
         reportProgress: request.onProgress ?? (() => {}),
@@ -103,10 +103,6 @@ export function createEndpointCaller(dependencies: EndpointDependencies) {
  */
 const deriveEventId = ({ id, endpoint }: EndpointRequest, input: unknown): string =>
   `${id}/${hash('sha256', JSON.stringify([endpoint, input]), 'base64url').slice(0, 22)}`;
-
-function describeInvalidInput({ issues: [issue] }: z.ZodError): string {
-  return `Invalid \`${issue?.path.join('.').slice(0, 60) || 'input'}\`: ${issue?.message.slice(0, 200)}`;
-}
 
 function describeFailure(
   error: unknown,

@@ -39,7 +39,7 @@ export interface LessonPage {
 }
 
 const diagramSchema = z.union([
-  z.strictObject({ story: z.string().regex(/^[\w-]+\/[\w-]+$/, 'Write it as SCENARIO/PRESET.') }),
+  z.strictObject({ story: z.string().regex(/^[\w-]+\/[\w-]+$/, 'written as SCENARIO/PRESET') }),
   z.strictObject({ run: z.string(), marks: z.array(z.string()).min(1).optional() }),
 ]);
 const selfCheckSchema = z.strictObject({ question: z.string().trim(), answer: z.string().trim() });

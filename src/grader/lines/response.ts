@@ -1,5 +1,6 @@
 import { getElementOrThrow, tryParseJson } from '@quorum/util';
 import * as z from 'zod';
+import { describeExpectedValue } from '../../lib/validation.ts';
 import { MAX_ACTIONS_AND_NOTES, SANDBOX_MESSAGE_CODE_TABLE } from '../javascript/codes.ts';
 import { MAX_STACK_FRAMES, SubmittedProgramError } from '../program.ts';
 
@@ -94,7 +95,7 @@ export function parseProgramResponse(text: string): JsonLinesAction[] {
   const { MAX_ACTIONS } = SANDBOX_MESSAGE_CODE_TABLE;
   if (response.filter((action) => action?.do !== 'apply' && action?.do !== 'note').length > MAX_ACTIONS)
     throw new SubmittedProgramError(`the handler exceeded the limit of ${MAX_ACTIONS} actions.`);
-  const { data, error } = actionsSchema.safeParse(response);
+  const { data, error } = actionsSchema.safeParse(response, { error: describeExpectedValue });
   if (data) return data;
   const { path, message } = getElementOrThrow(error.issues, 0);
   throw new SubmittedProgramError(

@@ -7,6 +7,7 @@ import { InvalidInputError, truncateAtWord } from '@quorum/util';
 import type { ModelMessage } from 'ai';
 import * as z from 'zod';
 import { type RetryPolicy, retry } from '../../lib/retry.ts';
+import { nameByPath, validateInput } from '../../lib/validation.ts';
 import { createCircuitBreaker } from './circuit-breaker.ts';
 import { createModelClient, type ModelRequest } from './client.ts';
 import { describeHost, type LanguageModelEndpoint } from './providers.ts';
@@ -249,8 +250,8 @@ async function runToolCall(
       output: `Unknown tool. The tools are: ${tools.map(({ name }) => name).join(', ')}.`,
       isError: true,
     };
-  const input = tool.input.safeParse(call.input);
-  if (!input.success) return { output: z.prettifyError(input.error), isError: true };
+  const input = validateInput(tool.input, call.input, nameByPath);
+  if (input.problem !== undefined) return { output: input.problem, isError: true };
   try {
     const result = await tool.run(input.data);
     return { output: typeof result === 'string' ? result : JSON.stringify(result ?? 'Done.') };

@@ -5,6 +5,7 @@ import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encodeToolResult } from '../../../adapters/mcp/encode.ts';
+import { MCP_LIMITS } from '../../../adapters/mcp/limits.ts';
 import { describeAdapterContract } from '../../contracts/adapter.ts';
 import { getRequirement } from '../../support/app/interviews.ts';
 import { DEADLOCKING_WALLET_DESIGN, LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
@@ -51,15 +52,20 @@ describe('MCP tool calls', () => {
     const bot = createEchoBot();
     const { adapter, call, follow } = await connectMcpClient(bot);
     onTestFinished(adapter.close);
-    expect(getResultText(await call('echo', { words: 'a', lod: true }))).toContain(
-      'unknown argument lod; accepted: words, loud',
+    expect(getResultText(await call('echo', { words: 'a', lod: true }))).toBe(
+      'The input can’t include `lod`. It takes `words`, `loud`.',
+    );
+    expect(getResultText(await call('say', { text: 'a'.repeat(MCP_LIMITS.textLength + 1) }))).toMatch(
+      /^`text` can have up to [\d,]+ characters, but it has [\d,]+1\. Please shorten it\.$/,
     );
     const submission = { action: 'echo:form', fields: { words: 'a' } };
     expect(getResultText(await call('press', submission))).toContain("isn't open");
     await call('command', { line: '/show' });
     bot.received.length = 0;
     const form = getResultMessages(await call('press', { action: 'echo:form' }));
-    expect(getResultText(await follow(form, 'submit', { fields: {} }))).toMatch(/still open.*words/s);
+    expect(getResultText(await follow(form, 'submit', { fields: {} }))).toContain(
+      'The form is still open.\n`words` is missing. It must be text.',
+    );
     expect(bot.received).toEqual([]);
   });
 

@@ -40,7 +40,7 @@ describe('exercises between callers and services', () => {
     expect(await runFirstSeed('saga', source)).toMatchObject({
       verdict: 'error',
       detail: expect.stringMatching(
-        /Expected \{ type: 'Do', saga, step \}\. Invalid field step: .*expected number/,
+        /Expected \{ type: 'Do', saga, step \}\. The field step must be a number/,
       ),
     });
   });

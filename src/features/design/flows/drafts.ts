@@ -83,7 +83,9 @@ export async function saveAsDraft(
     );
   const designText = extractDesign(source);
   if (designText.length > MAX_DESIGN_LENGTH)
-    throw new UserError(`A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
+    throw new UserError(
+      `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters. Please shorten it.`,
+    );
   const warning = await saveChatDraftOrWarn(getProblemDraftName(target), designText, openedHash, context);
   return { designText, warning };
 }

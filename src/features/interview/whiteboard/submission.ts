@@ -115,7 +115,9 @@ export async function saveAndJudgeDesign(
   assertCanEnterDesign(interview, problem, readbackId);
   if (text.trim() === '') throw new UserError('The design was empty. Write one and try again.');
   if (text.length > MAX_DESIGN_LENGTH)
-    throw new UserError(`A design can have up to ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
+    throw new UserError(
+      `A design can have up to ${formatThousands(MAX_DESIGN_LENGTH)} characters. Please shorten it.`,
+    );
   const { brief } = await loadDesignTask(problem);
   const mistakes = await context.workers.run(findMistakesJob, { brief, text });
   const cacheId = await saveOwnDesign(text, context);

@@ -214,8 +214,13 @@ describe('posted events', () => {
     ['an inaccessible channel', { channel: '@0123456789abcdef' }, 404, "channel doesn't exist"],
     ['an unknown channel', { channel: 'nowhere' }, 404, "channel doesn't exist"],
     ['an unknown thread', { thread: 'no-such-thread' }, 404, 'no longer available'],
-    ['an unknown event type', { kind: 'dance' }, 400, 'Invalid event'],
-    ['a malformed ID', { id: 'x' }, 400, 'Invalid event'],
+    [
+      'an unknown event type',
+      { kind: 'dance' },
+      400,
+      'The kind must be one of write, press, choose, submit.',
+    ],
+    ['a malformed ID', { id: 'x' }, 400, 'The id must have 8 to 64 letters'],
   ])('rejects %s with an explanation', async (_, overrides, status, expectedMessage) => {
     const ana = await joinAs(page, 'Ana');
     const response = await ana.post(ana.createMessage('hello', overrides));

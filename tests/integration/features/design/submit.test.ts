@@ -422,3 +422,10 @@ describe('a design from a link', () => {
     expect(await listViewed()).toEqual([]);
   });
 });
+
+it('refuses a design that is too long with the limit and what to do', async () => {
+  const design = { problem: 'payments', followUp: 0, text: 'x'.repeat(20_001) };
+  await expect(group.join('Lena').callEndpoint('design/submit', design)).rejects.toThrow(
+    'The text can have up to 20,000 characters, but it has 20,001. Please shorten it.',
+  );
+});

@@ -289,7 +289,7 @@ it('a pass survives a later failure, and every reply says so', { tags: 'slow' },
 it.each([
   [{ source: ' ' }, 'Your solution is empty'],
   [{ source: 'x'.repeat(500_001) }, 'up to 500,000 characters'],
-  [{ language: 'other' }, 'Invalid `language`'],
+  [{ language: 'other' }, 'The language must be one of '],
   [{ exercise: '../raft' }, 'Unknown exercise'],
 ])('the web app refuses invalid submission %#', async (change, message) => {
   const solution = { exercise: 'raft', language: 'typescript', source: '1', ...change };

@@ -46,7 +46,7 @@ describe('a turn', () => {
     const results = server.requests.at(-1)!.messages.filter(({ role }) => role === 'tool');
     expect(results.map(({ content }) => content)).toEqual([
       expect.stringContaining('Unknown tool'),
-      expect.stringContaining('expected number'),
+      expect.stringContaining('must be a number'),
       '42',
     ]);
   });

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { UserError } from '../../../../bot/command.ts';
 import { findJsonObjects } from '../../../../infra/llm/response-parser.ts';
 import { createQuoteFinder } from '../../../../lib/quotes.ts';
+import { nameByPath, validateInput } from '../../../../lib/validation.ts';
 import type { PastedReplyResult, TestStage } from '../../api.ts';
 import { checkOpinion } from '../../rules/design-test/opinion.ts';
 import { CHATBOT_REPLY_HEADING, formatChatbotPrompt } from '../../rules/design-test/prompts.ts';
@@ -88,13 +89,13 @@ export async function receiveChatbotReply(
       cause: describeMissingJson(reply),
       correction: `Your reply wasn’t a complete, valid JSON object. ${RESEND}`,
     };
-  const opinion = opinionSchema.safeParse(json);
-  const translation = target && sourcedTranslationSchema.safeParse(json);
-  const error = translation?.error ?? opinion.error;
-  if (error || !opinion.data)
+  const opinion = validateInput(opinionSchema, json, nameByPath);
+  const translation = target && validateInput(sourcedTranslationSchema, json, nameByPath);
+  const problem = translation?.problem ?? opinion.problem;
+  if (problem !== undefined || !opinion.data)
     return {
       cause: 'The reply doesn’t have the shape that the prompt asked for.',
-      correction: `${error ? z.prettifyError(error) : ''}\n${RESEND}`,
+      correction: `${problem}\n${RESEND}`,
     };
   assertQuotesWords([...(translation?.data?.lines ?? []), ...opinion.data.points], stored.words);
   let failure: string | undefined;

@@ -9,6 +9,7 @@ import * as z from 'zod';
 import { assistantsOnlyPolicy } from '../../../../bot/assistant-policy.ts';
 import { type Endpoint, UserError } from '../../../../bot/command.ts';
 import { code, type MessageBlock, text, toPlainText } from '../../../../chat/index.ts';
+import { nameByPath, validateInput } from '../../../../lib/validation.ts';
 import { buildBriefBlocks, TRANSLATION_RULES } from '../../../design/index.ts';
 import { loadDebrief } from '../../debrief/load.ts';
 import { buildDebriefBlocks, buildDetailBlocks } from '../../debrief/view.ts';
@@ -259,9 +260,9 @@ export const assistantInterviewerEndpoint: Endpoint<InterviewServices> = {
   },
   async run({ action: name, ...args }: { readonly action: string }, context) {
     const action = ASSISTANT_ACTIONS[name] as AssistantAction;
-    const input = action.input.safeParse(args);
-    if (!input.success)
-      throw new UserError(`${z.prettifyError(input.error)}\n${describeAction([name, action])}`);
+    const input = validateInput(action.input, args, nameByPath);
+    if (input.problem !== undefined)
+      throw new UserError(`${input.problem}\n${describeAction([name, action])}`);
     const result = await action.run(input.data, context);
     return typeof result === 'string' ? { text: result } : { blocks: result };
   },

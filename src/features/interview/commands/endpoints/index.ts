@@ -70,7 +70,10 @@ const moveInput = interviewInput.extend({ position: z.string().max(100).optional
 const designInput = interviewInput.extend({
   text: z
     .string()
-    .max(MAX_DESIGN_LENGTH, `A design can have up to ${formatThousands(MAX_DESIGN_LENGTH)} characters.`),
+    .max(
+      MAX_DESIGN_LENGTH,
+      `A design can have up to ${formatThousands(MAX_DESIGN_LENGTH)} characters. Please shorten it.`,
+    ),
 });
 
 /** Applies the policy of a chat button to an endpoint. */
