@@ -358,9 +358,14 @@ function selectSubcommand(
   const suggestion =
     firstToken === '' || firstToken.includes('=') ? undefined : findClosestMatch(firstToken, names);
   // A subject's first word may resemble a subcommand, as in `/exercise read repair` and `/exercise lost updates`.
+  // So may a member's name, as in `/progress Ben`.
+  const fallbackInput = subcommands[fallback ?? '']?.input;
+  const takesAnyWord =
+    findPhraseOption(fallbackInput) ||
+    (fallbackInput && getCommandOptionSpecs(fallbackInput)[0]?.type === 'member');
   const isTypo =
     suggestion !== undefined &&
-    (!findPhraseOption(subcommands[fallback ?? '']?.input) ||
+    (!takesAnyWord ||
       (suggestion !== fallback &&
         isOneEditAway(firstToken.toLowerCase(), suggestion) &&
         parseValidOptions(line.trimStart().slice(firstToken.length), subcommands[suggestion]?.input)));

@@ -321,6 +321,7 @@ describe('/progress', () => {
       inOrder('No member has the name', 'details', '/progress weak', '/progress group'),
     );
     expect(await user.run('/progress Ben').catch(String)).toBe(refusal.replace('details', 'Ben'));
+    await expect(user.run('/progress waek')).rejects.toThrow('Did you mean `weak`?');
   });
 });
 
