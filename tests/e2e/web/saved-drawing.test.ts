@@ -7,6 +7,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { FIGURE_WIDTH } from '../../../src/infra/render/figure.ts';
 import { BOX_SIZE } from '../../../src/lib/drawing.ts';
+import { addExcalidrawPicture, BOOKING_DRAWING } from '../../support/app/drawings.ts';
 import { interceptRequests } from '../../support/web/browser.ts';
 import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
@@ -256,6 +257,22 @@ it('keeps a drawing that was dropped on an own question, and shows it in the deb
   expect(await page.locator('.drawing-comparison').innerText()).not.toMatch(/model answer|judge/);
   await page.goto('/interviews/999');
   await page.getByText('private or no longer available').waitFor();
+  await page.context().close();
+}, 180_000);
+
+it('sends a drawing in an interview without its pasted picture, whatever its name', async () => {
+  const page = await workspace.openPage('Eli', '/interviews');
+  await page.locator('select[name=problem]').selectOption('my-question');
+  await page.locator('textarea[name=question]').fill('Design online chess');
+  await click(page, 'Start interview');
+  await page.locator('.board-pane').waitFor();
+  const buffer = Buffer.from(addExcalidrawPicture(BOOKING_DRAWING, 600_000));
+  await page
+    .locator('.composer input[type=file]')
+    .setInputFiles({ name: 'shop', mimeType: 'text/plain', buffer });
+  await page.getByRole('button', { name: 'Remove shop' }).waitFor();
+  await page.keyboard.press('Enter');
+  await expect.poll(() => getNode(page, 'Postgres').count(), { timeout: 60_000 }).toBe(1);
   await page.context().close();
 }, 180_000);
 
