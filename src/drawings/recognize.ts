@@ -23,24 +23,31 @@ const CURLY_QUOTES = /[“”„]/g;
  * Lists the drawings in a text, in order. It may be a drawing itself, or notes or a message with drawings anywhere in
  * it, with or without code fences.
  */
-export function findDrawings(source: string): FoundDrawing[] {
-  const text = normalizeSource(source);
-  if (isImage(text)) return [{ format: 'image', text, firstLine: 1 }];
-  if (OBSIDIAN_NOTE.test(text)) return [{ format: 'obsidian', text, firstLine: 1 }];
-  const { canvases, rest } = takeCanvases(text, (_canvas, lineBreaks) => lineBreaks);
-  const diagrams = findMermaidDiagrams(rest).map((one): FoundDrawing => ({ ...one, format: 'mermaid' }));
-  return [...canvases, ...diagrams].sort((a, b) => a.firstLine - b.firstLine);
-}
+export const findDrawings = (source: string): FoundDrawing[] =>
+  [...searchForDrawings(source)].sort((a, b) => a.firstLine - b.firstLine);
 
-export const hasDrawing = (text: string): boolean => findDrawings(text).length > 0;
+export const hasDrawing = (source: string): boolean => !searchForDrawings(source).next().done;
+
+function* searchForDrawings(source: string): Generator<FoundDrawing> {
+  const text = normalizeSource(source);
+  if (isImage(text)) yield { format: 'image', text, firstLine: 1 };
+  else if (OBSIDIAN_NOTE.test(text)) yield { format: 'obsidian', text, firstLine: 1 };
+  else {
+    const { canvases, rest } = takeCanvases(text, (_canvas, lineBreaks) => lineBreaks);
+    yield* canvases;
+    for (const diagram of findMermaidDiagrams(rest)) yield { ...diagram, format: 'mermaid' };
+  }
+}
 
 /** Puts other text in the place of each Excalidraw or draw.io drawing. */
 export const replaceCanvases = (source: string, replace: (canvas: FoundDrawing) => string): string =>
   takeCanvases(normalizeSource(source), replace).rest;
 
 function normalizeSource(source: string): string {
-  // Phones and web pages put in no-break spaces, which JSON and XML don't take for spaces.
-  const text = normalizeText(source).replace(/[\u00a0\u2007\u202f]/g, ' ');
+  // Phones and web pages put in no-break spaces, zero-width spaces and direction marks, which no format allows.
+  const text = normalizeText(source)
+    .replace(/[\u00a0\u2007\u202f]/g, ' ')
+    .replace(/[\u200b\u200e\u200f\ufeff]/g, '');
   return QUOTED_DRAWING.test(text)
     ? text.replace(/^[ \t]*>[> ]*/gm, ({ length }) => ' '.repeat(length))
     : text;

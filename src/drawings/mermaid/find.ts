@@ -6,19 +6,23 @@ export interface MermaidSource {
   readonly firstLine: number;
 }
 
+/** In characters. A diagram with this many lines is too long already, so no more of them are examined. */
+export const MAX_DIAGRAM_LENGTH = 20_000;
+
 /**
  * Fences only divide the text here, and are not paired, so a diagram is found inside another block or after a stray
  * fence. Tildes are also a link in Mermaid, so they must start a line or a list item.
  */
 const FENCE = /`{3,}|^[ \t]*(?:[-*+] |\d+\. )?~{3,}|~~~(?=mermaid)/m;
+const INLINE_FLOWCHART = /(?<!`)`((?:graph|flowchart) (?:TB|TD|BT|RL|LR)[;\n][^`]*)`/gi;
 /** Slack sends the first line of a diagram right after the language. */
 const LANGUAGE = /^ ?\{?(?:mermaid|mmd)\}?(?: *$| (?:\w+=|\{).*| +(?=graph|flowchart|C4|architecture))/i;
 
 const HEADER_WORD = /graph|flowchart|C4|architecture/i;
-const FLOWCHART_HEADER = /^(?:graph|flowchart)(?:-elk)?(?: +(TB|TD|BT|RL|LR)\b)?[ \t]*(.*)/i;
+const FLOWCHART_HEADER = /^(?:graph|flowchart)(?:-elk)?(?:\s+(TB|TD|BT|RL|LR)\b)?[ \t]*(.*)/i;
 const OTHER_HEADER = /^(?:C4(?:Context|Container|Component|Dynamic|Deployment)|architecture-beta)$/i;
 /** The words before a diagram on its first line, as in `Here it is: flowchart LR`. */
-const INTRODUCTION = /^[^:[("]*: +(?=(?:graph|flowchart) +(?:TB|TD|BT|RL|LR)$)/i;
+const INTRODUCTION = /^[^[("%]* (?=(?:graph|flowchart) (?:TB|TD|BT|RL|LR)$)/i;
 
 const LINK = /[-=.][-=]>|[—–]>|<[-=][-=.]|\w *(?:---|[—–]-|===|-\.-|~~~) *\w/;
 /** A node with a shape, or with a link that a sentence doesn't have after its first word. */
@@ -33,48 +37,65 @@ const isStatement = (text: string): boolean =>
   text !== '' && [LINK, FIRST_NODE, KEYWORD, LABEL_END].some((pattern) => pattern.test(text));
 
 /** Lists the blocks that are marked as Mermaid, whatever their type, and any other diagram that can be imported. */
-export function findMermaidDiagrams(document: string): MermaidSource[] {
+export function* findMermaidDiagrams(document: string): Generator<MermaidSource> {
+  if (!/mermaid|mmd/i.test(document) && !HEADER_WORD.test(document)) return;
   let nextLine = 1;
-  return document.split(FENCE).flatMap((part, partIndex) => {
+  for (const [partIndex, part] of document.replace(INLINE_FLOWCHART, '```$1```').split(FENCE).entries()) {
     const lines = part.split(/[\n\u2028\u2029]/);
     const firstLine = nextLine;
     nextLine += lines.length - 1;
     const [info = ''] = lines;
     const isMarked = partIndex > 0 && LANGUAGE.test(info);
     if (isMarked) lines[0] = info.replace(LANGUAGE, '');
-    else if (!HEADER_WORD.test(part)) return [];
-    const starts = [...lines.keys()].filter((i) => isHeader(lines, i));
-    if (isMarked && starts.length === 0) return [{ text: lines.join('\n'), firstLine }];
-    return starts.map((start, i) => {
-      const [header = '', ...body] = lines.slice(start, starts[i + 1]);
+    let start = findHeader(lines, 0);
+    if (isMarked && start === lines.length) yield { text: lines.join('\n'), firstLine };
+    while (start < lines.length) {
+      const end = findHeader(lines, start + 1);
+      const [header = '', ...body] = lines.slice(start, Math.min(end, start + MAX_DIAGRAM_LENGTH));
       const isFenced = isMarked || (partIndex % 2 === 1 && start <= 1);
       const statements = isFenced ? body : dropWordsAfter(header, body);
-      return {
+      yield {
         text: [header.trim().replace(INTRODUCTION, ''), ...statements].join('\n'),
         firstLine: firstLine + start,
       };
-    });
-  });
+      start = end;
+    }
+  }
+}
+
+/** Returns the index of the next line that starts a diagram, or the number of lines if there is none. */
+function findHeader(lines: readonly string[], from: number): number {
+  let index = from;
+  while (index < lines.length && !(HEADER_WORD.test(lines[index] ?? '') && isHeader(lines, index))) index++;
+  return index;
 }
 
 /** `graph` is also a kind of database, and a sentence may start with `Flowchart LR`, so what follows must fit. */
 function isHeader(lines: readonly string[], index: number): boolean {
-  const text = (lines[index] ?? '').trim().replace(INTRODUCTION, '');
+  const line = (lines[index] ?? '').trim();
+  const text = line.replace(INTRODUCTION, '');
+  const isBeforeStatement = () => isStatement(lines[index + 1]?.trim() ?? '');
+  if (text !== line) return isBeforeStatement();
   const flowchart = FLOWCHART_HEADER.exec(text);
   if (!flowchart) return OTHER_HEADER.test(text);
   const [, direction, rest = ''] = flowchart;
   if (direction) return /^(?:$|;|%%)/.test(rest) || isStatement(rest);
   const isInDiagram = isStatement(lines[index - 1]?.trim() ?? '');
-  return /^;?$/.test(rest) && !isInDiagram && isStatement(lines[index + 1]?.trim() ?? '');
+  return /^;?$/.test(rest) && !isInDiagram && isBeforeStatement();
 }
 
 /**
- * Without a fence, a diagram ends at a heading, or at the words after its last statement. Words that could be meant
+ * Without a fence, a diagram ends at a heading or a rule, or at the words after its last statement. Words that could be meant
  * as a statement stay, so that the mistake is reported.
  */
 function dropWordsAfter(header: string, body: readonly string[]): readonly string[] {
-  const headingIndex = body.findIndex((line) => /^#{1,6} /.test(line));
-  const lines = headingIndex < 0 ? body : body.slice(0, headingIndex);
+  const lastLink = body.findLastIndex((line) => LINK.test(line));
+  const breakIndex = body.findIndex(
+    (line, i) =>
+      /^(?:#{1,6} |---+ *$)/.test(line) ||
+      (i > lastLink && body[i - 1] === '' && /^\S/.test(line) && SENTENCE.test(line) && !isStatement(line)),
+  );
+  const lines = breakIndex < 0 ? body : body.slice(0, breakIndex);
   const headerIndent = header.search(/\S/);
   const isIndented = (line: string) => line.search(/\S/) > headerIndent;
   const hasIndentation = lines.some(isIndented);

@@ -1,6 +1,6 @@
 /** Splits a Mermaid diagram into the lines that hold its statements. */
 import { formatThousands, formatTruncatedInlineCode, InvalidInputError } from '@quorum/util';
-import type { MermaidSource } from './find.ts';
+import { MAX_DIAGRAM_LENGTH, type MermaidSource } from './find.ts';
 
 export interface NumberedLine {
   /** The line number in the user's text, starting at 1. */
@@ -8,7 +8,6 @@ export interface NumberedLine {
   readonly text: string;
 }
 
-const MAX_DIAGRAM_LENGTH = 20_000;
 /** Many patterns take quadratic time in the length of a statement. */
 const MAX_STATEMENT_LENGTH = 2000;
 
@@ -47,7 +46,6 @@ const LABEL_OR_LINK = /("[^"]*"|\[[^[\]]*\]|\([^()]*\)|\{[^{}]*\}|\|[^|]*\||\d�
 /** A phone curls quotation marks as they are typed, and turns two hyphens into a long dash. */
 const undoSmartPunctuation = (line: string): string =>
   line
-    .replaceAll('\u200b', '')
     .replace(/("[^"]*")|[“”„]/g, (_match, quoted?: string) => quoted ?? '"')
     .replace(
       LABEL_OR_LINK,

@@ -43,6 +43,7 @@ const SETTINGS: Readonly<Record<string, (text: string) => string>> = {
   'between tildes': (text) => `See:\n~~~\n${text}\n~~~\nDone.`,
   'in a code block as Slack sends it': (text) => `Like this: ${FENCE}${text}${FENCE} It scales.`,
   'between sentences': (text) => `My idea:\n${text}\n\nIt scales (mostly). What do you think?`,
+  'above a list': (text) => `${text}\n\nOpen points:\n  - Sharding [1]\n\n---\n`,
   'deep in notes': (text) => `${NOTES}${fence(text)}\n## Next\nMore.`,
   'in a list': (text) => `- Design\n  - Final\n${fence(text).replace(/^/gm, '    ')}`,
   'in a quotation': (text) => `Ana wrote:\n${fence(text).replace(/^/gm, '> ')}`,
@@ -78,7 +79,9 @@ it.each([
 
 it.each([
   'Flowchart lr\nApi[Shop] –> db\napi –.–> Cache',
-  'Here it is: graph LR\napi[Shop] → db\nApi -.-> Cache\nThoughts?',
+  '\u200egraph\tLR\napi[Shop] --> db\napi -.-> Cache',
+  'Try `graph LR; api[Shop] --> db; api -.-> Cache` first.',
+  'Here is my graph LR\napi[Shop] → db\nApi -.-> Cache\nThoughts?',
 ])('reads what a phone makes of a flowchart: %j', (text) => {
   expect(readDrawing(text)).toEqual(readDrawing('flowchart LR\napi[Shop] --> db\napi -.-> Cache'));
 });
@@ -97,6 +100,7 @@ it.each([
   'Graph LR is the layout that I would use.',
   'The file starts with <mxfile> and is XML.',
   'It returns {"elements": [{"id": 1, "type": "post"}]}.',
+  'I would draw it as a flowchart LR\nbut not now.',
   'db: postgres\non buy:\n  return ok',
   NOTES,
 ])('finds no drawing in words (%#)', (text) => expect(hasDrawing(text)).toBe(false));
