@@ -16,7 +16,9 @@ export interface ExpectedNumericAnswer {
 function splitQuantity(text: string): { value: number; unit: string } {
   const [, sign = '', currency = '', figure = ''] = /^([-−]?)([$€£₹]?)(.*)$/s.exec(text.trim()) ?? [];
   const { values: [value] = [], rest = '' } = readLeadingNumber(sign + figure) ?? {};
-  if (value === undefined || /^\s*[-+.,\d]|\bor\b/.test(rest))
+  const duration = /\d/.test(rest) && readQuantity(text, { unit: 's', isUnitRequired: true });
+  if (duration && duration.status === 'ok') return duration;
+  if (value === undefined || /^\s*[-+.,]|(?<![\p{L}\d])\d|\bor\b/u.test(rest))
     throw new Error(`answer: must be a single number, such as 287 ms; got \`${text.trim().slice(0, 40)}\``);
   return { value, unit: `${currency} ${rest.trim()}`.trim() };
 }

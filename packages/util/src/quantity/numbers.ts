@@ -174,8 +174,9 @@ function listNumerals(tokens: readonly Token[], at: number): NumberReading[] {
   const fraction = readFraction(tokens, at);
   const part = /^\d+$/.test(digits) ? readFraction(tokens, at + 1) : undefined;
   if (part && part.value < 1) return [{ value: Number(digits) + part.value, next: part.next }];
-  // `1/2 s` is half a second, but `100/10s` is a rate, and `80/20` and `24/7` are no numbers.
-  return fraction && (fraction.value < 1 || digits.length === 1) ? [fraction] : decimals;
+  // `80/20` and `24/7` are no numbers. `1/2 s` is half a second, but `5/10s` may be a rate.
+  if (!fraction || (fraction.value >= 1 && digits.length > 1)) return decimals;
+  return /^[234]$/.test(tokens[at + 2]?.word ?? '') ? [fraction] : [fraction, ...decimals];
 }
 
 const toInteger = (token: Token | undefined): number =>

@@ -1,7 +1,15 @@
 /** Reads what follows a number: a measure, what is counted and a period, as in `GB of logs per day`. */
 
 import { findTimeUnit } from '../durations.ts';
-import { COUNT, isAdverb, listMeasures, type Measure, PERCENT, type Period } from './measures.ts';
+import {
+  COUNT,
+  findCurrency,
+  isAdverb,
+  listMeasures,
+  type Measure,
+  PERCENT,
+  type Period,
+} from './measures.ts';
 import { listNumbers } from './numbers.ts';
 import { skipPhrase, type Token } from './tokens.ts';
 import { HEDGES, INCLUSIVE_BOUNDS, QUALIFIERS, SUBJECTS } from './vocabulary.ts';
@@ -55,8 +63,7 @@ export function listUnits(
       continueAt(at + 1, { measure, period: measure.period ?? unit.period }),
     );
   // `$5 USD` names its currency twice.
-  if (unit.measure && listMeasures(token)[0]?.name === unit.measure.name && /^[a-z]{3}$/.test(token.word))
-    return continueAt(at + 1);
+  if (unit.measure && findCurrency(token)?.name === unit.measure.name) return continueAt(at + 1);
 
   const afterAudience = skipPhrase(tokens, at, AUDIENCES);
   const periods = unit.period || afterAudience ? [] : listPeriods(tokens, at);

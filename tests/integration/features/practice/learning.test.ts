@@ -295,6 +295,7 @@ describe('grading', () => {
     ['99.95 % ± 0.01 %', { value: 99.95, unit: '%', tolerance: 0.01 }],
     ['1,000 requests/s +- 5 %', { value: 1000, unit: 'requests/s', tolerance: 50 }],
     ['10k ± 1k', { value: 10_000, unit: '', tolerance: 1000 }],
+    ['1h30m ± 1 min', { value: 5400, unit: 's', tolerance: 60 }],
     ['2 s ± 100 ms', { value: 2, unit: 's', tolerance: 0.1 }],
     ['−3 ± 1', { value: -3, unit: '', tolerance: 1 }],
   ])('parses the answer key %s', (line, expected) => {
