@@ -34,7 +34,7 @@ export const cleanPhrase = (input: string): string =>
     .replace(/[\p{Pd}−]/gu, '-')
     .replace(/\s+/g, ' ')
     .replace(/^[ "'“”„«]+|[ "'“”».,;!?]+$/g, '')
-    .replace(/^(?:please|pls),? |,? (?:please|pls|thanks)$/g, '');
+    .replace(/^(?:please|pls|it'?s|it is),? |,? (?:please|pls|thanks)$/g, '');
 
 /** Returns the only choice, or else a question that names them all. */
 export function chooseOrAsk<T>(input: string, choices: readonly Choice<T>[]): Reading<T> {

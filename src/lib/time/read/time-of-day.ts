@@ -7,7 +7,7 @@ const NOON = 12 * 60;
 
 /**
  * Reads `21:30`, `9.30pm`, `18h30`, `0930`, `noon` or `half past 9 in the evening` as minutes after midnight. Hours
- * with minutes, as in `8:30`, are on the 24-hour clock. A bare `7` or a spoken `half past 9` has two readings.
+ * with minutes, as in `8:30`, are on the 24-hour clock. A bare `7`, `5:30` or a spoken `half past 9` has two readings.
  */
 export const readTimeOfDay = (input: string): Reading<number> =>
   readPhrase(
@@ -91,6 +91,10 @@ function parseClockTime(text: string): ClockTime | undefined {
   if (hour === undefined || Number(hour) > 23 || minutes > 59) return undefined;
   return {
     minute: Number(hour) * 60 + minutes,
-    isExact: writtenMinutes !== undefined || unit !== undefined || hour.startsWith('0'),
+    // Few people mean the small hours by `5:30`.
+    isExact:
+      (writtenMinutes !== undefined && !/^[1-6][:.]/.test(text)) ||
+      unit !== undefined ||
+      hour.startsWith('0'),
   };
 }

@@ -11,6 +11,8 @@ import { type Choice, cleanPhrase, describeStrayWords, MAX_PHRASE_LENGTH, type R
 
 const MAX_WORDS = 12;
 const MAX_CHOICES = 6;
+/** These are also the codes of countries or states, as in `my local time`. */
+const ENGLISH_WORD = /^(?:am|as|at|be|by|do|hi|in|is|it|me|my|na|no|oh|ok|or|so|to)$/;
 
 /**
  * Reads an IANA name, an everyday name (`Eastern`, `CET`), a place (`Portland, Maine`, `Brasil`), an offset
@@ -20,6 +22,8 @@ export function readTimeZone(input: string): Reading<string> {
   const isShort = input.length <= MAX_PHRASE_LENGTH && input.split(/[^\p{L}\p{N}]+/u).length <= MAX_WORDS;
   const choices = isShort ? listZones(input) : [];
   const [only] = choices;
+  if (only && ENGLISH_WORD.test(toNames(cleanPhrase(input))) && !/\b[A-Z]{2}\b/.test(input))
+    return ask(`${quoteInput(input)} may not be a place.`, choices);
   if (only && choices.length === 1) return { kind: 'understood', value: only.value };
   if (only) return ask(`${quoteInput(input)} can mean more than one time zone.`, choices);
   const inRegion = isShort ? readTownInRegion(input) : undefined;

@@ -42,16 +42,19 @@ const GROUPS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:week ?-?ends?|wknds?|wochenende|fi(?:m|ns) de semana)\b/g, 'sat-sun'],
   [/\b(?:(?:week|work|working|business) ?-?days?|work ?week|wochentags|werktags|dias uteis)\b/g, 'mon-fri'],
   [
-    /\b(?:(?:every|each|all(?: 7| seven)?) ?days?(?: of the week)?|(?:7|seven) days(?: a week)?|(?:all|whole|entire) week|daily|always|taglich|jeden tag|todos os dias|todo dia)\b|^all\W*$/g,
+    /\b(?:(?:every|each|all(?: 7| seven)?) ?days?(?: of the week)?|(?:7|seven) days(?: a week)?|daily|always|taglich|jeden tag|todos os dias|todo dia)\b|^all\W*$/g,
     'mon-sun',
   ],
 ];
+const WHOLE_WEEK = /\b(?:all|whole|entire) week\b(?! ?-?(?:day|end))/;
 const RANGE_WORDS =
   /\b(?:through to|to|through|thru|till?|until|bis|ate)\b|(?<=\w) a (?=\w)|-+>?|\.{2,}|[~→]/g;
 const FILLER = /^(?:and|n|plus|also|every|each|all|on|only|just|both|from|the|inclusive|und|von|e|de)$/;
 
-/** Lists what a list of days and ranges may mean. There are several meanings only if it has a bare `T` or `S`. */
+/** Lists what a list of days and ranges may mean. There are several meanings only if it has a bare `T` or `S`, or `all week`. */
 function listUnions(text: string): Weekdays[] {
+  if (WHOLE_WEEK.test(text))
+    return ['mon-fri', 'mon-sun'].flatMap((days) => listUnions(text.replace(WHOLE_WEEK, days)));
   const items = GROUPS.reduce((rest, [pattern, days]) => rest.replace(pattern, days), text)
     .replace(/^am |[- ]feiras?\b|'s\b/g, '')
     // Portuguese numbers the days from Sunday, so `2ª` is Monday.

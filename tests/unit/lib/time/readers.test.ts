@@ -81,7 +81,8 @@ describe('readTimeOfDay', () => {
     '21:30': '9.30pm | 21.30 | half-past nine pm',
     '07:00 or 19:00': '7 | seven | 7 o’clock | at 7',
     '09:30 or 21:30': 'half past 9 | half nine | nine thirty',
-    '05:50 or 17:50': 'ten to six',
+    '05:50 or 17:50': 'ten to six | 5:50 | 5.50',
+    '05:50': '05:50 | 5h50 | 5:50am | it’s 5:50 am',
     '11:45 or 23:45': 'quarter to 12 pm',
     refused:
       '25:00 | 9:75 | 13pm | 9am pm | 9-10am | 5 to 7 pm | 9am EST | 9pm tomorrow | evening | 9.5 | 9am and 5pm | 21:00 am | 3 noon',
@@ -102,7 +103,7 @@ describe('readWeekdays', () => {
       'Mon—Fri | Mon through Fri | from Monday to Friday | M-F | MTWTF | MTWThF | weekdays only | every weekday | Mo.–Fr. | Montag bis Freitag | de segunda a sexta-feira | 2ª a 6ª | working days | every day except weekends | 1-5',
     1234: 'weekdays except Friday | Mon-Thurs | weekdays (not Fri) | between Monday and Thursday',
     123456: 'all days except Sunday | all but Sun | except Sundays | Mon till Sat',
-    1234567: 'every day | everyday | daily | all | all week | 7 days a week | täglich',
+    1234567: 'every day | everyday | daily | all | 7 days a week | täglich',
     24: 'Tues & Thurs | TTh | TuTh | T/Th | TR | Tuesday’s + Thursday’s',
     67: 'Sat/Sun | weekends | the weekend | Sat-Sun | Sa+So',
     1567: 'Fri – Mon',
@@ -110,6 +111,7 @@ describe('readWeekdays', () => {
     12347: 'Sun-Thu',
     '12 or 14': 'M, T',
     '6 or 7': 'S',
+    '12345 or 1234567': 'all week',
     refused:
       'mon-fun | Mon am | monkey | 5 | 3 days a week | every other day | Mon or Tue | Mon 7 | Mon- | Mon except Mon | not | Mon 9am | next Monday | .',
   });
@@ -192,6 +194,8 @@ describe('readDateList', () => {
 
 describe('readTimeZone', () => {
   testReader(readTimeZone, String, {
+    'Asia/Kuala_Lumpur?': 'my local time | my timezone',
+    'Asia/Kuala_Lumpur': 'MY',
     'America/New_York':
       'Arlington, VA | Alexandria, VA | Cambridge, MA | Portland, Maine | Dublin, Ohio | Eastern | EST | US Eastern | US/Eastern | NYC | Washington, D.C. | Washington DC | New York, NY, USA | America/New York | (UTC-05:00) Eastern Time (US & Canada) | Hartford, CT | North Carolina | Atlanta Georgia',
     'America/Los_Angeles':
