@@ -2,7 +2,9 @@
  * Keeps an empty database from taking the place of one that has backups. Members would otherwise start over in it, and
  * its nightly backups would replace those that have their work.
  */
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, resolve } from 'node:path';
 import { DatabaseOpenError } from '../../infra/db/index.ts';
 import { openDatabaseForReading } from '../../infra/db/inspect.ts';
 import { openDatabase, toSqlitePath } from '../../infra/db/open.ts';
@@ -25,13 +27,17 @@ async function isBlankFile(url: string): Promise<boolean> {
   }
 }
 
-/** If the database is blank but has backups, explains in one line how to restore it or to start without it. */
+/** If the database is blank but has backups or is elsewhere, explains in one line how to get it back. */
 export async function describeLostDatabase(
   url: string,
   subcommand: ServerSubcommand = 'start',
 ): Promise<string | undefined> {
   if (!(await isBlankFile(url))) return undefined;
   const file = toSqlitePath(url);
+  // Where `~` isn't expanded, as in 6.0, the same setting names a folder called `~`.
+  const misplaced = file.startsWith(homedir()) && resolve(`~${file.slice(homedir().length)}`);
+  if (misplaced && existsSync(misplaced))
+    return `the database ${file} is missing or empty, but there is one at ${misplaced}. Move everything in ${dirname(misplaced)} to ${dirname(file)}.`;
   const { listBackups } = await import('../../infra/backup/search.ts');
   const backups = await listBackups(file, Date.now());
   if (backups.length === 0) return undefined;
