@@ -120,6 +120,9 @@ const getDedupeKey = ({ key }: CardSource, { count = 0 }: CardPosts): string => 
 const confirmPost = (posts: CardPosts, live: PostedCard, messageId: string): CardPosts => ({
   ...posts,
   live: { ...live, messageId },
+  ...(live.hasOpening && {
+    openings: [...(posts.openings ?? []), { channelRef: live.channelRef, messageId }],
+  }),
   count: (posts.count ?? 0) + 1,
   cueCount: (posts.cueCount ?? 0) + (live.cueCount ?? 0),
 });

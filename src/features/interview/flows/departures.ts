@@ -1,7 +1,7 @@
 /** Tells a running round that one of its people is erasing their data. Nothing here names that member. */
 
 import { deliverDueMessages, type MessageKind } from '../../../bot/outbox.ts';
-import { buttons, text } from '../../../chat/index.ts';
+import { buttons, reply, text } from '../../../chat/index.ts';
 import { behavioralActions } from '../actions.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createCardSource } from '../card/sync.ts';
@@ -12,8 +12,9 @@ import { createButtonFactory } from '../views/design.ts';
 import { mentionLearners } from '../views/names.ts';
 
 const GONE_TEXT = 'This interview has closed, because its candidate has left.';
+const ERASED_QUESTION_TEXT = 'This interview’s question was removed, because its candidate has left.';
 
-/** Takes the controls off a round's card, and tells its interviewers if they are still at work. */
+/** Takes the controls and the candidate's own question off a round's cards, and tells its interviewers if they are still at work. */
 export async function closeCard(round: RoundPart, services: InterviewServices): Promise<void> {
   const source = createCardSource(round, services);
   const status = isPartOver(round, services.now())
@@ -22,6 +23,9 @@ export async function closeCard(round: RoundPart, services: InterviewServices): 
   const card = status.length > 0 ? { section: 'gone', summary: [text(GONE_TEXT)], status } : undefined;
   const load = () => source.load().then((snapshot) => snapshot && { ...snapshot, card });
   await syncCard({ ...source, load }, services);
+  if (!isDesign(round) || !round.state.question) return;
+  for (const opening of (await source.load())?.posts.openings ?? [])
+    await services.messenger(opening.channelRef.platform)?.edit(opening, reply(text(ERASED_QUESTION_TEXT)));
 }
 
 export async function tellCandidate(round: RoundPart, services: InterviewServices): Promise<void> {

@@ -50,6 +50,8 @@ export interface PostedCard extends Omit<CardMessage, 'messageId'>, Omit<Card, '
 export interface CardPosts {
   /** The blocks that lead the first card in a thread, and stay there. */
   readonly opening?: readonly MessageBlock[];
+  /** The messages that have the opening, which may quote the candidate's own question. */
+  readonly openings?: readonly CardMessage[];
   /** The number of cards whose post was confirmed. */
   readonly count?: number;
   /** The number of cues in those cards. */

@@ -1,3 +1,4 @@
+import { toPlainText } from '../../../../src/chat/index.ts';
 /** Choosing an interview's subject, and interviews on one that the catalog lacks. */
 
 import { DAY_MS } from '@quorum/util';
@@ -11,7 +12,13 @@ import {
 import { readMarkdown } from '../../../support/app/typed-text.ts';
 import { listControls } from '../../../support/group/chat.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { answerAndFinish, loadOwnInterview, play, startInterview } from '../../../support/group/steps.ts';
+import {
+  answerAndFinish,
+  eraseData,
+  loadOwnInterview,
+  play,
+  startInterview,
+} from '../../../support/group/steps.ts';
 import { findOwnProblemId, LOCKER_PROBLEM } from '../../../support/judge/own-problems.ts';
 import { connectScriptedModel } from '../../../support/models/llm-server.ts';
 import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
@@ -161,4 +168,20 @@ it.each([
   expect(opening).toContain(`The question is: ${question}\n`);
   expect(opening).toContain(`: ${question}${ending} It is in progress`);
   expect(ana.messages.map(({ threadTitle }) => threadTitle).join()).toContain(question);
+});
+
+it('takes a candidate’s own question out of a team’s thread when they erase their data', async () => {
+  const ben = group.join('Ben');
+  await ana.run('/mock start question=Design the zebra ledger');
+  await ben.press('Join');
+  await ana.press('Start');
+  await play(ben, 'Interviewer guide', 'Next topic');
+  const readThread = () =>
+    ben.messages
+      .filter(({ channelRef, onlyFor }) => channelRef.thread && !onlyFor)
+      .map(({ blocks }) => toPlainText(blocks))
+      .join();
+  expect(readThread()).toContain('zebra');
+  await eraseData(ana);
+  expect(readThread()).not.toContain('zebra');
 });
