@@ -1,4 +1,10 @@
-import { findClosestMatch, formatThousands, getElementOrThrow, readSetting } from '@quorum/util';
+import {
+  findClosestMatch,
+  formatThousands,
+  formatTruncatedInlineCode,
+  getElementOrThrow,
+  readSetting,
+} from '@quorum/util';
 import { takeWhile } from 'es-toolkit/array';
 import { omit } from 'es-toolkit/object';
 import * as z from 'zod';
@@ -257,7 +263,7 @@ export function parseArgumentLine(
   }
   if (positional.length > 0)
     throw new UserError(
-      `Unexpected argument \`${positional.join(' ').slice(0, 60)}\`. Usage: \`${formatCommandUsage(name, input)}\``,
+      `Unexpected argument ${formatTruncatedInlineCode(positional.join(' '))}. Usage: \`${formatCommandUsage(name, input)}\``,
     );
   return values;
 }
@@ -340,7 +346,7 @@ export function validateCommandOptions(
     throw new UserError(`Missing option \`${option.name}\`: ${toClause(option.summary)}.${example}`);
   const isUnread = typeof value === 'string' && (option.type === 'integer' || option.type === 'number');
   throw new UserError(
-    `${isUnread ? readSetting(value).problem : ''}${option.name} must be ${describeAcceptedValues(option, issue)}, but you entered \`${String(value).slice(0, 40)}\`.${formatSuggestion(option, value)}${example}`,
+    `${isUnread ? readSetting(value).problem : ''}${option.name} must be ${describeAcceptedValues(option, issue)}, but you entered ${formatTruncatedInlineCode(String(value))}.${formatSuggestion(option, value)}${example}`,
   );
 }
 
@@ -365,7 +371,7 @@ function describeUnknownOption(
 ): string {
   const optionNames = options.map((option) => option.name);
   const suggestion = findClosestMatch(key, optionNames);
-  return `/${name} has no option \`${key.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}${suffix}\`?` : ''}`;
+  return `/${name} has no option ${formatTruncatedInlineCode(key)}.${suggestion ? ` Did you mean \`${suggestion}${suffix}\`?` : ''}`;
 }
 
 function describeAcceptedValues(option: CommandOptionSpec, issue: z.core.$ZodIssue): string {

@@ -1,5 +1,5 @@
 /** Replies to messages that contain no known command. */
-import { computeEditDistance, findClosestMatch } from '@quorum/util';
+import { computeEditDistance, findClosestMatch, formatTruncatedInlineCode } from '@quorum/util';
 import { buttons, type Reply, reply, text } from '../chat/index.ts';
 import type { Command } from './command.ts';
 import { ROUTINE_BUTTON } from './links.ts';
@@ -40,5 +40,5 @@ export function formatUnknownCommandMessage(
       word,
       commands.map(({ name }) => name),
     );
-  return `Unknown command \`${typed.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Use \`/help\` to see all commands.`;
+  return `Unknown command ${formatTruncatedInlineCode(typed)}.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Use \`/help\` to see all commands.`;
 }

@@ -2,7 +2,7 @@
 
 import { formatLongDate } from '../lib/time/format.ts';
 import { countDaysBetween } from '../lib/time/index.ts';
-import { readDate } from '../lib/time/read/date.ts';
+import { readAppointmentDate } from '../lib/time/read/date.ts';
 import { requireUnderstood } from '../lib/time/read/reading.ts';
 import { UserError } from './command.ts';
 import { getLearnerTimezone, getLocalDate, type ZonedLearner } from './learner-days.ts';
@@ -17,7 +17,7 @@ const MAX_DAYS_UNTIL_INTERVIEW = 366;
  */
 export function parseInterviewDate(input: string, learner: ZonedLearner, now: number): string {
   const today = getLocalDate(getLearnerTimezone(learner), now);
-  const day = requireUnderstood(readDate(input, today));
+  const day = requireUnderstood(readAppointmentDate(input, today));
   const daysLeft = countDaysBetween(today, day);
   if (daysLeft < 1)
     throw new UserError(`${formatLongDate(day)} is not in the future. Enter a date after today.`);

@@ -1,6 +1,6 @@
 /** Routes typed commands, free text and interactions to a command, subcommand or action. */
 
-import { findClosestMatch } from '@quorum/util';
+import { findClosestMatch, formatTruncatedInlineCode } from '@quorum/util';
 import { splitActionId } from '../bot/action-id.ts';
 import {
   coerceOptionValue,
@@ -375,7 +375,7 @@ function selectSubcommand(
       ? Object.entries(subcommands)
           .map(([n, { summary }]) => `\`/${name} ${n}\` ${summary}`)
           .join('\n')
-      : `/${name} has no subcommand \`${firstToken.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available subcommands: ${names.join(', ')}.`,
+      : `/${name} has no subcommand ${formatTruncatedInlineCode(firstToken)}.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available subcommands: ${names.join(', ')}.`,
   );
 }
 

@@ -77,7 +77,7 @@ function creditRequest(match: HandlerMatch, { chatEvent: event, learner }: Reque
   if (event.kind === 'command') line = `/${event.name} ${event.argumentText ?? ''}`;
   else if (event.kind === 'press' && event.action.startsWith(COMMAND_BUTTON_PREFIX))
     line = event.action.slice(COMMAND_BUTTON_PREFIX.length);
-  const command = formatTruncatedInlineCode(formatCommand(line.replace(/[\s`]+/g, ' ').trim()));
+  const command = formatTruncatedInlineCode(formatCommand(line.trim()));
   return [
     footnote(`${learner.hidden ? 'A member' : escapeMarkdown(disambiguateName(learner))} used ${command}`),
   ];

@@ -77,6 +77,12 @@ export function splitNameAndLearnerId(displayName: string): [name: string, numbe
   return [displayName.slice(0, displayName.length - number.length), number];
 }
 
-/** Formats the user's text as inline code of at most 60 characters. */
-export const formatTruncatedInlineCode = (text: string): string =>
-  `\`${text.length > 60 ? `${text.slice(0, 59)}…` : text}\``;
+/** Formats the user's text as one line of inline code of at most 60 characters. A backtick of its own would end that. */
+export function formatTruncatedInlineCode(text: string): string {
+  const line =
+    text
+      .slice(0, 1000)
+      .replace(/[\s`]+/g, ' ')
+      .trim() || ' ';
+  return `\`${line.length > 60 ? `${trimLoneSurrogate(line.slice(0, 59))}…` : line}\``;
+}

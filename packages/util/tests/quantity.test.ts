@@ -190,3 +190,12 @@ it.each([
 ])('leaves what follows the number in %s to another grammar', (text, values, rest) => {
   expect(readLeadingNumber(text)).toEqual({ values, rest });
 });
+
+it.each([
+  ['1e6/86400 = 11.6 rps', 11.6],
+  ['(2M * 10) / 86,400 ≈ 230', 230],
+  ['+-200', 200],
+  ['1e6/banana = 11.6 rps', undefined],
+])('reads the result of %s', (text, value) => {
+  expect(readQuantity(text, { unit: 'requests/s' }).value).toBe(value);
+});

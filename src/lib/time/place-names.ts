@@ -15,6 +15,7 @@ export const CITY_ALIASES: Readonly<Record<string, string>> = {
   Frankfurt: 'Frankfurt am Main',
   'Ho Chi Minh City': 'Ho Chi Minh, Saigon, HCMC',
   'Hong Kong': 'HK',
+  Johannesburg: 'Joburg, Jozi',
   Kochi: 'Cochin',
   Kolkata: 'Calcutta',
   'Kuala Lumpur': 'KL',

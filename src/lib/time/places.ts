@@ -109,6 +109,12 @@ export const loadCities = once((): readonly City[] => {
   return cities.sort((a, b) => b.population - a.population);
 });
 
+/** An error names its stray word by trying many parts of the text. This spares most of them a search of every city. */
+const loadPlaceWords = once((): ReadonlySet<string> => {
+  const places = new Set(loadCities().flatMap((city) => [city, city.province, city.country]));
+  return new Set([...places].flatMap(({ names }) => names.flatMap((name) => name.split(' '))));
+});
+
 const resolveCityZone = memoize(resolveTimeZone);
 
 /** Returns the places that a text names, in any order and each at most once, if it has no other words. */
@@ -144,6 +150,7 @@ const MIN_NAMESAKE_SHARE = 0.03;
  * @param isWanted Narrows the search to some zones.
  */
 export function findPlaceZones(text: string, isWanted: (zone: string) => boolean = () => true): PlaceZone[] {
+  if (!text.split(' ').every((word) => loadPlaceWords().has(word))) return [];
   const citiesByPlace = new Map<Place, City[]>();
   let isNamedWithProvince = false;
   for (const city of loadCities()) {

@@ -16,6 +16,8 @@ import { roundOffNoise, type UnitContext } from './units.ts';
 import { EXCLUSIVE_BOUNDS, HEDGES, INCLUSIVE_BOUNDS, QUALIFIERS, SUBJECTS } from './vocabulary.ts';
 
 const MAX_LENGTH = 120;
+/** The arithmetic that leads to a figure, as in `1e6/86400 = 11.6`. */
+const WORKING = /^[(\d][\d.,ekmb^() ]*(?:[-+*/x×÷][\d.,ekmb^() ]+)+[=≈]\s*/i;
 
 /**
  * Reads all of a text as one quantity.
@@ -28,7 +30,7 @@ const MAX_LENGTH = 120;
 export function readQuantity(input: string, options: QuantityOptions = {}): QuantityResult {
   if (input.length > MAX_LENGTH) return refuse(input, `A figure can have up to ${MAX_LENGTH} characters.`);
   const bare = normalizeQuantityText(input).replace(/^[\s"“'`*_]+|(?:[\s"”'`*_.,;!?]|\/-)+$/g, '');
-  const text = resolveName(bare, options.question ?? '');
+  const text = resolveName(bare.replace(WORKING, ''), options.question ?? '');
   const tokens = tokenize(text);
   const reader = createReader(options);
   const amounts = reader.listAmounts(tokens);

@@ -5,7 +5,7 @@ const splitWords = (words: string): string[] => words.trim().split(/\s+/);
 
 /** These say only that the figure is an estimate or an answer. They may come before or after it. */
 export const HEDGES = splitPhrases(`
-  ~, ≈, ≃, ≅, =, about, around, approximately, approximate, approx, appx, aprox, roughly, circa, ca, abt, est, estimated,
+  ~, ±, + -, + / -, ≈, ≃, ≅, =, about, around, approximately, approximate, approx, appx, aprox, roughly, circa, ca, abt, est, estimated,
   exactly, nearly, almost, maybe, perhaps, probably, like, say, only, just, some, ish, odd, ballpark, or so, give or take,
   more or less, close to, on the order of, in the order of, order of, something like, somewhere, just under, just over,
   a little under, a little over, a bit under, a bit over, slightly under, slightly over, it is, it's, its, that is, that's,

@@ -1,6 +1,6 @@
 /** The lifetimes of sign-in links, sessions and link codes, and what a link code looks like. */
 
-import { MINUTE_MS } from '@quorum/util';
+import { formatTruncatedInlineCode, MINUTE_MS } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 
 export const LINK_LIFETIME_MINUTES = 5;
@@ -26,7 +26,7 @@ export function parseLinkCode(input: string): string {
   const code = input.toUpperCase().replace(/[\s-]/g, '').replace(/O/g, '0').replace(/[IL]/g, '1');
   if (!new RegExp(`^[${LINK_CODE_ALPHABET}]{${LINK_CODE_LENGTH}}$`).test(code))
     throw new UserError(
-      `\`${input.trim().slice(0, 20)}\` is not a valid code. A code has ${LINK_CODE_LENGTH} letters and digits, such as \`7KQ2-M9XA\`. To get one, select *Link account* in the settings of your other account.`,
+      `${formatTruncatedInlineCode(input)} is not a valid code. A code has ${LINK_CODE_LENGTH} letters and digits, such as \`7KQ2-M9XA\`. To get one, select *Link account* in the settings of your other account.`,
     );
   return code;
 }

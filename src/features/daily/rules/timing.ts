@@ -1,6 +1,6 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
-import { MINUTE_MS, readSetting, WEEK_MS } from '@quorum/util';
+import { formatTruncatedInlineCode, MINUTE_MS, readSetting, WEEK_MS } from '@quorum/util';
 import { getLocalDate } from '../../../bot/learner-days.ts';
 import { addDays, getIsoWeekday, localTimeToEpochMs } from '../../../lib/time/index.ts';
 import { isScheduledOn, type PostingDays } from '../../season/index.ts';
@@ -89,7 +89,7 @@ export function parseLevelRange(input: string): readonly [number, number] | stri
   const low = Number(match?.[1]);
   const high = Number(match?.[2] ?? match?.[1]);
   if (match === null || low > high)
-    return `\`${input.trim().slice(0, 20)}\` is not a valid level. Enter a level from 1 to 5 or a range, such as \`3\` or \`2-4\`.`;
+    return `${formatTruncatedInlineCode(input)} is not a valid level. Enter a level from 1 to 5 or a range, such as \`3\` or \`2-4\`.`;
   return [low, high];
 }
 
@@ -103,6 +103,6 @@ export function parseAnswerWindow(input: string): { readonly minutes?: number } 
   const range = { unit: 'minutes', min: 5, max: 7 * 1440 };
   const { value: minutes, problem } = readSetting(input, range);
   if (minutes === undefined)
-    return `\`${input.trim().slice(0, 20)}\` is not a valid duration. ${problem}Enter 5 minutes to 7 days, such as \`30m\`, \`8h\` or \`2d\`, or use \`next\` to keep it open until the next question.`;
+    return `${formatTruncatedInlineCode(input)} is not a valid duration. ${problem}Enter 5 minutes to 7 days, such as \`30m\`, \`8h\` or \`2d\`, or use \`next\` to keep it open until the next question.`;
   return { minutes: Math.round(minutes) };
 }

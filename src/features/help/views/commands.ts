@@ -1,6 +1,6 @@
 /** The list of commands and the help for one, which are generated from the commands' definitions. */
 
-import { findClosestMatch, joinWithOr } from '@quorum/util';
+import { findClosestMatch, formatTruncatedInlineCode, joinWithOr } from '@quorum/util';
 import { formatCommandUsage, getCommandOptionSpecs } from '../../../bot/argument-parser.ts';
 import { allowAll, type Command, type Subcommand, UserError } from '../../../bot/command.ts';
 import { createCommandButton } from '../../../bot/command-buttons.ts';
@@ -56,7 +56,7 @@ export function buildCommandHelp(name: string, { commands, channelRef }: HelpVie
     const names = commands.map((c) => c.name);
     const suggestion = findClosestMatch(name, names);
     throw new UserError(
-      `Unknown command \`${name.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available commands: ${names.join(', ')}.`,
+      `Unknown command ${formatTruncatedInlineCode(name)}.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Available commands: ${names.join(', ')}.`,
     );
   }
   return reply(

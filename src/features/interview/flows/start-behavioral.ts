@@ -1,6 +1,6 @@
 /** Starts a behavioral round, or the stories of an Amazon round. */
 
-import { getElementOrThrow } from '@quorum/util';
+import { formatTruncatedInlineCode, getElementOrThrow } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
@@ -123,7 +123,7 @@ export function requirePrinciple(query: string): Principle {
   const matches = searchPrinciples(query);
   if (matches.length === 1) return getElementOrThrow(matches, 0);
   throw new UserError(
-    `\`${query.slice(0, 40)}\` doesn’t name one Leadership Principle. Choose from: ${LEADERSHIP_PRINCIPLES.map(toPrincipleSlug).join(', ')}.`,
+    `${formatTruncatedInlineCode(query)} doesn’t name one Leadership Principle. Choose from: ${LEADERSHIP_PRINCIPLES.map(toPrincipleSlug).join(', ')}.`,
   );
 }
 

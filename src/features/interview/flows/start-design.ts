@@ -1,6 +1,6 @@
 /** Starts a design interview. */
 
-import { MINUTE_MS } from '@quorum/util';
+import { formatTruncatedInlineCode, MINUTE_MS } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
@@ -286,6 +286,6 @@ export function requireProblem(name: string): Problem {
   if (problem) return problem;
   const suggestion = listNearest(name)[0]?.id;
   throw new UserError(
-    `Unknown problem \`${name.slice(0, 40)}\`.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Use \`/mock problems\` to see them all.`,
+    `Unknown problem ${formatTruncatedInlineCode(name)}.${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Use \`/mock problems\` to see them all.`,
   );
 }

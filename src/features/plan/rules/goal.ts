@@ -1,11 +1,10 @@
 /** A learner's goal: the interview date, the target level and the hours per week. */
 
-import { readSetting } from '@quorum/util';
+import { formatTruncatedInlineCode, readSetting } from '@quorum/util';
 import { round } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import type { Learner } from '../../../infra/db/index.ts';
-import { quoteInput } from '../../../lib/quote-input.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import { DEFAULT_LEVEL, LEVEL_NAMES } from '../../interview/index.ts';
 import { countDaysUntil, practicePreferences, type StudyGoal } from '../../practice/index.ts';
@@ -34,7 +33,7 @@ export function parseHoursPerWeek(input: string): number {
   const { value: hours, problem } = readSetting(input, { unit: 'hours per week', ...HOURS_PER_WEEK });
   if (hours !== undefined) return round(hours, 2);
   throw new UserError(
-    `I can’t plan for ${quoteInput(input)} hours per week. ${problem}Enter a number from ${HOURS_PER_WEEK.min} to ${HOURS_PER_WEEK.max}, such as \`${DEFAULT_GOAL.hoursPerWeek}\`.`,
+    `I can’t plan for ${formatTruncatedInlineCode(input)} hours per week. ${problem}Enter a number from ${HOURS_PER_WEEK.min} to ${HOURS_PER_WEEK.max}, such as \`${DEFAULT_GOAL.hoursPerWeek}\`.`,
   );
 }
 

@@ -27,6 +27,10 @@ export function listCalendarDates(phrase: string, earliest: string): string[] {
   const weekdays: number[] = [];
   const words = phrase
     .replace(/[- ]feira\b/, '')
+    .replace(
+      /^(?:(\d{4}) ?年 ?)?(\d\d?) ?月 ?(\d\d?) ?[日号]$/,
+      (_all, year = '', month, day) => `${MONTHS[month - 1]} ${day} ${year}`,
+    )
     .replace(/^am |\b(?:on|the|of|de|den)\b|[(),]/g, ' ')
     .replace(/(?<![\da-z])[a-z]+\.?/g, (word) => {
       const name = word.replace('.', '');

@@ -1,4 +1,5 @@
 /** The names of weekdays and months, from Intl, as `cleanPhrase` leaves them. */
+import { computeEditDistance } from '@quorum/util';
 import { once, range } from 'es-toolkit';
 import { WEEKDAY_NAMES } from '../format.ts';
 import { cleanPhrase } from './reading.ts';
@@ -36,8 +37,23 @@ const getMonthNames = once(() =>
   ),
 );
 
+const getEnglishMonths = once(() =>
+  range(12).map((i) => new Date(2024, i).toLocaleString('en', { month: 'long' })),
+);
+
+/** Reads a slip such as `Febuary`, unless it is short enough to be another word, or as close to another name. */
+function findMisspelled(word: string, names: readonly string[]): number | undefined {
+  const isClose = (name: string) =>
+    word[0] === name[0]?.toLowerCase() &&
+    computeEditDistance(word, name.toLowerCase()) <= (name.endsWith('day') && name.length > 7 ? 2 : 1);
+  const [only, other] = word.length < 7 ? [] : names.filter(isClose);
+  return only && !other ? names.indexOf(only) + 1 : undefined;
+}
+
 /** Returns the weekday that a whole word names, from 1 (Monday) to 7 (Sunday). */
-export const findWeekday = (word: string): number | undefined => getWeekdayNames().get(word);
+export const findWeekday = (word: string): number | undefined =>
+  getWeekdayNames().get(word) ?? findMisspelled(word, WEEKDAY_NAMES);
 
 /** Returns the month that a whole word names, from 1 to 12. */
-export const findMonth = (word: string): number | undefined => getMonthNames().get(word);
+export const findMonth = (word: string): number | undefined =>
+  getMonthNames().get(word) ?? findMisspelled(word, getEnglishMonths());

@@ -1,6 +1,6 @@
 /** Reads days off: dates, ranges of dates, and dates that repeat every year. */
+import { formatTruncatedInlineCode } from '@quorum/util';
 import { range } from 'es-toolkit';
-import { quoteInput } from '../../quote-input.ts';
 import { addDays, countDaysBetween, isIsoDate } from '../index.ts';
 import { listCalendarDates } from './calendar-date.ts';
 import { toDateChoice } from './date.ts';
@@ -54,7 +54,9 @@ function takeItem(pieces: string[], today: string): Reading<readonly string[]> {
     // Validating against the leap year 2024 allows February 29.
     return isIsoDate(`2024-${first}`)
       ? { kind: 'understood', value: [first] }
-      : refuse(`${quoteInput(first)} isn't a valid date. Enter the month and day, such as 12-25.`);
+      : refuse(
+          `${formatTruncatedInlineCode(first)} isn't a valid date. Enter the month and day, such as 12-25.`,
+        );
   }
   for (let count = Math.min(MAX_PIECES_PER_ITEM, pieces.length); count > 0; count--) {
     const text = pieces.slice(0, count).join(', ');
@@ -64,7 +66,8 @@ function takeItem(pieces: string[], today: string): Reading<readonly string[]> {
     if (spans.length === 0) continue;
     pieces.splice(0, count);
     const forward = spans.filter(([from, to]) => from <= to);
-    if (forward.length === 0) return refuse(`The range ${quoteInput(text)} ends before it starts.`);
+    if (forward.length === 0)
+      return refuse(`The range ${formatTruncatedInlineCode(text)} ends before it starts.`);
     return chooseOrAsk(
       text,
       forward.map(([from, to]) => ({
@@ -76,7 +79,7 @@ function takeItem(pieces: string[], today: string): Reading<readonly string[]> {
     );
   }
   return refuse(
-    `${quoteInput(first)} isn't a valid date. Enter a date (2026-12-25), a range (2026-12-24..2027-01-02), or a yearly date (12-25).`,
+    `${formatTruncatedInlineCode(first)} isn't a valid date. Enter a date (2026-12-25), a range (2026-12-24..2027-01-02), or a yearly date (12-25).`,
   );
 }
 

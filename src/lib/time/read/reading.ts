@@ -1,6 +1,5 @@
 /** What every reader returns, and the steps that they share. A reader accounts for every word of its input. */
-import { InvalidInputError, joinWithOr } from '@quorum/util';
-import { quoteInput } from '../../quote-input.ts';
+import { formatTruncatedInlineCode, InvalidInputError, joinWithOr } from '@quorum/util';
 
 export interface Choice<T> {
   readonly value: T;
@@ -32,6 +31,7 @@ export const cleanPhrase = (input: string): string =>
     .toLowerCase()
     .replaceAll('ß', 'ss')
     .replace(/[\p{Pd}−]/gu, '-')
+    .replace(/[、。]/g, ',')
     .replace(/\s+/g, ' ')
     .replace(/^[ "'“”„«]+|[ "'“”».,;!?]+$/g, '')
     .replace(/^(?:please|pls|it'?s|it is),? |,? (?:please|pls|thanks)$/g, '');
@@ -43,7 +43,7 @@ export function chooseOrAsk<T>(input: string, choices: readonly Choice<T>[]): Re
   return {
     kind: 'ambiguous',
     choices,
-    message: `Does ${quoteInput(input)} mean ${joinWithOr(choices.map(({ label }) => label))}? Enter the one that you mean.`,
+    message: `Does ${formatTruncatedInlineCode(input)} mean ${joinWithOr(choices.map(({ label }) => label))}? Enter the one that you mean.`,
   };
 }
 
@@ -55,26 +55,31 @@ export function describeStrayWords(input: string, canRead: (text: string) => boo
   for (let count = 1; count <= MAX_STRAY_WORDS && count < words.length; count++)
     for (let start = words.length - count; start >= 0; start--)
       if (canRead(words.toSpliced(start, count).join(' ')))
-        return ` I didn’t understand ${quoteInput(words.slice(start, start + count).join(' '))}.`;
+        return ` I didn’t understand ${formatTruncatedInlineCode(words.slice(start, start + count).join(' '))}.`;
   return '';
+}
+
+/** What follows the quoted input if it has no meaning, and what to type instead. */
+export interface Refusal {
+  readonly verdict: string;
+  readonly advice: string;
 }
 
 /**
  * Reads a phrase with a grammar.
  *
  * @param listChoices Returns every meaning of a whole cleaned phrase.
- * @param refusal What follows the quoted input if it has no meaning, and what to type instead.
  */
 export function readPhrase<T>(
   input: string,
   listChoices: (phrase: string) => readonly Choice<T>[],
-  refusal: { readonly verdict: string; readonly advice: string },
+  refusal: Refusal,
 ): Reading<T> {
   const choices = input.length > MAX_PHRASE_LENGTH ? [] : listChoices(cleanPhrase(input));
   if (choices.length > 0) return chooseOrAsk(input, choices);
   const stray = describeStrayWords(input, (text) => listChoices(cleanPhrase(text)).length > 0);
   return {
     kind: 'not-understood',
-    message: `${quoteInput(input)} ${refusal.verdict}.${stray} ${refusal.advice}`,
+    message: `${formatTruncatedInlineCode(input)} ${refusal.verdict}.${stray} ${refusal.advice}`,
   };
 }

@@ -24,8 +24,10 @@ export function findNamedDay(phrase: string, today: string): string | undefined 
 export function findRelativeDate(phrase: string, today: string): string | undefined {
   const text = normalizeNumerals(phrase).replace(/^on /, '').replace(/[,()]/g, '');
   const start = (words: string) => findNamedDay(words, today) ?? findComingWeekday(words, today);
-  // `Friday week` is British and Australian for a week from Friday.
-  const counted = text.replace(/^(\w+day|tomorrow) (week|fortnight)$/, 'a $2 from $1');
+  // `Friday week` and `a week Friday` are British and Australian for a week from Friday.
+  const counted = text
+    .replace(/^(\w+day|tomorrow) (week|fortnight)$/, 'a $2 from $1')
+    .replace(/^a (week|fortnight) (?=\w+day$|tomorrow$)/, 'a $1 from ');
   const [, period = counted, origin = 'today'] = /^(.+?) (?:from|after|on) (.+)$/.exec(counted) ?? [];
   const from = start(origin);
   return (

@@ -24,7 +24,7 @@ const DAY_PARTS = [
   { words: 'afternoons?|arvo|nachmittags|da tarde', from: 12, to: 20 },
   { words: 'evenings?|abends', from: 15, to: 24 },
   { words: 'nights?|tonight|nachts|da noite', from: 18, to: 30 },
-  { words: 'noon|midday|mittags?|meio dia', from: 12, to: 13 },
+  { words: 'noon|nn|midday|mittags?|meio dia', from: 12, to: 13 },
   { words: 'midnight|mitternacht|meia noite', from: 0, to: 1 },
 ].map(({ words, from, to }) => ({
   pattern: new RegExp(`(?<![a-z])(?:(?:in the|at|every|each) )?(?:${words})(?![a-z])`),
@@ -75,7 +75,7 @@ export function listMinutes(phrase: string): number[] {
 const SPOKEN_TIME =
   /^(?:(half)(?: past)?|(?:a )?(quarter|\d\d?)(?: min(?:ute)?s?)? (past|after|to|till?|before)) (\d\d?)(?: o'? ?clock)?$/;
 const WRITTEN_TIME =
-  /^(\d\d?)(?:(?: ?[:.h] ?| uhr )?(\d\d)(?::00| ?min)?| (?:oh? (?=\d$)|(?=\d\d$))(\d\d?))? ?(h|hs|hrs?|hours|horas|uhr)?(?: ?o'? ?clock)?$/;
+  /^(\d\d?)(?:(?: ?[:;.h] ?| uhr )?(\d\d)(?::00| ?min)?| (?:oh? (?=\d$)|(?=\d\d$))(\d\d?))? ?(h|hs|hrs?|hours|horas|uhr)?(?: ?o'? ?clock)?$/;
 
 function parseClockTime(text: string): ClockTime | undefined {
   const spoken = SPOKEN_TIME.exec(text);
@@ -93,7 +93,7 @@ function parseClockTime(text: string): ClockTime | undefined {
     minute: Number(hour) * 60 + minutes,
     // Few people mean the small hours by `5:30`.
     isExact:
-      (writtenMinutes !== undefined && !/^[1-6][:.]/.test(text)) ||
+      (writtenMinutes !== undefined && !/^[1-6][:;.]/.test(text)) ||
       unit !== undefined ||
       hour.startsWith('0'),
   };

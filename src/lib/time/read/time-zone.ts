@@ -1,7 +1,6 @@
 /** Reads a time zone. */
-import { joinWithOr, MINUTE_MS } from '@quorum/util';
+import { formatTruncatedInlineCode, joinWithOr, MINUTE_MS } from '@quorum/util';
 import { range, uniqBy } from 'es-toolkit';
-import { quoteInput } from '../../quote-input.ts';
 import { formatTimeOfDay } from '../format.ts';
 import { findPlaceZones, normalizePlaceName, type PlaceZone } from '../places.ts';
 import { findNamedZones } from '../zone-names.ts';
@@ -23,16 +22,16 @@ export function readTimeZone(input: string): Reading<string> {
   const choices = isShort ? listZones(input) : [];
   const [only] = choices;
   if (only && ENGLISH_WORD.test(toNames(cleanPhrase(input))) && !/\b[A-Z]{2}\b/.test(input))
-    return ask(`${quoteInput(input)} may not be a place.`, choices);
+    return ask(`${formatTruncatedInlineCode(input)} may not be a place.`, choices);
   if (only && choices.length === 1) return { kind: 'understood', value: only.value };
-  if (only) return ask(`${quoteInput(input)} can mean more than one time zone.`, choices);
+  if (only) return ask(`${formatTruncatedInlineCode(input)} can mean more than one time zone.`, choices);
   const inRegion = isShort ? readTownInRegion(input) : undefined;
   if (inRegion) return inRegion;
   const stray = isShort ? describeStrayWords(input, (text) => listZones(text).length > 0) : '';
   const suggestion = isShort && !stray ? suggestTimeZone(input) : undefined;
   return {
     kind: 'not-understood',
-    message: `Unknown time zone ${quoteInput(input)}.${stray}${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Enter a large city near you or an IANA time zone, such as \`Europe/Lisbon\`, \`Asia/Kolkata\` or \`UTC\`.`,
+    message: `Unknown time zone ${formatTruncatedInlineCode(input)}.${stray}${suggestion ? ` Did you mean \`${suggestion}\`?` : ''} Enter a large city near you or an IANA time zone, such as \`Europe/Lisbon\`, \`Asia/Kolkata\` or \`UTC\`.`,
   };
 }
 
@@ -110,7 +109,9 @@ function listZonesOfName(names: string): Choice<string>[] {
   const id = findZoneById(names);
   if (id !== undefined) return [toZoneChoice(id)];
   const place = names.replace(/ standard$/, '');
-  const zones = findPlaceZones(place).map(toChoice);
+  // The data has Mexico City, but Cebu.
+  const found = findPlaceZones(place);
+  const zones = (found.length > 0 ? found : findPlaceZones(place.replace(/ city\b/, ''))).map(toChoice);
   const isNamesake = (zone: string) => normalizePlaceName(formatTimezoneCity(zone)) === place;
   // If the largest match has a zone named after it, that zone wins, so Vancouver means the one in Canada.
   if (zones[0] && isNamesake(zones[0].value)) return zones.slice(0, 1);
@@ -155,7 +156,7 @@ function readTownInRegion(input: string): Reading<string> | undefined {
     if (isCityName && regions.length === 1 && region.level === 'province' && regionName.length > 2)
       return { kind: 'understood', value: region.timezone };
     return ask(
-      `I don’t know ${quoteInput(town)} in ${quoteInput(words.slice(i).join(' '))}.`,
+      `I don’t know ${formatTruncatedInlineCode(town)} in ${formatTruncatedInlineCode(words.slice(i).join(' '))}.`,
       regions.map(toChoice),
     );
   }

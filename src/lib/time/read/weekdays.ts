@@ -7,7 +7,7 @@ import { type Reading, readPhrase } from './reading.ts';
 type Weekdays = readonly number[];
 
 /**
- * Reads `Mon/Wed/Fri`, `Tues & Thurs`, `MWF`, `Mon through Fri`, `weekdays except Friday` or `1,3,5` as sorted weekdays
+ * Reads `Mon/Wed/Fri`, `Tues & Thurs`, `MWF`, `Mon through Fri` or `weekdays except Friday` as sorted weekdays
  * from 1 (Monday) to 7 (Sunday). Empty text is every day.
  */
 export const readWeekdays = (input: string): Reading<Weekdays> =>
@@ -49,9 +49,9 @@ const GROUPS: readonly (readonly [RegExp, string])[] = [
 const WHOLE_WEEK = /\b(?:all|whole|entire) week\b(?! ?-?(?:day|end))/;
 const RANGE_WORDS =
   /\b(?:through to|to|through|thru|till?|until|bis|ate)\b|(?<=\w) a (?=\w)|-+>?|\.{2,}|[~→]/g;
-const FILLER = /^(?:and|n|plus|also|every|each|all|on|only|just|both|from|the|inclusive|und|von|e|de)$/;
+const FILLER = /^(?:and|n|plus|also|every|each|all|on|only|just|both|from|the|inclusive|und|von|e|y|et|de)$/;
 
-/** Lists what a list of days and ranges may mean. There are several meanings only if it has a bare `T` or `S`, or `all week`. */
+/** Lists what a list of days and ranges may mean. There are several meanings only if it has a bare `T` or `S`, numbers or `all week`. */
 function listUnions(text: string): Weekdays[] {
   if (WHOLE_WEEK.test(text))
     return ['mon-fri', 'mon-sun'].flatMap((days) => listUnions(text.replace(WHOLE_WEEK, days)));
@@ -65,11 +65,15 @@ function listUnions(text: string): Weekdays[] {
     .split(/[ ,;+&/\\|.()·•]+/)
     .filter((item) => item !== '' && !FILLER.test(item));
   // A lone digit may be a count of days, and a digit among names may be an hour.
-  const isNumeric = /^[1-7](?:[ -][1-7])+$/.test(items.join(' '));
+  // Days are counted from Monday in some countries, and from Sunday in others.
+  if (/^[1-7](?:[ -][1-7])+$/.test(items.join(' ')))
+    return [1, 2].flatMap((offset) =>
+      listUnions(text.replace(/\d/g, (n) => SHORT_WEEKDAY_NAMES.at(Number(n) - offset)?.toLowerCase() ?? n)),
+    );
   const days: Weekdays[] = [];
   const rangeEnds = new Set<number>();
   for (const item of items) {
-    const words = item.split('-').map((word) => (isNumeric ? [[Number(word)]] : splitDays(word)));
+    const words = item.split('-').map(splitDays);
     if (words.some((word) => word.length === 0 || (words.length > 1 && word.length > 1))) return [];
     days.push(...words.flat());
     // `Mon-Wed-Fri` is a list.

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatDateRanges, formatTimeOfDay } from '../../../../src/lib/time/format.ts';
-import { readDate } from '../../../../src/lib/time/read/date.ts';
+import { readAppointmentDate, readDate } from '../../../../src/lib/time/read/date.ts';
 import { readDateList } from '../../../../src/lib/time/read/date-list.ts';
 import type { Reading } from '../../../../src/lib/time/read/reading.ts';
 import { readTimeOfDay } from '../../../../src/lib/time/read/time-of-day.ts';
@@ -72,13 +72,13 @@ describe('readTimeOfDay', () => {
     '09:30':
       '9:30 | 09.30 | 0930 | 930am | 9h30 | 9 Uhr 30 | 9.30 Uhr | nine thirty am | half past 9 in the morning | 9 : 30 AM',
     '11:45': 'quarter to noon | quarter to 12 in the morning',
-    '12:00': 'noon | 12 noon | 12pm | midday | 12:00 | at noon | meio-dia',
+    '12:00': 'noon | 12nn | 12 noon | 12pm | midday | 12:00 | at noon | meio-dia',
     '12:45': 'a quarter to one in the afternoon',
     '18:30':
       '18h30 | 18h30min | 1830 hrs | 18:30h | 6:30\u202fPM | 18:30 pm | às 18h30 | six-thirty pm | halb 7 abends | half six in the evening | 6 30 pm',
     '21:00':
       '21 | 21h | 21hs | 9 p.m. | at 9pm sharp | 9 tonight | 9 da noite | um 21 Uhr | 9 Uhr abends | @9pm | ２１：００',
-    '21:30': '9.30pm | 21.30 | half-past nine pm',
+    '21:30': '9.30pm | 9;30 pm | 21.30 | half-past nine pm',
     '07:00 or 19:00': '7 | seven | 7 o’clock | at 7',
     '09:30 or 21:30': 'half past 9 | half nine | nine thirty',
     '05:50 or 17:50': 'ten to six | 5:50 | 5.50',
@@ -98,9 +98,9 @@ describe('readTimeOfDay', () => {
 
 describe('readWeekdays', () => {
   testReader(readWeekdays, (days) => days.join(''), {
-    135: 'Mon/Wed/Fri | MWF | M/W/F | M-W-F | Mon-Wed-Fri | Mondays, Wednesdays, and Fridays | Mon., Wed. & Fri. | 1,3,5 | Mo, Mi, Fr | seg, qua e sex',
+    135: 'Mon/Wed/Fri | MWF | M/W/F | M-W-F | Mon-Wed-Fri | Mondays, Wednesdays, and Fridays | Mon., Wed. & Fri. | monday, wendsday and friday | Mon、Wed、Fri | lunes, miércoles y viernes | Mo, Mi, Fr | seg, qua e sex',
     12345:
-      'Mon—Fri | Mon through Fri | from Monday to Friday | M-F | MTWTF | MTWThF | weekdays only | every weekday | Mo.–Fr. | Montag bis Freitag | de segunda a sexta-feira | 2ª a 6ª | working days | every day except weekends | 1-5',
+      'Mon—Fri | Mon through Fri | from Monday to Friday | M-F | MTWTF | MTWThF | weekdays only | every weekday | Mo.–Fr. | Montag bis Freitag | de segunda a sexta-feira | 2ª a 6ª | working days | every day except weekends',
     1234: 'weekdays except Friday | Mon-Thurs | weekdays (not Fri) | between Monday and Thursday',
     123456: 'all days except Sunday | all but Sun | except Sundays | Mon till Sat',
     1234567: 'every day | everyday | daily | all | 7 days a week | täglich',
@@ -111,9 +111,11 @@ describe('readWeekdays', () => {
     12347: 'Sun-Thu',
     '12 or 14': 'M, T',
     '6 or 7': 'S',
+    '135 or 247': '1,3,5',
+    '12345 or 23456': '2-6',
     '12345 or 1234567': 'all week',
     refused:
-      'mon-fun | Mon am | monkey | 5 | 3 days a week | every other day | Mon or Tue | Mon 7 | Mon- | Mon except Mon | not | Mon 9am | next Monday | .',
+      'mon-fun | tursday | someday | holiday | Mon am | monkey | 5 | 3 days a week | every other day | Mon or Tue | Mon 7 | Mon- | Mon except Mon | not | Mon 9am | next Monday | .',
   });
 });
 
@@ -149,10 +151,10 @@ describe('readDate', () => {
     '2027-01-14': 'the day after tomorrow',
     '2027-01-15': 'Friday | this Friday | this coming Fri | the 15th | Friday the 15th | in 3 days',
     '2027-01-22':
-      'next Friday | Friday next week | a week from Friday | a week on Friday | Friday week | in a week and 3 days',
+      'next Friday | Friday next week | a week from Friday | a week on Friday | Friday week | a week Friday | in a week and 3 days',
     '2027-01-26':
       'in two weeks | in a fortnight | 2 weeks from now | in 2 weeks’ time | 2weeks | in a couple of weeks | after 14 days',
-    '2027-02-23': 'in six weeks | 6 wks',
+    '2027-02-23': 'in six weeks | 6 wks | Febuary 23 | 23 februari | 2月23日 | It’s on Feb 23',
     '2027-03-04 or 2027-04-03': '3/4 | 03/04/2027 | 3.4.27',
     '2027-03-11 or 2027-03-12': 'Thursday, March 12',
     refused:
@@ -170,6 +172,13 @@ describe('readDate', () => {
     expect(readDate('3/4', TODAY)).toMatchObject({
       message: expect.stringContaining('`Thursday, March 4, 2027` or `Saturday, April 3, 2027`'),
     });
+  });
+});
+
+describe('readAppointmentDate', () => {
+  testReader((text) => readAppointmentDate(text, TODAY), String, {
+    '2027-02-10': 'Feb 10 | Feb 10 at 2pm | Wed, Feb 10, 2:30 PM | 10 February 2027 14:00 | 10th Feb @ 9',
+    refused: 'Feb 10 at Amazon | Feb 10 at 25:00 | at 2pm',
   });
 });
 
@@ -196,6 +205,7 @@ describe('readTimeZone', () => {
   testReader(readTimeZone, String, {
     'Asia/Kuala_Lumpur?': 'my local time | my timezone',
     'Asia/Kuala_Lumpur': 'MY',
+    'Asia/Manila': 'Cebu City, PH',
     'America/New_York':
       'Arlington, VA | Alexandria, VA | Cambridge, MA | Portland, Maine | Dublin, Ohio | Eastern | EST | US Eastern | US/Eastern | NYC | Washington, D.C. | Washington DC | New York, NY, USA | America/New York | (UTC-05:00) Eastern Time (US & Canada) | Hartford, CT | North Carolina | Atlanta Georgia',
     'America/Los_Angeles':

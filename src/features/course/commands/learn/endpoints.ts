@@ -1,4 +1,4 @@
-import { stripMarkdown } from '@quorum/util';
+import { formatTruncatedInlineCode } from '@quorum/util';
 import * as z from 'zod';
 import { allowAll, defineEndpoints, UserError } from '../../../../bot/command.ts';
 import type { CourseApi } from '../../api.ts';
@@ -94,6 +94,6 @@ function requireLesson(id: string, context: CourseContext): Lesson {
   const lesson = curriculum.get(id) ?? curriculum.lessons.find(({ topic }) => topic.id === id);
   if (lesson) return lesson;
   throw new UserError(
-    `There is no lesson named \`${stripMarkdown(id).slice(0, 40)}\`. The Learn page lists them all.`,
+    `There is no lesson named ${formatTruncatedInlineCode(id)}. The Learn page lists them all.`,
   );
 }
