@@ -44,6 +44,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   },
   ...LOAD_BENCHMARKS,
   organizing: async () => (await import('./waits/organizing.ts')).benchmarkOrganizing(),
+  typing: async () => (await import('./waits/typing.ts')).benchmarkTyping(),
   par: async () => (await import('./par.ts')).benchmarkChallengePars(),
   'slack-stepping': async () => (await import('./waits/stepping.ts')).benchmarkSlackStepping(),
   stalls: async () => (await import('./stalls/index.ts')).benchmarkMainThreadBlocks(),
