@@ -9,7 +9,7 @@ const MARKUP_CHARACTER = new RegExp(
     // A mention, an HTML tag or an entity
     /<(?=\S)|@(?=everyone|here)|&(?=#?\w{1,32};)/,
     // A web address or an invitation, which nobody should be able to offer as a link in the bot's name
-    /:(?=\/\/)|(?<=discord(?:app)?)\.(?=gg|com)/,
+    /:(?=\/\/)|(?<=mailto):|(?<=discord(?:app)?)\.(?=gg|com)/,
     // One of the tags of `MessageBlock`
     /(?<=\{(?:time|channel|command)):/,
   ]
@@ -27,7 +27,15 @@ export const escapeMarkdown = (plainText: string): string =>
     .replace(/^[ \t]+/gm, (indent) => indent.replaceAll('\t', '    ').replaceAll(' ', '\u00a0'))
     .replace(MARKUP_CHARACTER, '\\$&');
 
-const INLINE_MARKUP = /\\([!-/:-@[-`{-~])|`([^`]*)`|\[((?:\\.|[^\\[\]])+)\]\([^[)]*\)|[*`]/g;
+const ESCAPE = /\\([!-/:-@[-`{-~])/g;
+
+/** Removes only the escapes, for a file or a model's prompt, in which the other marks read well enough. */
+export const unescapeMarkdown = (markdown: string): string => markdown.replace(ESCAPE, '$1');
+
+const INLINE_MARKUP = new RegExp(
+  `${ESCAPE.source}|${/`([^`]*)`|\[((?:\\.|[^\\[\]])+)\]\([^[)]*\)|[*`]/.source}`,
+  'g',
+);
 
 /** Removes escapes, emphasis and link syntax, which labels and images cannot display. An asterisk inside code is kept. */
 export const stripMarkdown = (markdown: string): string =>

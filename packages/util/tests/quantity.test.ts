@@ -199,3 +199,8 @@ it.each([
 ])('reads the result of %s', (text, value) => {
   expect(readQuantity(text, { unit: 'requests/s' }).value).toBe(value);
 });
+
+it('reads 3 out of 5 as a count or a share, whichever is asked for', () => {
+  const results = ['replicas', '%', ''].map((unit) => readQuantity('3 out of 5', { unit }));
+  expect(results).toMatchObject([{ value: 3 }, { value: 60 }, { status: 'ambiguous' }]);
+});

@@ -92,7 +92,7 @@ function dropWordsAfter(header: string, body: readonly string[]): readonly strin
   const lastLink = body.findLastIndex((line) => LINK.test(line));
   const breakIndex = body.findIndex(
     (line, i) =>
-      /^(?:#{1,6} |---+ *$)/.test(line) ||
+      (/^(?:#{1,6} |---+ *$)/.test(line) && !LINK.test(body[i + 1] ?? '')) ||
       (i > lastLink && body[i - 1] === '' && /^\S/.test(line) && SENTENCE.test(line) && !isStatement(line)),
   );
   const lines = breakIndex < 0 ? body : body.slice(0, breakIndex);

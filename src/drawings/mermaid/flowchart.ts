@@ -28,6 +28,7 @@ export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
   const openGroups: string[] = [];
   const arrows: ParsedArrow[] = [];
   const linkIds = new Set<string>();
+  const labeledIds = new Set(lines.flatMap(({ text }) => text.match(LABELED_ID) ?? []));
   for (const { line, text } of splitIntoStatements(lines)) {
     if (STYLING.test(text) || linkIds.has(/^([\w-]+)@\{/.exec(text)?.[1] ?? '')) continue;
     const subgraph = SUBGRAPH.exec(text);
@@ -54,7 +55,7 @@ export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
         'Write boxes and arrows as in `api[Order Service] -->|reads| db[(Postgres)]`.',
       );
     for (const node of chain.nodes.flat()) {
-      node.id = findIntendedId(node, boxes);
+      if (!labeledIds.has(node.id)) node.id = findIntendedId(node, boxes);
       const known = boxes.get(node.id);
       boxes.set(node.id, {
         text: [],
@@ -86,6 +87,8 @@ export function readFlowchart(lines: readonly NumberedLine[]): ParsedDiagram {
     junctionIds: nodes.filter(({ role }) => role === 'junction').map(({ id }) => id),
   };
 }
+
+const LABELED_ID = /\b\w+(?=[[({]|@\{)/g;
 
 /** A phone capitalizes the first word of a line, so a bare `Api` means the box `api` if there is one, and the reverse. */
 function findIntendedId({ id, text }: FlowchartNode, boxes: ReadonlyMap<string, ParsedBox>): string {

@@ -7,6 +7,7 @@ import { encodeToolResult } from '../../../adapters/mcp/encode.ts';
 import { encodeSlackBlocks } from '../../../adapters/slack/encode.ts';
 import { encodeUserText, encodeWebBlocks } from '../../../adapters/web/encode.ts';
 import { footnote, heading, type MessageBlock, text } from '../../../src/chat/index.ts';
+import { breakLinks } from '../../../src/features/design/index.ts';
 import { formatQuotation } from '../../../src/features/practice/index.ts';
 import { readRichText } from '../../support/app/typed-text.ts';
 import { TEST_SEED } from '../../support/runner/seed.ts';
@@ -15,7 +16,14 @@ import { findBlockErrors } from '../../support/slack/blockkit.ts';
 const PIECES = [
   ...'\\*_`~[]()|<>#+-=&@:{}!.1aé😀 ',
   ...['**', '__', '```', '||', '1. ', '-# ', '>>> ', '&amp;', '<b>', '<@1>', '<!here>', '<t:1>', '@everyone'],
-  ...['https://a.example/x_y', '[a](https://a.example)', '<mailto:a@b.c>', 'discord.gg/x', '`/quiz`'],
+  ...[
+    'https://a.example/x_y',
+    '[a](https://a.example)',
+    '<mailto:a@b.c>',
+    'mailto:a@example.com',
+    'discord.gg/x',
+    '`/quiz`',
+  ],
   ...['{time:1}', '{channel:C1}', '{channel:1}', '{command:quiz:1}'],
 ];
 const line = fc
@@ -80,6 +88,14 @@ describe.each(Object.entries(READERS))('%s', (_, read) => {
   it('keeps indentation', () => {
     expect(read(text(escapeMarkdown('if x:\n    pay()')))).toBe(`if x:\n${'\u00a0'.repeat(4)}pay()`);
   });
+});
+
+it('leaves no link or tag in the judge’s words, whatever backticks they have', () => {
+  const property = fc.property(lines, (markdown) => {
+    const sent = JSON.stringify(encodeForSlack(text(breakLinks(markdown))));
+    expect(sent).not.toMatch(/"type":"(?:link|date|channel)"|"mrkdwn","text":"[^"]*</);
+  });
+  fc.assert(property, { seed: TEST_SEED, numRuns: 500, examples: [['see ``[a](https://a.example)` now']] });
 });
 
 it('takes any text back out of Markdown', () => {

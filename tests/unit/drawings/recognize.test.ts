@@ -149,3 +149,16 @@ describe('a pasted picture', () => {
     expect(readDrawing(createSource())).toEqual({ ...readDrawing(MODEL), notice: 'Left out: 1 picture.' });
   });
 });
+
+it('names a heading in the middle of an unfenced flowchart, instead of dropping the rest', () => {
+  expect(() => readDrawing('flowchart LR\nA[API] --> B[Cache]\n# read path\nB --> C[(DB)]')).toThrow(
+    'read path',
+  );
+});
+
+it('keeps apart two boxes whose IDs differ only by a capital', () => {
+  const { drawing } = readDrawing(
+    'flowchart LR\nuser[Customer] --> LB\nLB --> User\nUser[User service] --> DB',
+  );
+  expect(describeDrawing(drawing)).toMatch(/LB.{1,8}User service/);
+});

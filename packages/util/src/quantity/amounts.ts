@@ -1,7 +1,7 @@
 /** The grammar of a quantity. It lists every reading of all the tokens, and leaves the choice to `choose.ts`. */
 
 import { findTimeUnit } from '../durations.ts';
-import { findCurrency, isAdverb, type Measure, PERCENT, type Period } from './measures.ts';
+import { COUNT, findCurrency, isAdverb, type Measure, PERCENT, type Period } from './measures.ts';
 import { listNumbers, type NumberReading } from './numbers.ts';
 import { isNumeral, skipPhrase, type Token } from './tokens.ts';
 import { listUnits, type Unit, type UnitContext } from './units.ts';
@@ -63,7 +63,11 @@ function listIdioms(tokens: readonly Token[], number: NumberReading): Head[] {
   if (wholeAt)
     return listNumbers(tokens, wholeAt)
       .filter((whole) => whole.value > value && whole.convention !== 'continental')
-      .map((whole) => ({ value: (100 * value) / whole.value, next: whole.next, measure: PERCENT }));
+      .flatMap((whole) => [
+        { value: (100 * value) / whole.value, next: whole.next, measure: PERCENT },
+        // `3 out of 5` may also answer how many.
+        ...(tokens[next]?.word === 'out' ? [{ value, next: whole.next, measure: COUNT }] : []),
+      ]);
   return listCompoundDurations(tokens, number);
 }
 

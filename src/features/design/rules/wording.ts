@@ -1,16 +1,21 @@
 /** The labels, prompts and limits that chat and the web app share. */
 import type { ProblemStatus, RecheckState, UntestedSentence } from '../api.ts';
 
-/** Matches an escape or code, so that nothing inside it is matched, or else captures the mark that makes a link or a tag. */
-const LINK_MARK = /\\.|`[^`\n]+`|(:(?=\/\/)|(?<=\])\(|(?<=<(?:mailto|https?)|\{(?:time|channel)):)/gi;
+/** The mark that makes a link or a tag. */
+const LINK_MARK = /:(?=\/\/)|(?<=\])\(|(?<=mailto|<https?|\{(?:time|channel)):/gi;
+/** An escape is matched too, so that an escaped backtick opens no code. */
+const ESCAPE_CODE_OR_MARK = new RegExp(`\\\\.|\`[^\`\\n]+\`|(${LINK_MARK.source})`, 'gi');
 
 /**
  * Keeps the judge's Markdown, which quotes problems and designs, from holding a link, a tag or a clickable command. The
- * adapters already escape mentions and their own markup. Code has no escapes, so a zero-width space breaks a command.
+ * adapters already escape mentions and their own markup. Code has no escapes, and stray backticks can undo it, so there
+ * a zero-width space breaks each one.
  */
 export const breakLinks = (markdown: string): string =>
   markdown
-    .replace(LINK_MARK, (match, mark?: string) => (mark ? `\\${mark}` : match))
+    .replace(ESCAPE_CODE_OR_MARK, (match, mark?: string) =>
+      mark ? `\\${mark}` : match.replace(LINK_MARK, '\u200b$&'),
+    )
     .replace(/(?<!\\)`(?= ?\/[a-z])/gi, '$&\u200b');
 
 export const PROBLEM_STATUS_LABELS: Readonly<Record<ProblemStatus, string>> = {

@@ -1,6 +1,6 @@
 /** Exports an interview as a text file. */
 
-import { stripMarkdown } from '@quorum/util';
+import { stripMarkdown, unescapeMarkdown } from '@quorum/util';
 import { formatUtcDateTime, toPlainText } from '../../../chat/index.ts';
 import { describeDrawing } from '../../../lib/drawing.ts';
 import { isInterviewOver } from '../rules/design.ts';
@@ -51,7 +51,9 @@ async function listMessageEntries(interview: InterviewRecord, context: Interview
       line.speaker === 'candidate'
         ? `${candidate}, message ${++messageNumber}`
         : (names.get(line.learner ?? 0) ?? 'Interviewer');
+    const isOwnLine = line.speaker !== 'candidate' && !line.learner;
+    const words = isOwnLine ? unescapeMarkdown(line.text) : line.text;
     // A line that starts with a bracket is quoted, so that a message cannot impersonate a speaker label.
-    return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.text.replace(/^\[/gm, '> [')}\n`;
+    return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${words.replace(/^\[/gm, '> [')}\n`;
   });
 }

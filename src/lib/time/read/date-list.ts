@@ -33,6 +33,13 @@ export function readDateList(input: string, today: string): Reading<readonly str
     .split('\n')
     .flatMap((line) => cleanPhrase(line).split(SEPARATOR))
     .filter((piece) => !/^(?:none|off)?$/.test(piece));
+  const unclear = pieces.find(
+    (piece, i) => /^\d\d? ?- ?\d\d?$/.test(piece) && /[a-z]{3}/.test(pieces[i - 1] ?? ''),
+  );
+  if (unclear)
+    return refuse(
+      `${formatTruncatedInlineCode(unclear)} could be more days of the month before it, or a month and a day. Name its month, as in \`Aug 10-12\` or \`every Oct 12\`.`,
+    );
   const days = new Set<string>();
   while (pieces.length > 0) {
     const item = takeItem(pieces, today);

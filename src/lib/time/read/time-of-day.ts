@@ -93,7 +93,7 @@ function parseClockTime(text: string): ClockTime | undefined {
     minute: Number(hour) * 60 + minutes,
     // Few people mean the small hours by `5:30`.
     isExact:
-      (writtenMinutes !== undefined && !/^[1-6][:;.]/.test(text)) ||
+      (writtenMinutes !== undefined && !/^[1-6](?:[:;.]|\d\d$)/.test(text)) ||
       unit !== undefined ||
       hour.startsWith('0'),
   };

@@ -111,11 +111,26 @@ function listZonesOfName(names: string): Choice<string>[] {
   const place = names.replace(/ standard$/, '');
   // The data has Mexico City, but Cebu.
   const found = findPlaceZones(place);
+  const rivals = listRivalStateZones(place, found);
+  if (rivals.length > 0) return uniqBy([...found, ...rivals].map(toChoice), ({ value }) => value);
   const zones = (found.length > 0 ? found : findPlaceZones(place.replace(/ city\b/, ''))).map(toChoice);
   const isNamesake = (zone: string) => normalizePlaceName(formatTimezoneCity(zone)) === place;
   // If the largest match has a zone named after it, that zone wins, so Vancouver means the one in Canada.
   if (zones[0] && isNamesake(zones[0].value)) return zones.slice(0, 1);
   return zones.length > 0 ? zones : listTimeZones().filter(isNamesake).map(toZoneChoice);
+}
+
+/** A larger city is what anyone means by its name and its country's code. */
+const MAX_TOWN_POPULATION = 1_000_000;
+
+/** `Salem, IN` may be the city in India, or a town in Indiana that the data lacks. */
+function listRivalStateZones(place: string, [city]: readonly PlaceZone[]): PlaceZone[] {
+  const [, code] = / ([a-z]{2})$/.exec(place) ?? [];
+  if (!code || city?.level !== 'city' || city.population > MAX_TOWN_POPULATION) return [];
+  const isCountryCode = findPlaceZones(code).some(
+    ({ level, label }) => level === 'country' && city.label.split(', ').at(-1) === label.split(', ').at(-1),
+  );
+  return isCountryCode ? findPlaceZones(`${code} usa`).filter(({ level }) => level === 'province') : [];
 }
 
 const getStandardOffsetMs = (zone: string): number => Math.min(...listSeasonalOffsetsMs(zone));

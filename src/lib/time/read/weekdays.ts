@@ -1,5 +1,5 @@
 /** Reads a set of weekdays. */
-import { difference, range, uniq, uniqBy } from 'es-toolkit';
+import { countBy, difference, range, uniq, uniqBy } from 'es-toolkit';
 import { ALL_DAYS_OF_WEEK, formatWeekdays, SHORT_WEEKDAY_NAMES } from '../format.ts';
 import { findWeekday } from './calendar-names.ts';
 import { type Reading, readPhrase } from './reading.ts';
@@ -30,7 +30,8 @@ const EXCEPT =
 /** Lists what a cleaned phrase may mean. */
 export function listWeekdaySets(phrase: string): Weekdays[] {
   const [included = '', excluded, ...extra] = phrase.split(EXCEPT);
-  if (extra.length > 0) return [];
+  // In `weekdays but also Sat`, what follows is no exception.
+  if (extra.length > 0 || /\b(?:also|plus|too)\b/.test(excluded ?? '')) return [];
   const wholes = excluded !== undefined && included === '' ? [ALL_DAYS_OF_WEEK] : listUnions(included);
   const exceptions = excluded === undefined ? [[]] : listUnions(excluded);
   const sets = wholes.flatMap((whole) => exceptions.map((days) => difference(whole, days).sort()));
@@ -55,17 +56,18 @@ const FILLER = /^(?:and|n|plus|also|every|each|all|on|only|just|both|from|the|in
 function listUnions(text: string): Weekdays[] {
   if (WHOLE_WEEK.test(text))
     return ['mon-fri', 'mon-sun'].flatMap((days) => listUnions(text.replace(WHOLE_WEEK, days)));
-  const items = GROUPS.reduce((rest, [pattern, days]) => rest.replace(pattern, days), text)
+  const marked = GROUPS.reduce((rest, [pattern, days]) => rest.replace(pattern, `{${days}}`), text)
+    // `Every day from Monday to Friday` is only those days.
+    .replace(/^ ?\{mon-sun\}[ ,(]+(?!and|plus|also)(?=[a-z{])/, '')
     .replace(/^am |[- ]feiras?\b|'s\b/g, '')
     // Portuguese numbers the days from Sunday, so `2ª` is Monday.
     .replace(/\b([2-6])a\b/g, (_all, n: string) => SHORT_WEEKDAY_NAMES[Number(n) - 2]?.toLowerCase() ?? n)
     .replace(/\bbetween (\w+) and /, '$1-')
     .replace(RANGE_WORDS, '-')
-    .replace(/\.? *- */g, '-')
-    .split(/[ ,;+&/\\|.()·•]+/)
-    .filter((item) => item !== '' && !FILLER.test(item));
-  // A lone digit may be a count of days, and a digit among names may be an hour.
-  // Days are counted from Monday in some countries, and from Sunday in others.
+    .replace(/\.? *- */g, '-');
+  if (/\}-|-\{/.test(marked)) return [];
+  const items = marked.split(/[ ,;+&/\\|.(){}·•]+/).filter((item) => item !== '' && !FILLER.test(item));
+  // Some countries count from Monday, and others from Sunday. A lone digit may be a count, and one among names an hour.
   if (/^[1-7](?:[ -][1-7])+$/.test(items.join(' ')))
     return [1, 2].flatMap((offset) =>
       listUnions(text.replace(/\d/g, (n) => SHORT_WEEKDAY_NAMES.at(Number(n) - offset)?.toLowerCase() ?? n)),
@@ -84,9 +86,14 @@ function listUnions(text: string): Weekdays[] {
   return listCombinations(days)
     .filter((list) => unclear === 0 || isInWeekOrder(list))
     .map((list) =>
-      uniq(list.flatMap((day, i) => (rangeEnds.has(i) ? listRange(list[i - 1] ?? day, day) : day))),
-    );
+      list.flatMap((day, i) => (rangeEnds.has(i) ? listRange(list[i - 1] ?? day, day).slice(1) : day)),
+    )
+    .filter(isConsistent)
+    .map((list) => uniq(list));
 }
+
+/** Days that are named again explain the first ones, so they must be the same, unlike those of `weekend (Fri-Sat)`. */
+const isConsistent = (days: Weekdays): boolean => new Set(Object.values(countBy(days, String))).size === 1;
 
 const INITIALS: Readonly<Record<string, Weekdays>> = { m: [1], t: [2, 4], w: [3], r: [4], f: [5], s: [6, 7] };
 

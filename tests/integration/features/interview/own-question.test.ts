@@ -167,6 +167,8 @@ it.each([
   const opening = readMarkdown(await ana.press('Start'));
   expect(opening).toContain(`The question is: ${question}\n`);
   expect(opening).toContain(`: ${question}${ending} It is in progress`);
+  await play(ana, '/mock end', 'My debrief', 'Details', 'Download transcript');
+  expect(ana.readFile('.txt')).toContain(`The question is: ${question}`);
   expect(ana.messages.map(({ threadTitle }) => threadTitle).join()).toContain(question);
 });
 

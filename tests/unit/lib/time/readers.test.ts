@@ -81,7 +81,7 @@ describe('readTimeOfDay', () => {
     '21:30': '9.30pm | 9;30 pm | 21.30 | half-past nine pm',
     '07:00 or 19:00': '7 | seven | 7 o’clock | at 7',
     '09:30 or 21:30': 'half past 9 | half nine | nine thirty',
-    '05:50 or 17:50': 'ten to six | 5:50 | 5.50',
+    '05:50 or 17:50': 'ten to six | 550 | 5:50 | 5.50',
     '05:50': '05:50 | 5h50 | 5:50am | it’s 5:50 am',
     '11:45 or 23:45': 'quarter to 12 pm',
     refused:
@@ -100,7 +100,7 @@ describe('readWeekdays', () => {
   testReader(readWeekdays, (days) => days.join(''), {
     135: 'Mon/Wed/Fri | MWF | M/W/F | M-W-F | Mon-Wed-Fri | Mondays, Wednesdays, and Fridays | Mon., Wed. & Fri. | monday, wendsday and friday | Mon、Wed、Fri | lunes, miércoles y viernes | Mo, Mi, Fr | seg, qua e sex',
     12345:
-      'Mon—Fri | Mon through Fri | from Monday to Friday | M-F | MTWTF | MTWThF | weekdays only | every weekday | Mo.–Fr. | Montag bis Freitag | de segunda a sexta-feira | 2ª a 6ª | working days | every day except weekends',
+      'Mon—Fri | every day Mon-Fri | every day from Monday to Friday | daily on weekdays | weekdays (Mon-Fri) | Mon through Fri | from Monday to Friday | M-F | MTWTF | MTWThF | weekdays only | every weekday | Mo.–Fr. | Montag bis Freitag | de segunda a sexta-feira | 2ª a 6ª | working days | every day except weekends',
     1234: 'weekdays except Friday | Mon-Thurs | weekdays (not Fri) | between Monday and Thursday',
     123456: 'all days except Sunday | all but Sun | except Sundays | Mon till Sat',
     1234567: 'every day | everyday | daily | all | 7 days a week | täglich',
@@ -115,7 +115,7 @@ describe('readWeekdays', () => {
     '12345 or 23456': '2-6',
     '12345 or 1234567': 'all week',
     refused:
-      'mon-fun | tursday | someday | holiday | Mon am | monkey | 5 | 3 days a week | every other day | Mon or Tue | Mon 7 | Mon- | Mon except Mon | not | Mon 9am | next Monday | .',
+      'mon-fun | weekdays (Sun-Thu) | weekend (Fri-Sat) | weekdays through Saturday | daily until Friday | weekdays but also Sat | weekdays, not Friday, plus Saturday | tursday | someday | holiday | Mon am | monkey | 5 | 3 days a week | every other day | Mon or Tue | Mon 7 | Mon- | Mon except Mon | not | Mon 9am | next Monday | .',
   });
 });
 
@@ -205,6 +205,7 @@ describe('readTimeZone', () => {
   testReader(readTimeZone, String, {
     'Asia/Kuala_Lumpur?': 'my local time | my timezone',
     'Asia/Kuala_Lumpur': 'MY',
+    'America/Detroit or America/Los_Angeles': 'Windsor, CA',
     'Asia/Manila': 'Cebu City, PH',
     'America/New_York':
       'Arlington, VA | Alexandria, VA | Cambridge, MA | Portland, Maine | Dublin, Ohio | Eastern | EST | US Eastern | US/Eastern | NYC | Washington, D.C. | Washington DC | New York, NY, USA | America/New York | (UTC-05:00) Eastern Time (US & Canada) | Hartford, CT | North Carolina | Atlanta Georgia',
@@ -268,4 +269,8 @@ describe('readTimeZone', () => {
   ])('suggests a zone for %s', (text, zone) => {
     expect(readTimeZone(text)).toMatchObject({ message: expect.stringContaining(`\`${zone}\``) });
   });
+});
+
+it.each(['Aug 1-3, 10-12', 'Mar 1-5 & 8-20'])('takes the last days of %s for no other month', (text) => {
+  expect(readDateList(text, TODAY)).toMatchObject({ message: expect.stringContaining('Name its month') });
 });

@@ -3,7 +3,7 @@
  * steps, so a model that fails loses nothing, and running again asks only for what is missing.
  */
 import { isTimeoutVerdict } from '@quorum/judge/verdict';
-import { DAY_MS, formatThousands } from '@quorum/util';
+import { DAY_MS, formatThousands, unescapeMarkdown } from '@quorum/util';
 import { assertSenderCan } from '../../../../bot/assistant-policy.ts';
 import { UserError } from '../../../../bot/command.ts';
 import { getCurrentRequester } from '../../../../chat/request-context.ts';
@@ -57,7 +57,13 @@ async function resolveSubject(
   const problem = findInterviewProblem({ problem: request.problem, question });
   if (problem && !listJudgedProblemIds().includes(problem.id)) {
     if (!problem.general) await assertNotInterviewedOn(problem.id, context);
-    return { subject: { title: problem.title, prompt: problem.prompt, rubric: problem.rubric.points } };
+    return {
+      subject: {
+        title: problem.title,
+        prompt: unescapeMarkdown(problem.prompt),
+        rubric: problem.rubric.points,
+      },
+    };
   }
   const target = await refreshUnlockedTarget(request, context);
   return { target, subject: createTestSubject(problem, target) };
