@@ -68,7 +68,12 @@ const KINDS: Kind[] = [
   ['history.txt', '0 :invoke :write "é"\n0 :ok :write "é"\n', readHistory, /no operations/],
   ['notes.md', '# Café\n\nA cache\n', readUpload, /is empty/],
   ['cases.tsv', 'a\tcafé\nb\tc\n', (file) => readCaseLines(file, ''), /is empty/],
-  ['a.yaml', 'a: |\n  café\n', (file) => readYamlFile(file, z.object({ a: z.string() })), /expected object/],
+  [
+    'a.yaml',
+    'a: |\n  café\n',
+    (file) => readYamlFile(file, z.object({ a: z.string() })),
+    /must be an object/,
+  ],
   [QUESTION, readTextFile(join(projectRoot, QUESTION)), readQuestions, /front matter|---/],
 ];
 

@@ -37,7 +37,7 @@ it('sends Slack text instead of a table with too many rows', () => {
 it('gives an assistant a Markdown table, and the web chat a table element', () => {
   expect(encodeToolResult([{ id: '1', blocks: [sample] }]).content).toMatchObject([
     {
-      text: '| Rank | Member | Points |\n| --- | --- | ---: |\n| 1 | Ana | 160 |\n| 2 | \\*a\\|b\\* <@1> |  |',
+      text: '| Rank | Member | Points |\n| --- | --- | ---: |\n| 1 | Ana | 160 |\n| 2 | \\*a\\|b\\* \\<@1> |  |',
     },
   ]);
   expect(JSON.stringify(encodeWebBlocks([sample], { signingSecret: '', createdAt: 0 }))).toMatch(

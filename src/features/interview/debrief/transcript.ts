@@ -51,7 +51,7 @@ async function listMessageEntries(interview: InterviewRecord, context: Interview
       line.speaker === 'candidate'
         ? `${candidate}, message ${++messageNumber}`
         : (names.get(line.learner ?? 0) ?? 'Interviewer');
-    const isOwnLine = line.speaker !== 'candidate' && !line.learner;
+    const isOwnLine = line.speaker !== 'candidate' && !names.has(line.learner ?? 0);
     const words = isOwnLine ? unescapeMarkdown(line.text) : line.text;
     // A line that starts with a bracket is quoted, so that a message cannot impersonate a speaker label.
     return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${words.replace(/^\[/gm, '> [')}\n`;

@@ -107,7 +107,7 @@ it('applies the policy of an endpoint, and rejects strangers, other sites and ot
 it('explains bad requests and hides the details of internal errors [API-6]', async () => {
   const { call } = await join('Eli');
   expect(await describeResponse(await call('probe/echo', { input: { text: 'too long' } }))).toMatch(
-    /^400 .*`text`.*5 characters/,
+    /^400 .*The text.*5 characters/,
   );
   expect(await describeResponse(await call('probe/echo', { id: 7 }))).toMatch(/^400 .*`id`/);
   expect(await describeResponse(await call('probe/echo', { input: 'x'.repeat(1_100_000) }))).toMatch(
