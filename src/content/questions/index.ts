@@ -21,7 +21,7 @@ export {
 } from './generated.ts';
 export { createWorkerQuestionGenerator } from './jobs.ts';
 export { type AnswerOutcome, type FeedbackLine, OPTION_LETTERS } from './kind.ts';
-export { type NumericQuestion, PLAIN_NUMBER_FIELD } from './kinds/number.ts';
+export { PLAIN_NUMBER_FIELD } from './kinds/number.ts';
 export { hasMadeEnoughPoints } from './kinds/text.ts';
 export { SYNONYM_GLOSSARY } from './matching/glossary.ts';
 export { createTypoCorrector, isOneEditAway } from './matching/mend.ts';
