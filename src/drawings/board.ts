@@ -39,7 +39,10 @@ const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
  * @returns The drawing, and sentences that say what was left out or shortened, if anything was.
  * @throws InvalidInputError, which says what to do, if the text is no drawing, or is damaged, empty or too large.
  */
-export function readDrawing(source: string, pageIndex?: number): { drawing: Drawing; notice?: string } {
+export function readDrawing(
+  source: string,
+  pageIndex?: number,
+): { drawing: Drawing; notice?: string; hasOtherPages?: true } {
   const { diagram, pageNotice } = parseDiagram(source, pageIndex);
   const attached = convertPanelsToNotes({ ...diagram, ...attachArrowsToBoxes(diagram) });
   const [loops, links] = partition(attached.arrows, ({ from, to }) => from === to);
@@ -120,6 +123,7 @@ export function readDrawing(source: string, pageIndex?: number): { drawing: Draw
       notes: notes.map(({ id, text }) => ({ ...locate(id), text })),
     },
     notice: sentences.filter(Boolean).join(' ') || undefined,
+    ...(pageNotice && { hasOtherPages: true }),
   };
 }
 

@@ -1,10 +1,15 @@
 import { type Brief, listBriefSections, summarizeBrief } from '@quorum/judge/notation';
+import { escapeItalics } from '@quorum/util';
 import { type ReactNode, useMemo, useState } from 'react';
 import { Markdown } from '../components/Markdown.tsx';
 
+const renderSection = ({ title, items }: Parameters<typeof BriefSection>[0]): ReactNode => (
+  <BriefSection key={title} title={title} items={items.map(escapeItalics)} />
+);
+
 /** What the judge requires: the operations, the calls, the rules and the load. */
 export function BriefSections({ brief }: { readonly brief: Brief }) {
-  return listBriefSections(brief).map((section) => <BriefSection key={section.title} {...section} />);
+  return listBriefSections(brief).map(renderSection);
 }
 
 interface BriefSummaryProps {
@@ -27,11 +32,7 @@ export function BriefSummary({ brief, introduction, children }: BriefSummaryProp
         </button>
         {!showsDetails && <span className="hint">{note}</span>}
       </div>
-      {showsDetails ? (
-        <BriefSections brief={brief} />
-      ) : (
-        sections.map((section) => <BriefSection key={section.title} {...section} />)
-      )}
+      {showsDetails ? <BriefSections brief={brief} /> : sections.map(renderSection)}
       {showsDetails && children}
     </>
   );

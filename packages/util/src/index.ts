@@ -36,7 +36,7 @@ export {
   type NonEmptyArray,
   requireDefined,
 } from './invariants.ts';
-export { escapeMarkdown, stripMarkdown, unescapeMarkdown } from './markdown.ts';
+export { escapeItalics, escapeMarkdown, stripMarkdown, unescapeMarkdown } from './markdown.ts';
 export {
   formatDollars,
   formatFractionAsPercent,

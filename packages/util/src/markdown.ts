@@ -27,6 +27,13 @@ export const escapeMarkdown = (plainText: string): string =>
     .replace(/^[ \t]+/gm, (indent) => indent.replaceAll('\t', '    ').replaceAll(' ', '\u00a0'))
     .replace(MARKUP_CHARACTER, '\\$&');
 
+/** An escape and code are matched too, so that what they hold is skipped. */
+const ITALIC_MARK = /\\.|`[^`\n]+`|((?<!\*)\*(?!\*)|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}]))/gu;
+
+/** The judge uses only bold and code, so any mark of italics in its text belongs to a problem or a design that it quotes. */
+export const escapeItalics = (markdown: string): string =>
+  markdown.replace(ITALIC_MARK, (match, mark?: string) => (mark ? `\\${mark}` : match));
+
 const ESCAPE = /\\([!-/:-@[-`{-~])/g;
 
 /** Removes only the escapes, for a file or a model's prompt, in which the other marks read well enough. */

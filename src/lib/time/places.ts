@@ -193,8 +193,9 @@ function splitByClock(place: Place, cities: readonly City[]): PlaceZone[] {
   const parts = groups.filter((group) => countPeople(group) >= MIN_PART_SHARE[level] * largest);
   return parts.map((group) => {
     const city = getElementOrThrow(group, 0);
+    const name = level === 'province' && country.names.includes('us') ? `${place.name} (state)` : place.name;
     const label =
-      level === 'city' || parts.length > 1 ? describeCity(city) : uniq([place.name, country.name]).join(', ');
+      level === 'city' || parts.length > 1 ? describeCity(city) : uniq([name, country.name]).join(', ');
     return { timezone: city.timezone, label, level, population: countPeople(group) };
   });
 }

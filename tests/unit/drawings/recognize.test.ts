@@ -109,7 +109,11 @@ describe('a text with several drawings', () => {
   const notes = `## Calls\n${fence('sequenceDiagram\nA->>B: hi', 'mermaid')}\n## First\n${fence(FLOWCHART)}\n${createDrawioFile(MODEL, MODEL)}`;
 
   it('is read from the first that has boxes, and says which that is', () => {
-    expect(readDrawing(notes)).toEqual({ ...readDrawing(FLOWCHART), notice: 'This is diagram 2 of 4.' });
+    expect(readDrawing(notes)).toEqual({
+      ...readDrawing(FLOWCHART),
+      notice: 'This is diagram 2 of 4.',
+      hasOtherPages: true,
+    });
     expect(readDrawing(createDrawioFile(createDrawioModel(''), MODEL)).notice).toBe('This is page 2 of 2.');
   });
 

@@ -36,7 +36,9 @@ export async function applySettingsChanges(
   const { store, learner, now } = context;
   if (changes.public !== undefined) assertSenderCan('change-privacy', context);
   const zoneReading = changes.timezone === undefined ? undefined : readTimeZone(changes.timezone);
-  if (zoneReading?.kind === 'ambiguous') return buildTimeZonePicker(zoneReading);
+  // The picker would save only the zone, so a request that changes more is asked in words, and sent again whole.
+  const isOnlyChange = Object.values(changes).filter((value) => value !== undefined).length === 1;
+  if (zoneReading?.kind === 'ambiguous' && isOnlyChange) return buildTimeZonePicker(zoneReading);
   const zone = zoneReading && requireUnderstood(zoneReading);
   const remind = changes.remind === undefined ? undefined : parseScheduleTime(changes.remind);
   const daily = changes.daily === undefined ? undefined : parseScheduleTime(changes.daily);

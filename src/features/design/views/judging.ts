@@ -1,7 +1,7 @@
 /** Runs the judge in the worker pool, and keeps nothing. Its text goes into chat through `buildJudgeText`. */
 
 import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
-import { escapeMarkdown, InvalidInputError, truncateAtWord } from '@quorum/util';
+import { escapeItalics, escapeMarkdown, InvalidInputError, truncateAtWord } from '@quorum/util';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JobProgressListener } from '../../../infra/workers/job.ts';
@@ -70,7 +70,7 @@ export async function fitRejectedDesign(
 }
 
 /** Use this for whatever the judge has worded, because it quotes the problem and the design. */
-export const buildJudgeText = (markdown: string): MessageBlock => text(breakLinks(markdown));
+export const buildJudgeText = (markdown: string): MessageBlock => text(breakLinks(escapeItalics(markdown)));
 
 /** Makes one line of Markdown that shows a member's or a model's words as they are. */
 export const formatOwnWords = (words: string): string => escapeMarkdown(words.replace(/\s+/g, ' '));

@@ -4,7 +4,7 @@ import { capitalize, escapeMarkdown, joinWithAnd, truncateAtWord } from '@quorum
 import { compact, uniq } from 'es-toolkit';
 import { createContinueButton } from '../../../bot/links.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { buildJudgeText, type buildTestOffer } from '../../design/index.ts';
+import { breakLinks, type buildTestOffer } from '../../design/index.ts';
 import { formatQuotation } from '../../practice/index.ts';
 import { createSaveStoryButton, MY_STORIES_BUTTON, mockInterviewActions } from '../actions.ts';
 import type { Debrief, DebriefLink, DebriefPoint, DebriefRef, DebriefRow } from '../api.ts';
@@ -28,7 +28,7 @@ export const createAskButton = (ref: DebriefRef): Button => ({
 });
 
 const buildSection = (title: string, lines: readonly string[]): MessageBlock[] =>
-  lines.length > 0 ? [buildJudgeText([`**${title}**`, ...lines].join('\n'))] : [];
+  lines.length > 0 ? [text(breakLinks([`**${title}**`, ...lines].join('\n')))] : [];
 
 /** A phone has room for five controls, so beside Test my design, these move to Details. */
 export const listSecondaryButtons = (ref: DebriefRef, { askNotice }: Debrief): Button[] => [
@@ -108,7 +108,7 @@ export function buildRowBlocks(ref: DebriefRef, row: DebriefRow): MessageBlock[]
   return [
     ...(story ? [heading(title)] : []),
     ...(feedback ? [text(feedback)] : []),
-    buildJudgeText(exchanges.map(formatExchange).join('\n\n')),
+    text(breakLinks(exchanges.map(formatExchange).join('\n\n'))),
     ...references.flatMap(({ label, text }) => buildSection(label, [text])),
     ...buildSection(assessors ? `Assessed by ${assessors}` : prompt, lines),
     ...(tickHint ? [footnote(tickHint)] : []),

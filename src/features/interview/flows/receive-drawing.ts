@@ -105,7 +105,7 @@ async function addToWhiteboard(
 ): Promise<MessageBlock[]> {
   const { store, workers, now } = context;
   const { id } = record;
-  const { drawing: received, notice } = await workers.run(readDrawingJob, source);
+  const { drawing: received, notice, hasOtherPages } = await workers.run(readDrawingJob, source);
   const whole = await store.transaction(async () => {
     // This locks the interview, which may have ended while the file was being read.
     await store.interviews.applyUpdate(id, 'drawing', ({ state }) => {
@@ -138,7 +138,7 @@ async function addToWhiteboard(
     buildJudgeText(`Your drawing is on the whiteboard, with ${joinWithAnd(counts)}. ${notice ?? ''}`.trim()),
     ...picture.map(markChatOnly),
     footnote(
-      `Each drawing that you send replaces the last one.${hasHandmadeParts ? ' What you drew on the whiteboard itself stays.' : ''}`,
+      `${hasOtherPages ? 'To use another diagram, send it by itself. ' : ''}Each drawing that you send replaces the last one.${hasHandmadeParts ? ' What you drew on the whiteboard itself stays.' : ''}`,
     ),
     buttons(createButtonFactory(id)('whiteboard', 'Whiteboard')),
   ];

@@ -1,6 +1,7 @@
 /** Reads one date. */
 import { formatLongDate, WEEKDAY_NAMES } from '../format.ts';
 import { addDays, getIsoWeekday } from '../index.ts';
+import { findNamedZones } from '../zone-names.ts';
 import { listCalendarDates } from './calendar-date.ts';
 import { type Choice, type Reading, type Refusal, readPhrase } from './reading.ts';
 import { findRelativeDate } from './relative-date.ts';
@@ -30,10 +31,15 @@ export const readAppointmentDate = (input: string, today: string): Reading<strin
     (phrase) => {
       const [, day = phrase, time] =
         /^(.+?),? (?:at |@ ?|(?=\d\d?(?::\d\d| ?[ap]\.?m)))(.+)$/.exec(phrase) ?? [];
-      return listDates(time && listMinutes(time).length > 0 ? day : phrase, today);
+      return listDates(time && isTimeOfDay(time) ? day : phrase, today);
     },
     describeRefusal(today),
   );
+
+function isTimeOfDay(text: string): boolean {
+  const [, time = text, zone = ''] = /^(.+) \(?([a-z]{2,4})\)?$/.exec(text) ?? [];
+  return listMinutes(findNamedZones(zone).length > 0 ? time : text).length > 0;
+}
 
 function listDates(phrase: string, today: string): Choice<string>[] {
   const relative = findRelativeDate(phrase, today);

@@ -45,7 +45,7 @@ describe('/settings', () => {
   });
 
   it('asks which city is meant when the name is ambiguous, and changes nothing until then', async () => {
-    await ana.run('/settings timezone=Hyderabad remind=8:30');
+    await ana.run('/settings timezone=Hyderabad');
     const select = ana.controls.find(({ options }) => options)!;
     expect(select.options!.map((o) => o.value)).toEqual(['Asia/Kolkata', 'Asia/Karachi']);
     expect((await ana.loadLearner()).timezone).toBeUndefined();
@@ -70,6 +70,12 @@ describe('/settings', () => {
     expect(await ana.run(`/settings ${line}`)).toContain(shown);
   });
 
+  it('asks in words if a picker would lose the other settings', async () => {
+    await expect(ana.run('/settings timezone=Washington interview=in 4 weeks')).rejects.toThrow(
+      'more than one time zone',
+    );
+  });
+
   it('offers the state and the capital for Washington', async () => {
     await ana.run('/settings timezone=Washington');
     expect(
@@ -78,8 +84,8 @@ describe('/settings', () => {
         ?.options?.map(({ label }) => label)
         .sort(),
     ).toEqual([
+      'Washington (state), United States of America',
       'Washington, D.C., District of Columbia, United States of America',
-      'Washington, United States of America',
     ]);
   });
 

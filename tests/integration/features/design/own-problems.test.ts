@@ -231,6 +231,13 @@ it('is shared by passing on its text, and the copy outlives its author’s data'
   expect(await group.store.answers.listByLearner(await ben.getLearnerId())).toEqual([]);
 });
 
+it('shows a problem’s sentences as they were typed', async () => {
+  const { id } = await save(LOCKER_PROBLEM.replace(/marzipan/gi, '3*4*5 _big_'));
+  const verdict = await ana.run(`/design submit ${id}\n${WRONG_LOCKER_DESIGN}`);
+  for (const shown of [verdict, await ana.run(`/design submit ${id}`)])
+    expect(readMarkdown(shown)).toContain('one 3*4*5 _big_ renter');
+});
+
 it('lets no tag from a problem into a message [INPUT-4]', async () => {
   const { id } = await save(LOCKER_PROBLEM.replace(/marzipan/gi, '*a* {channel:1} {time:1} `/help`'));
   const verdict = await ana.run(`/design submit ${id}\n${WRONG_LOCKER_DESIGN}`);

@@ -240,7 +240,9 @@ it('keeps the words around pasted Mermaid, and those sent with a file that it ca
 it('draws a diagram that is deep in notes or in a code block, and says which of several it is', async () => {
   await ana.run('/mock start chat');
   const notes = `${'- A requirement.\n'.repeat(200)}~~~mermaid\n${MERMAID}\n~~~\nFinal:\ngraph TD\nA --> B`;
-  expect(await attach(ana, 'notes.md', notes)).toContain('3 boxes and 2 arrows. This is diagram 1 of 2.');
+  expect(await attach(ana, 'notes.md', notes)).toMatch(
+    /3 boxes and 2 arrows. This is diagram 1 of 2.*send it by itself/s,
+  );
   expect(await ana.say(`Here:\n\`\`\`json\n${BOOKING_DRAWING}\n\`\`\`\nIt scales.`)).toContain(
     'with 4 boxes',
   );

@@ -177,7 +177,8 @@ describe('readDate', () => {
 
 describe('readAppointmentDate', () => {
   testReader((text) => readAppointmentDate(text, TODAY), String, {
-    '2027-02-10': 'Feb 10 | Feb 10 at 2pm | Wed, Feb 10, 2:30 PM | 10 February 2027 14:00 | 10th Feb @ 9',
+    '2027-02-10':
+      'Feb 10 | Feb 10 at 2pm | Wed, Feb 10, 2:30 PM | 10 February 2027 14:00 | 10th Feb @ 9 | February 10th, 2027 at 10:00 AM PST',
     refused: 'Feb 10 at Amazon | Feb 10 at 25:00 | at 2pm',
   });
 });

@@ -191,7 +191,7 @@ export class ProblemReader extends TokenReader {
     const markup = MARKUP.exec(sentence);
     if (!markup && sentence.split('`').length % 2 === 1) return sentence;
     throw new ProblemTextError(
-      'A sentence is plain text, with names between pairs of backticks. It can’t have tags, links, mentions, formatting or invisible characters.',
+      `A sentence is plain text, with names between pairs of backticks. It can’t have tags, links, mentions, formatting or invisible characters${/^[*~|_]/.test(markup?.[0] ?? '') ? `, so remove one of the two marks in \`${markup?.[0]}\`` : ''}.`,
       { ...at, column: at.column + 1 + (markup?.index ?? sentence.lastIndexOf('`')) },
     );
   }
