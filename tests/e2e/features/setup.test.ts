@@ -72,7 +72,7 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
       organizer,
       exam,
       'Give extra time',
-      { member: 'Ben', minutes: 'ten' },
+      { member: 'Ben', minutes: 'lots' },
       /whole number from 0 to 60/,
     );
     await fill(organizer, exam, 'Give extra time', { member: 'Ben', minutes: '10' }, /Ben.* now gets 10/);
