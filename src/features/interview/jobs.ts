@@ -27,7 +27,7 @@ export const readMessageJob: ProblemJob<{ message: string; vectors?: TextVectors
 /** Runs `readDrawing` on a text's first page that has boxes, and rejects with its errors. */
 export const readDrawingJob: WorkerJobDescriptor<
   string,
-  { readonly drawing: Drawing; readonly notice?: string }
+  { readonly drawing: Drawing; readonly notice?: string; readonly hasOtherPages?: true }
 > = { name: 'interview-read-drawing', skipsCache: true };
 
 /** Reads a design's text, without running any of the judge's tests. */
